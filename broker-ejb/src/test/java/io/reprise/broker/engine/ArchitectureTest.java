@@ -67,7 +67,7 @@ class ArchitectureTest {
     };
 
     @ArchTest
-    static final ArchRule theModelKnowsJavaAndPersistenceAnnotationsOnly = classes()
+    static final ArchRule modelDependsOnlyOnJavaAndPersistenceAnnotations = classes()
             .that()
             .resideInAPackage("io.reprise.broker.model..")
             .and()
@@ -105,7 +105,7 @@ class ArchitectureTest {
             .resideInAPackage("io.reprise.broker.model.spi..");
 
     @ArchTest
-    static final ArchRule jsonIsReadForAllInOnePlace = classes()
+    static final ArchRule jsonPackageDependsOnlyOnJsonApiAndErrors = classes()
             .that()
             .resideInAPackage("io.reprise.broker.model.json..")
             .should()
@@ -113,7 +113,7 @@ class ArchitectureTest {
             .resideInAnyPackage("java..", "org.jspecify..", "jakarta.json..", "io.reprise.broker.model.error..");
 
     @ArchTest
-    static final ArchRule onlyTheModelsEntitiesArePersistent = noClasses()
+    static final ArchRule onlyEntitiesAndJsonUseJakartaInTheModel = noClasses()
             .that()
             .resideInAPackage("io.reprise.broker.model..")
             .and()
@@ -123,7 +123,7 @@ class ArchitectureTest {
             .resideInAPackage("jakarta..");
 
     @ArchTest
-    static final ArchRule whatDecidesIsPlainJava = noClasses()
+    static final ArchRule coreLogicDoesNotUseJakarta = noClasses()
             .that()
             .resideInAnyPackage(CORE)
             .and()
@@ -133,7 +133,7 @@ class ArchitectureTest {
             .resideInAPackage("jakarta..");
 
     @ArchTest
-    static final ArchRule theStoreAloneSpeaksToTheDatabase = noClasses()
+    static final ArchRule onlyTheStoreAccessesTheDatabase = noClasses()
             .that()
             .resideOutsideOfPackages("io.reprise.broker.engine.store..", "io.reprise.broker.model.store..")
             .should()
@@ -147,7 +147,7 @@ class ArchitectureTest {
                     "com.zaxxer..");
 
     @ArchTest
-    static final ArchRule selectorsAloneKnowTheirLibrary = noClasses()
+    static final ArchRule onlyTheSelectorPackageMayUseActiveMq = noClasses()
             .that()
             .resideOutsideOfPackage("io.reprise.broker.engine.selector..")
             .should()
@@ -155,7 +155,7 @@ class ArchitectureTest {
             .resideInAPackage("org.apache.activemq..");
 
     @ArchTest
-    static final ArchRule theSessionBeansAloneKnowTheContainer = noClasses()
+    static final ArchRule onlySessionBeansUseContainerApis = noClasses()
             .that()
             .resideOutsideOfPackage("io.reprise.broker.engine.lifecycle..")
             .and()
@@ -165,7 +165,7 @@ class ArchitectureTest {
             .resideInAnyPackage("jakarta.ejb..", "jakarta.annotation..", "jakarta.enterprise..", "jakarta.inject..");
 
     @ArchTest
-    static final ArchRule theEngineKnowsNeitherAdapterNorWeb = noClasses()
+    static final ArchRule engineDoesNotDependOnAdapterOrWeb = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -178,7 +178,7 @@ class ArchitectureTest {
                     "jakarta.servlet..");
 
     @ArchTest
-    static final ArchRule theLayersOfTheEngine = layeredArchitecture()
+    static final ArchRule engineLayersAreRespected = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
             .layer("log")
             .definedBy("io.reprise.broker.engine.log..")
@@ -225,7 +225,7 @@ class ArchitectureTest {
             .ignoreDependency(alwaysTrue(), resideInAPackage(SpiRules.COMPAT));
 
     @ArchTest
-    static final ArchRule threadsAreGivenNeverMade = noClasses()
+    static final ArchRule onlyThreadPoolsCreatesThreads = noClasses()
             .that()
             .doNotBelongToAnyOf(ThreadPools.class)
             .should()
@@ -237,7 +237,7 @@ class ArchitectureTest {
             .belongToAnyOf(Executors.class, ThreadPoolExecutor.class, Timer.class);
 
     @ArchTest
-    static final ArchRule timeComesIn = noClasses()
+    static final ArchRule systemClockIsNotReadDirectly = noClasses()
             .should()
             .callMethod(Instant.class, "now")
             .orShould()
@@ -260,10 +260,10 @@ class ArchitectureTest {
             .callMethod(System.class, "getLogger", String.class);
 
     @ArchTest
-    static final ArchRule noPackageIsADumpingGround =
+    static final ArchRule noPackageHasAGenericName =
             noClasses().should().resideInAnyPackage("..util..", "..common..", "..dto..", "..impl..", "..helper..");
 
     @ArchTest
-    static final ArchRule noClassIsNamedForNothing =
+    static final ArchRule noClassHasAGenericSuffix =
             noClasses().should().haveNameMatching(".*(Manager|Impl|Util|Utils|Helper)");
 }

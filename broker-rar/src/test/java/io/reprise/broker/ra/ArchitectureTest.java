@@ -32,7 +32,7 @@ class ArchitectureTest {
     static final ArchTests usesTheSpi = ArchTests.in(SpiRules.class);
 
     @ArchTest
-    static final ArchRule seesTheSeamOnly = classes()
+    static final ArchRule reachesTheEngineOnlyThroughTheSpi = classes()
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
@@ -54,11 +54,11 @@ class ArchitectureTest {
                     "io.reprise.broker.ra..");
 
     @ArchTest
-    static final ArchRule knowsNothingOfHowMessagesAreStored =
+    static final ArchRule doesNotDependOnJpaEntities =
             noClasses().should().dependOnClassesThat().resideInAPackage("io.reprise.broker.model.store..");
 
     @ArchTest
-    static final ArchRule theMessagingFaceWorksWithoutAContainer = noClasses()
+    static final ArchRule jmsApiDoesNotDependOnTheContainer = noClasses()
             .that()
             .resideInAPackage("io.reprise.broker.ra.jms..")
             .should()
@@ -66,7 +66,7 @@ class ArchitectureTest {
             .resideInAnyPackage("jakarta.resource..", "jakarta.transaction..", "javax.naming..");
 
     @ArchTest
-    static final ArchRule theClientLibraryShowsInTheFaceAndTheConnectionsOnly = noClasses()
+    static final ArchRule qpidJmsIsUsedOnlyInJmsAndOutbound = noClasses()
             .that()
             .resideOutsideOfPackages("io.reprise.broker.ra.jms..", "io.reprise.broker.ra.outbound..")
             .should()
@@ -74,7 +74,7 @@ class ArchitectureTest {
             .resideInAPackage("org.apache.qpid.jms..");
 
     @ArchTest
-    static final ArchRule theServersOwnClassesShowInOnePlaceOnly = noClasses()
+    static final ArchRule jbossClassesAreUsedOnlyInXa = noClasses()
             .that()
             .resideOutsideOfPackage("io.reprise.broker.ra.xa..")
             .should()
@@ -82,7 +82,7 @@ class ArchitectureTest {
             .resideInAPackage("org.jboss..");
 
     @ArchTest
-    static final ArchRule namesAreLookedUpInOnePlace = noClasses()
+    static final ArchRule jndiIsUsedOnlyByServerNaming = noClasses()
             .that()
             .doNotHaveSimpleName("ServerNaming")
             .should()
@@ -90,21 +90,21 @@ class ArchitectureTest {
             .haveFullyQualifiedName("javax.naming.InitialContext");
 
     @ArchTest
-    static final ArchRule threadsAreTheServers = noClasses()
+    static final ArchRule createsNoThreadsOfItsOwn = noClasses()
             .that()
             .doNotHaveSimpleName("WireThreads")
             .and()
             .doNotHaveSimpleName("InlineExecutor")
             .should()
-            .callConstructorWhere(made(Thread.class))
+            .callConstructorWhere(constructorOf(Thread.class))
             .orShould()
-            .callConstructorWhere(made(Timer.class))
+            .callConstructorWhere(constructorOf(Timer.class))
             .orShould()
             .dependOnClassesThat()
             .belongToAnyOf(Executors.class, ThreadPoolExecutor.class);
 
     @ArchTest
-    static final ArchRule asksAClockForTheTime = noClasses()
+    static final ArchRule readsTimeOnlyFromAnInjectedClock = noClasses()
             .should()
             .callMethod(Instant.class, "now")
             .orShould()
@@ -131,10 +131,10 @@ class ArchitectureTest {
             slices().matching("io.reprise.broker.ra.(**)").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule noPackageIsADumpingGround =
+    static final ArchRule hasNoCatchAllPackages =
             noClasses().should().resideInAnyPackage("..util..", "..common..", "..dto..", "..impl..", "..helper..");
 
-    private static DescribedPredicate<JavaCall<?>> made(Class<?> type) {
+    private static DescribedPredicate<JavaCall<?>> constructorOf(Class<?> type) {
         return JavaCall.Predicates.target(HasOwner.Predicates.With.owner(JavaClass.Predicates.assignableTo(type)));
     }
 }

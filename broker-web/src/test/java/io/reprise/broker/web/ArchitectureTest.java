@@ -36,7 +36,7 @@ class ArchitectureTest {
     static final ArchTests usesTheSpi = ArchTests.in(SpiRules.class);
 
     @ArchTest
-    static final ArchRule seesTheSeamOnly = classes()
+    static final ArchRule reachesTheEngineOnlyThroughTheSpi = classes()
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
@@ -62,7 +62,7 @@ class ArchitectureTest {
                     "org.apache.hc..");
 
     @ArchTest
-    static final ArchRule sendsRequestsInOnePlace = noClasses()
+    static final ArchRule httpClientIsUsedOnlyByHttpPoster = noClasses()
             .that()
             .haveNameNotMatching(".*\\.push\\.HttpPoster(\\$.*)?")
             .should()
@@ -70,7 +70,7 @@ class ArchitectureTest {
             .resideInAnyPackage("org.apache..", "java.net.http..");
 
     @ArchTest
-    static final ArchRule asksTheSecurityDomainInOnePlace = noClasses()
+    static final ArchRule elytronIsUsedOnlyBySecurityClasses = noClasses()
             .that()
             .resideOutsideOfPackage("io.reprise.broker.web.security")
             .and()
@@ -81,7 +81,7 @@ class ArchitectureTest {
 
     /** Most servers lack MicroProfile Health, so any other class that depended on it would fail to load there. */
     @ArchTest
-    static final ArchRule knowsMicroProfileHealthWhereItIsThereOnly = noClasses()
+    static final ArchRule microProfileIsUsedOnlyByHealthProcedures = noClasses()
             .that()
             .haveNameNotMatching(".*\\.health\\.(HealthProcedures|ProcedureBean)")
             .should()
@@ -89,7 +89,7 @@ class ArchitectureTest {
             .resideInAPackage("org.eclipse.microprofile..");
 
     @ArchTest
-    static final ArchRule offersBeansInOnePlace = noClasses()
+    static final ArchRule cdiIsUsedOnlyByHealthAndEngineResource = noClasses()
             .that()
             .haveNameNotMatching(".*\\.health\\.(MicroProfileHealth|HealthProcedures|ProcedureBean)")
             .and()
@@ -100,7 +100,7 @@ class ArchitectureTest {
                     "jakarta.enterprise.inject..", "jakarta.enterprise.event..", "jakarta.enterprise.context..");
 
     @ArchTest
-    static final ArchRule looksNothingUpButTheBroker = noClasses()
+    static final ArchRule jndiAndEjbAreUsedOnlyInTheBrokerPackage = noClasses()
             .that()
             .resideOutsideOfPackage("io.reprise.broker.web.broker")
             .should()
@@ -111,7 +111,7 @@ class ArchitectureTest {
      * The types of {@code java.util.concurrent} that may be used. They only hand work to the server's threads or wait
      * for it.
      */
-    private static final Set<String> HANDING_OVER = Set.of(
+    private static final Set<String> ALLOWED_CONCURRENCY_TYPES = Set.of(
             CompletableFuture.class.getName(),
             CompletionException.class.getName(),
             Executor.class.getName(),
@@ -124,12 +124,12 @@ class ArchitectureTest {
             TimeUnit.class.getName());
 
     @ArchTest
-    static final ArchRule makesNoThreads = noClasses()
+    static final ArchRule createsNoThreadsOfItsOwn = noClasses()
             .should()
             .dependOnClassesThat(describe(
                     "make threads",
                     type -> type.getPackageName().equals("java.util.concurrent")
-                            && !HANDING_OVER.contains(type.getName())))
+                            && !ALLOWED_CONCURRENCY_TYPES.contains(type.getName())))
             .orShould()
             .callConstructor(Thread.class, Runnable.class)
             .orShould()
@@ -141,7 +141,7 @@ class ArchitectureTest {
                                     .noneMatch(type -> type.isEquivalentTo(Executor.class))));
 
     @ArchTest
-    static final ArchRule asksAClockForTheTime = noClasses()
+    static final ArchRule readsTimeOnlyFromAnInjectedClock = noClasses()
             .should()
             .callMethod(Instant.class, "now")
             .orShould()
@@ -165,7 +165,7 @@ class ArchitectureTest {
             slices().matching("io.reprise.broker.web.(**)").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule keepsResourcesApart = slices().matching(
+    static final ArchRule resourcePackagesAreIndependent = slices().matching(
                     "io.reprise.broker.web.(management|messaging|receive|live|health)..")
             .should()
             .notDependOnEachOther();

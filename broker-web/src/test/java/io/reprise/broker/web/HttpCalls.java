@@ -34,16 +34,16 @@ public final class HttpCalls {
         return "Basic " + Base64.getEncoder().encodeToString(bytes);
     }
 
-    public Answer get(String path, String... headers) {
+    public TestResponse get(String path, String... headers) {
         return call("GET", path, BodyPublishers.noBody(), headers);
     }
 
-    public Answer delete(String path, String... headers) {
+    public TestResponse delete(String path, String... headers) {
         return call("DELETE", path, BodyPublishers.noBody(), headers);
     }
 
     /** Sends JSON in which single quotes stand for double quotes. */
-    public Answer json(String method, String path, String json, String... headers) {
+    public TestResponse json(String method, String path, String json, String... headers) {
         String[] all = new String[headers.length + 2];
         all[0] = "Content-Type";
         all[1] = "application/json";
@@ -51,16 +51,16 @@ public final class HttpCalls {
         return call(method, path, BodyPublishers.ofString(json.replace('\'', '"')), all);
     }
 
-    public Answer post(String path, String body, String... headers) {
+    public TestResponse post(String path, String body, String... headers) {
         return call("POST", path, BodyPublishers.ofString(body), headers);
     }
 
-    public Answer call(String method, String path, BodyPublisher body, String... headers) {
+    public TestResponse call(String method, String path, BodyPublisher body, String... headers) {
         return call(user + ":" + RoleUsers.PASSWORD, method, path, body, headers);
     }
 
     /** Sends a request with the given {@code user:password}, or without credentials if the string is empty. */
-    public Answer call(String credentials, String method, String path, BodyPublisher body, String... headers) {
+    public TestResponse call(String credentials, String method, String path, BodyPublisher body, String... headers) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(root + path)).method(method, body);
         if (headers.length > 0) {
@@ -71,9 +71,9 @@ public final class HttpCalls {
             request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
         }
         try {
-            return new Answer(CLIENT.send(request.build(), BodyHandlers.ofString()));
-        } catch (IOException brokenOff) {
-            throw new UncheckedIOException(brokenOff);
+            return new TestResponse(CLIENT.send(request.build(), BodyHandlers.ofString()));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(interrupted);

@@ -66,11 +66,11 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
     }
 
     /** Replaces the deployment with a new one. */
-    public void redeploy(WebSettings with) throws ServletException {
+    public void redeploy(WebSettings newSettings) throws ServletException {
         if (deployment != null) {
             deployment.close();
         }
-        deployment = new WebDeployment(with);
+        deployment = new WebDeployment(newSettings);
         deployment.serve(engine);
     }
 
@@ -96,14 +96,14 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
     }
 
     /** Triggers the keep-alive of live streams. */
-    public void tick() {
-        deployment().executor().tick();
+    public void triggerKeepAlive() {
+        deployment().executor().runKeepAlive();
     }
 
     /** Advances the clock and lets consumers check their time-outs. */
-    public void pass(Duration time) {
+    public void advanceClock(Duration time) {
         engine.advance(time);
-        deployment().executor().second();
+        deployment().executor().runConsumerTimeouts();
     }
 
     /** Waits until the application's executor has no work left. */
@@ -137,7 +137,7 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
     }
 
     /** Makes the broker unavailable, as it is before the engine has started. */
-    public void takeBrokerAway() {
+    public void makeBrokerUnavailable() {
         deployment().serve(null);
     }
 

@@ -15,12 +15,12 @@ final class RoleTokens implements AuthenticationMechanism {
 
     @Override
     public AuthenticationMechanismOutcome authenticate(HttpServerExchange exchange, SecurityContext context) {
-        String given = exchange.getRequestHeaders().getFirst(Headers.AUTHORIZATION);
-        if (given == null || !given.startsWith(PREFIX)) {
+        String header = exchange.getRequestHeaders().getFirst(Headers.AUTHORIZATION);
+        if (header == null || !header.startsWith(PREFIX)) {
             return AuthenticationMechanismOutcome.NOT_ATTEMPTED;
         }
         Account account = new RoleUsers()
-                .verify(given.substring(PREFIX.length()), new PasswordCredential(RoleUsers.PASSWORD.toCharArray()));
+                .verify(header.substring(PREFIX.length()), new PasswordCredential(RoleUsers.PASSWORD.toCharArray()));
         if (account == null) {
             return AuthenticationMechanismOutcome.NOT_AUTHENTICATED;
         }

@@ -44,9 +44,9 @@ final class RoleUsers implements IdentityManager {
 
     @Override
     public @Nullable Account verify(String id, Credential credential) {
-        boolean right = credential instanceof PasswordCredential password
+        boolean passwordMatches = credential instanceof PasswordCredential password
                 && PASSWORD.equals(String.valueOf(password.getPassword()));
-        return right && ROLES.containsKey(id) ? new User(id) : null;
+        return passwordMatches && ROLES.containsKey(id) ? new User(id) : null;
     }
 
     @Override

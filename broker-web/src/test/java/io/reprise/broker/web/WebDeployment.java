@@ -63,7 +63,7 @@ final class WebDeployment implements AutoCloseable {
 
     private final WebSettings settings;
     private final RepriseApplication application = new RepriseApplication(this::broker, this::now);
-    private final TickedExecutor executor = new TickedExecutor();
+    private final ManualTickExecutor executor = new ManualTickExecutor();
     private final Undertow server;
     private @Nullable DeploymentManager deployment;
     private volatile @Nullable TestEngine engine;
@@ -101,7 +101,7 @@ final class WebDeployment implements AutoCloseable {
         return URI.create("http://localhost:" + address.getPort() + "/reprise/");
     }
 
-    TickedExecutor executor() {
+    ManualTickExecutor executor() {
         return executor;
     }
 
@@ -161,7 +161,7 @@ final class WebDeployment implements AutoCloseable {
     }
 
     /** Returns a listener that starts {@link LiveStreams} with the resources that the server would inject. */
-    private ListenerInfo liveStreams(TickedExecutor streams) {
+    private ListenerInfo liveStreams(ManualTickExecutor streams) {
         LiveStreams live = new LiveStreams();
         ServletContextListener listener = new ServletContextListener() {
             @Override
@@ -184,7 +184,7 @@ final class WebDeployment implements AutoCloseable {
     }
 
     /** Returns a listener that starts {@link Receiving} with the resources that the server would inject. */
-    private ListenerInfo receiving(TickedExecutor threads) {
+    private ListenerInfo receiving(ManualTickExecutor threads) {
         Receiving receiving = new Receiving();
         ServletContextListener listener = new ServletContextListener() {
             @Override
@@ -200,7 +200,7 @@ final class WebDeployment implements AutoCloseable {
         return new ListenerInfo(listener.getClass(), new ImmediateInstanceFactory<>(listener));
     }
 
-    private DeploymentInfo application(TickedExecutor streams) {
+    private DeploymentInfo application(ManualTickExecutor streams) {
         ResteasyDeployment resteasy = new ResteasyDeploymentImpl();
         resteasy.setApplication(application);
         resteasy.setSecurityEnabled(true);
@@ -211,7 +211,7 @@ final class WebDeployment implements AutoCloseable {
                 .setClassLoader(getClass().getClassLoader())
                 .addServlet(
                         Servlets.servlet("error-page", ErrorPageServlet.class).addMapping("/error-page"))
-                .addOuterHandlerChainWrapper(WebDeployment::handlersOfTheServer)
+                .addOuterHandlerChainWrapper(WebDeployment::applyHandlersConf)
                 .addServlet(Servlets.servlet(
                                 "console-session",
                                 SessionServlet.class,
@@ -238,7 +238,7 @@ final class WebDeployment implements AutoCloseable {
     }
 
     /** Applies {@code undertow-handlers.conf}, as the server does. */
-    private static HttpHandler handlersOfTheServer(HttpHandler next) {
+    private static HttpHandler applyHandlersConf(HttpHandler next) {
         try (InputStream conf = Files.newInputStream(Path.of("src/main/webapp/WEB-INF/undertow-handlers.conf"))) {
             return Handlers.predicates(
                     PredicatedHandlersParser.parse(conf, WebDeployment.class.getClassLoader()), next);

@@ -61,13 +61,13 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
                 producer.send(message);
             }
 
-            assertThat(consumer.receive(LONG).getStringProperty("region")).isEqualTo("north");
-            assertThat(((TextMessage) consumer.receive(LONG)).getText()).isEqualTo("é");
-            assertThat(((BytesMessage) consumer.receive(LONG)).readInt()).isEqualTo(7);
-            assertThat(((MapMessage) consumer.receive(LONG)).getDouble("magnitude"))
+            assertThat(consumer.receive(TIMEOUT_MILLIS).getStringProperty("region")).isEqualTo("north");
+            assertThat(((TextMessage) consumer.receive(TIMEOUT_MILLIS)).getText()).isEqualTo("é");
+            assertThat(((BytesMessage) consumer.receive(TIMEOUT_MILLIS)).readInt()).isEqualTo(7);
+            assertThat(((MapMessage) consumer.receive(TIMEOUT_MILLIS)).getDouble("magnitude"))
                     .isEqualTo(5.5);
-            assertThat(((StreamMessage) consumer.receive(LONG)).readString()).isEqualTo("a");
-            assertThat(((ObjectMessage) consumer.receive(LONG)).getObject()).isEqualTo(List.of("x"));
+            assertThat(((StreamMessage) consumer.receive(TIMEOUT_MILLIS)).readString()).isEqualTo("a");
+            assertThat(((ObjectMessage) consumer.receive(TIMEOUT_MILLIS)).getObject()).isEqualTo(List.of("x"));
         }
         assertThat(statistics().spooledMsgCount()).isZero();
     }
@@ -81,7 +81,7 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
         sent.setJMSReplyTo(broker.createTopic("answers/1"));
         session.createProducer(queue).send(sent, jakarta.jms.DeliveryMode.NON_PERSISTENT, 7, 600_000);
 
-        Message received = session.createConsumer(queue).receive(LONG);
+        Message received = session.createConsumer(queue).receive(TIMEOUT_MILLIS);
 
         assertThat(received.getJMSMessageID()).isEqualTo(sent.getJMSMessageID());
         assertThat(received.getJMSTimestamp()).isEqualTo(sent.getJMSTimestamp());
@@ -106,7 +106,7 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     }
 
     @Test
-    void consumersGetWhatTheirSelectorsWant() throws JMSException {
+    void consumersReceiveOnlyMessagesThatMatchTheirSelectors() throws JMSException {
         putColoured(queue, "blue", "b1");
         putColoured(queue, "red", "r1");
         putColoured(queue, "green", "g1");
@@ -126,7 +126,7 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     }
 
     @Test
-    void browsersShowWhatIsThereAndLeaveIt() throws JMSException {
+    void browserListsMatchingMessagesWithoutConsumingThem() throws JMSException {
         putColoured(queue, "blue", "b1");
         putColoured(queue, "red", "r1");
         putColoured(queue, "blue", "b2");
@@ -145,7 +145,7 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     }
 
     @Test
-    void aDurableSubscriptionKeepsWhatItsSelectorWants() throws JMSException {
+    void durableSubscriptionStoresOnlyMessagesThatMatchItsSelector() throws JMSException {
         Topic colours = broker.createTopic("colours/" + queue.getQueueName());
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         String name = "s-" + queue.getQueueName();
@@ -187,7 +187,7 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     }
 
     @Test
-    void whatWasRolledBackIsThereForAReceiveThatDoesNotWait() throws JMSException {
+    void rolledBackMessageIsAvailableToReceiveNoWait() throws JMSException {
         put("a", "b");
         Session session = session(Session.SESSION_TRANSACTED);
         MessageConsumer consumer = session.createConsumer(queue);
@@ -200,7 +200,7 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     }
 
     @Test
-    void onlyWhatWasPresentedIsCounted() throws JMSException {
+    void onlyPresentedMessagesAreCounted() throws JMSException {
         put("a", "b", "c");
         Session session = session(Session.CLIENT_ACKNOWLEDGE);
         MessageConsumer consumer = session.createConsumer(queue);
@@ -225,25 +225,25 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     }
 
     @Test
-    void listenersGetEverythingOnceInOrder() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    void listenerReceivesEveryMessageOnceInOrder() throws Exception {
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         session(Session.AUTO_ACKNOWLEDGE)
                 .createConsumer(queue)
-                .setMessageListener(message -> heard.add(textOf(message)));
+                .setMessageListener(message -> received.add(textOf(message)));
         String[] texts = new String[200];
         Arrays.setAll(texts, Integer::toString);
 
         put(texts);
 
         for (String text : texts) {
-            assertThat(heard.poll(LONG, MILLISECONDS)).isEqualTo(text);
+            assertThat(received.poll(TIMEOUT_MILLIS, MILLISECONDS)).isEqualTo(text);
         }
         org.awaitility.Awaitility.await().until(() -> statistics().spooledMsgCount() == 0);
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
     }
 
     @Test
-    void dupsOkDrainsToo() throws JMSException {
+    void dupsOkConsumerDrainsTheQueue() throws JMSException {
         String[] texts = new String[50];
         Arrays.setAll(texts, Integer::toString);
         put(texts);
@@ -257,7 +257,7 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     }
 
     @Test
-    void nackNamesItsReason() throws JMSException {
+    void rejectedSendReportsItsErrorCode() throws JMSException {
         String name = queue.getQueueName();
         EndpointSettings small =
                 EndpointSettings.clientCreated(EndpointKind.QUEUE).with(EndpointAttributes.MAX_MSG_SIZE, 10L);
@@ -295,12 +295,12 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     @Test
     void missingQueueIsAnInvalidDestination() throws JMSException {
         Session session = session(Session.AUTO_ACKNOWLEDGE);
-        var nowhere = session.createQueue("nowhere");
+        var missingQueue = session.createQueue("nowhere");
 
-        assertThatThrownBy(() -> session.createProducer(nowhere).send(session.createTextMessage("a")))
+        assertThatThrownBy(() -> session.createProducer(missingQueue).send(session.createTextMessage("a")))
                 .isInstanceOf(InvalidDestinationException.class)
                 .hasMessageContaining("nowhere");
-        assertThatThrownBy(() -> session.createConsumer(nowhere))
+        assertThatThrownBy(() -> session.createConsumer(missingQueue))
                 .isInstanceOf(InvalidDestinationException.class)
                 .hasMessageContaining("nowhere");
     }
@@ -321,32 +321,32 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     }
 
     @Test
-    void completionListenersHearOfStorage() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    void completionListenersAreCalledInOrderForStoredMessages() throws Exception {
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         var producer = session.createProducer(queue);
         for (int i = 0; i < 20; i++) {
             producer.send(session.createTextMessage("" + i), new CompletionListener() {
                 @Override
                 public void onCompletion(Message message) {
-                    heard.add(textOf(message));
+                    received.add(textOf(message));
                 }
 
                 @Override
                 public void onException(Message message, Exception exception) {
-                    heard.add(exception.toString());
+                    received.add(exception.toString());
                 }
             });
         }
 
         for (int i = 0; i < 20; i++) {
-            assertThat(heard.poll(LONG, MILLISECONDS)).isEqualTo("" + i);
+            assertThat(received.poll(TIMEOUT_MILLIS, MILLISECONDS)).isEqualTo("" + i);
         }
         assertThat(statistics().spooledMsgCount()).isEqualTo(20);
     }
 
     @Test
-    void durableSubscriptionKeepsWhatComesWhileItIsAlone() throws JMSException {
+    void durableSubscriptionStoresMessagesWhileItHasNoConsumer() throws JMSException {
         connection.close();
         connection = broker.connectionFactory().createConnection();
         connection.setClientID("station");
@@ -370,7 +370,7 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     }
 
     @Test
-    void messagesAndCountsOutliveTheBroker() throws JMSException {
+    void messagesAndDeliveryCountsSurviveARestart() throws JMSException {
         put("a", "b");
         Session transacted = session(Session.SESSION_TRANSACTED);
         MessageConsumer consumer = transacted.createConsumer(queue);
@@ -384,14 +384,14 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
         connect(queue.getQueueName());
 
         MessageConsumer again = session(Session.AUTO_ACKNOWLEDGE).createConsumer(queue);
-        Message first = again.receive(LONG);
+        Message first = again.receive(TIMEOUT_MILLIS);
         assertThat(first.getJMSRedelivered()).isTrue();
         assertThat(first.getIntProperty("JMSXDeliveryCount")).isEqualTo(3);
         assertThat(receive(again)).isEqualTo("b:1");
     }
 
     @Test
-    void consumersOfADeletedQueueHearOfIt() throws Exception {
+    void deletingAQueueFailsABlockedReceive() throws Exception {
         BlockingQueue<Exception> errors = new LinkedBlockingQueue<>();
         MessageConsumer consumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(queue);
         Thread receiver = new Thread(() -> {
@@ -405,7 +405,7 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
 
         broker.administration().deleteEndpoint(EndpointKind.QUEUE, queue.getQueueName());
 
-        assertThat(errors.poll(LONG, MILLISECONDS)).isInstanceOf(JMSException.class);
+        assertThat(errors.poll(TIMEOUT_MILLIS, MILLISECONDS)).isInstanceOf(JMSException.class);
     }
 
     @Test
@@ -417,13 +417,13 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     }
 
     @Test
-    void namesThatCannotBeAreRefused() {
+    void invalidDestinationNamesAreRejected() {
         assertThatThrownBy(() -> broker.createQueue("a*b")).isInstanceOf(BrokerException.class);
         assertThatThrownBy(() -> broker.createTopic("")).isInstanceOf(BrokerException.class);
     }
 
     @Test
-    void creatingAQueueTwiceGivesTheSame() throws JMSException {
+    void creatingAnExistingQueueReturnsItUnchanged() throws JMSException {
         put("a");
 
         assertThat(broker.createQueue(queue.getQueueName())).isEqualTo(queue);
@@ -438,11 +438,11 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
             EndpointSettings shared = EndpointSettings.clientCreated(EndpointKind.QUEUE)
                     .with(EndpointAttributes.ACCESS_TYPE, io.reprise.broker.model.endpoint.AccessType.NON_EXCLUSIVE);
             broker.administration().changeEndpoint(EndpointKind.QUEUE, queue.getQueueName(), shared, -1);
-            MessageConsumer one = session(Session.AUTO_ACKNOWLEDGE).createConsumer(queue);
-            MessageConsumer other =
+            MessageConsumer firstConsumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(queue);
+            MessageConsumer secondConsumer =
                     second.createSession(Session.AUTO_ACKNOWLEDGE).createConsumer(queue);
 
-            assertThat(List.of(receive(one), receive(other))).containsExactlyInAnyOrder("a:1", "b:1");
+            assertThat(List.of(receive(firstConsumer), receive(secondConsumer))).containsExactlyInAnyOrder("a:1", "b:1");
         }
     }
 

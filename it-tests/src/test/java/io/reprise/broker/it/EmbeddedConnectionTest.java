@@ -52,7 +52,7 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
 
         restart();
 
-        assertThat(heard.get(LONG, TimeUnit.MILLISECONDS).getErrorCode()).isEqualTo(ErrorCode.VPN_DOWN.slug());
+        assertThat(heard.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).getErrorCode()).isEqualTo(ErrorCode.VPN_DOWN.slug());
     }
 
     @Test
@@ -64,7 +64,7 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
 
             broker.broker().deleteVpn("doomed", -1);
 
-            assertThat(heard.get(LONG, TimeUnit.MILLISECONDS)).hasMessage("VPN 'doomed' was deleted");
+            assertThat(heard.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)).hasMessage("VPN 'doomed' was deleted");
         }
     }
 
@@ -79,7 +79,7 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
 
             put("a");
 
-            assertThat(refusal.get(LONG, TimeUnit.MILLISECONDS)).isInstanceOf(IllegalStateRuntimeException.class);
+            assertThat(refusal.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)).isInstanceOf(IllegalStateRuntimeException.class);
         }
         assertThat(broker.administration().endpoint(EndpointKind.QUEUE, temporary))
                 .isEmpty();
@@ -91,7 +91,7 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         String temporary = leakContext();
 
-        await().atMost(Duration.ofMillis(LONG)).untilAsserted(() -> {
+        await().atMost(Duration.ofMillis(TIMEOUT_MILLIS)).untilAsserted(() -> {
             System.gc();
             assertThat(broker.administration().endpoint(EndpointKind.QUEUE, temporary))
                     .isEmpty();
@@ -100,12 +100,12 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
                     .isSubsetOf(before);
         });
 
-        assertThat(left()).isEqualTo("a:2!");
+        assertThat(drainRemaining()).isEqualTo("a:2!");
     }
 
     private String leakContext() throws JMSException {
         JMSContext context = broker.connectionFactory().createContext(Session.CLIENT_ACKNOWLEDGE);
-        context.createConsumer(queue).receive(LONG);
+        context.createConsumer(queue).receive(TIMEOUT_MILLIS);
         context.createConsumer(broker.createTopic("leaked"));
         return context.createTemporaryQueue().getQueueName();
     }
@@ -118,7 +118,7 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
                 .createContext()
                 .createTemporaryQueue()
                 .getQueueName();
-        await().atMost(Duration.ofMillis(LONG)).until(() -> {
+        await().atMost(Duration.ofMillis(TIMEOUT_MILLIS)).until(() -> {
             System.gc();
             return broker.administration()
                     .endpoint(EndpointKind.QUEUE, temporary)
@@ -127,7 +127,7 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
 
         put("a");
 
-        assertThat(text(heard.get(LONG, TimeUnit.MILLISECONDS))).isEqualTo("a");
+        assertThat(text(heard.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))).isEqualTo("a");
     }
 
     @Test
@@ -141,7 +141,7 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
         try (JMSContext context = factory.createContext("ann", "right")) {
             context.createProducer().send(standard, "low").setPriority(9).send(standard, "high");
             context.createConsumer(standard);
-            assertThat(context.createConsumer(standard).receiveBody(String.class, LONG))
+            assertThat(context.createConsumer(standard).receiveBody(String.class, TIMEOUT_MILLIS))
                     .isEqualTo("high");
         }
     }

@@ -83,7 +83,7 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
             other.createProducer().setProperty("k", 3).send(topic, "not selected");
             other.createProducer().setDisableMessageID(true).setProperty("k", 2).send(topic, "other");
 
-            assertThat(consumer.receiveBody(String.class, LONG)).isEqualTo("other");
+            assertThat(consumer.receiveBody(String.class, TIMEOUT_MILLIS)).isEqualTo("other");
             assertThat(consumer.getMessageSelector()).isEqualTo("k = 1 OR k = 2");
         }
     }
@@ -100,7 +100,7 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
             later.createProducer().setDisableMessageID(true).send(topic, "own");
             other.createProducer().send(topic, "other");
 
-            assertThat(later.createDurableConsumer(topic, "s", null, true).receiveBody(String.class, LONG))
+            assertThat(later.createDurableConsumer(topic, "s", null, true).receiveBody(String.class, TIMEOUT_MILLIS))
                     .isEqualTo("other");
         }
     }
@@ -114,8 +114,8 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
 
             context.createProducer().send(topic, "a");
 
-            assertThat(first.receiveBody(String.class, LONG)).isEqualTo("a");
-            assertThat(second.receiveBody(String.class, LONG)).isEqualTo("a");
+            assertThat(first.receiveBody(String.class, TIMEOUT_MILLIS)).isEqualTo("a");
+            assertThat(second.receiveBody(String.class, TIMEOUT_MILLIS)).isEqualTo("a");
         }
     }
 
@@ -129,9 +129,9 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
                     .send(replies, "reply");
 
             JMSConsumer consumer = context.createConsumer(
-                    context.createConsumer(queue).receive(LONG).getJMSReplyTo());
+                    context.createConsumer(queue).receive(TIMEOUT_MILLIS).getJMSReplyTo());
 
-            assertThat(consumer.receiveBody(String.class, LONG)).isEqualTo("reply");
+            assertThat(consumer.receiveBody(String.class, TIMEOUT_MILLIS)).isEqualTo("reply");
             assertThatThrownBy(replies::delete).isInstanceOf(IllegalStateException.class);
         }
     }
@@ -151,10 +151,10 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
             context.createProducer().send(queue, context.createTextMessage());
             JMSConsumer consumer = context.createConsumer(queue);
 
-            assertThatThrownBy(() -> consumer.receiveBody(String.class, LONG))
+            assertThatThrownBy(() -> consumer.receiveBody(String.class, TIMEOUT_MILLIS))
                     .isInstanceOf(MessageFormatRuntimeException.class);
 
-            assertThat(shown(consumer.receive(LONG))).isEqualTo("null:1");
+            assertThat(describe(consumer.receive(TIMEOUT_MILLIS))).isEqualTo("null:1");
         }
     }
 
@@ -191,7 +191,7 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
             mayReturn.release();
             commit.get();
         }
-        assertThat(left()).isEqualTo("b:1 a:1");
+        assertThat(drainRemaining()).isEqualTo("b:1 a:1");
     }
 
     @Test
@@ -204,7 +204,7 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
             sibling.createProducer().send(queue, "a");
             assertThatThrownBy(first::createProducer).isInstanceOf(IllegalStateRuntimeException.class);
         }
-        assertThat(left()).isEqualTo("a:1");
+        assertThat(drainRemaining()).isEqualTo("a:1");
     }
 
     @Test
@@ -224,7 +224,7 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
 
         session.createProducer(queue).send(foreign);
 
-        StreamMessage received = (StreamMessage) session.createConsumer(queue).receive(LONG);
+        StreamMessage received = (StreamMessage) session.createConsumer(queue).receive(TIMEOUT_MILLIS);
         assertThat(received.readString()).isNull();
         assertThat(received.readInt()).isEqualTo(7);
     }

@@ -32,11 +32,11 @@ final class EmbeddedStressTest extends EmbeddedFixture {
     private static final int RECEIVERS = 6;
     private static final int MESSAGES = 250;
 
-    private final Map<String, Integer> presented = new ConcurrentHashMap<>();
-    private final Map<String, Integer> done = new ConcurrentHashMap<>();
+    private final Map<String, Integer> attempts = new ConcurrentHashMap<>();
+    private final Map<String, Integer> processed = new ConcurrentHashMap<>();
 
     @Test
-    void everyMessageIsDoneOnceAndEveryAttemptCounted() throws Exception {
+    void everyMessageIsProcessedOnceAndEveryAttemptIsCounted() throws Exception {
         EndpointSettings shared = EndpointSettings.clientCreated(EndpointKind.QUEUE)
                 .with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
         broker.administration().changeEndpoint(EndpointKind.QUEUE, queue.getQueueName(), shared, -1);
@@ -59,15 +59,15 @@ final class EmbeddedStressTest extends EmbeddedFixture {
             threads.shutdownNow();
         }
 
-        assertThat(done)
+        assertThat(processed)
                 .hasSize(SENDERS * MESSAGES)
                 .allSatisfy((text, times) -> assertThat(times).isOne());
         assertThat(statistics().spooledMsgCount()).isZero();
     }
 
     private Void send(int sender) throws JMSException {
-        try (Connection own = broker.connectionFactory().createConnection();
-                Session session = own.createSession(sender % 2 == 0, Session.AUTO_ACKNOWLEDGE)) {
+        try (Connection ownConnection = broker.connectionFactory().createConnection();
+                Session session = ownConnection.createSession(sender % 2 == 0, Session.AUTO_ACKNOWLEDGE)) {
             var producer = session.createProducer(queue);
             for (int i = 0; i < MESSAGES; i++) {
                 producer.send(session.createTextMessage(sender + "-" + i));
@@ -83,10 +83,10 @@ final class EmbeddedStressTest extends EmbeddedFixture {
      * Receives until all messages are processed. Rolls back some messages, and occasionally closes without committing.
      */
     private Void receive(Random random) throws JMSException {
-        while (done.size() < SENDERS * MESSAGES) {
-            try (Connection own = broker.connectionFactory().createConnection();
-                    Session session = own.createSession(Session.SESSION_TRANSACTED)) {
-                own.start();
+        while (processed.size() < SENDERS * MESSAGES) {
+            try (Connection ownConnection = broker.connectionFactory().createConnection();
+                    Session session = ownConnection.createSession(Session.SESSION_TRANSACTED)) {
+                ownConnection.start();
                 receiveSome(session, random);
             }
         }
@@ -95,23 +95,23 @@ final class EmbeddedStressTest extends EmbeddedFixture {
 
     private void receiveSome(Session session, Random random) throws JMSException {
         MessageConsumer consumer = session.createConsumer(queue);
-        for (int i = 0; i < 60 && done.size() < SENDERS * MESSAGES; i++) {
+        for (int i = 0; i < 60 && processed.size() < SENDERS * MESSAGES; i++) {
             Message message = consumer.receive(100);
             if (message == null) {
                 continue;
             }
             String text = text(message);
-            int attempt = presented.merge(text, 1, Integer::sum);
+            int attempt = attempts.merge(text, 1, Integer::sum);
             assertThat(message.getIntProperty("JMSXDeliveryCount")).as(text).isEqualTo(attempt);
             assertThat(message.getJMSRedelivered()).as(text).isEqualTo(attempt > 1);
-            int fate = random.nextInt(20);
-            if (fate == 0) {
+            int roll = random.nextInt(20);
+            if (roll == 0) {
                 return;
             }
-            if (fate < 4) {
+            if (roll < 4) {
                 session.rollback();
             } else {
-                done.merge(text, 1, Integer::sum);
+                processed.merge(text, 1, Integer::sum);
                 session.commit();
             }
         }

@@ -51,21 +51,21 @@ class EmbeddedTopicTest extends EmbeddedFixture {
         }
     }
 
-    private MessageConsumer live(String options) throws JMSException {
+    private MessageConsumer liveConsumer(String options) throws JMSException {
         return session.createConsumer(session.createTopic(topic + "?" + options));
     }
 
     /** Returns {@code TYPE text}, followed by {@code lost} if earlier messages were discarded. */
-    private static String told(Message message) throws JMSException {
+    private static String typeAndText(Message message) throws JMSException {
         return message.getStringProperty("JMS_Reprise_MessageType") + " " + text(message)
                 + (message.propertyExists("JMS_Reprise_Discarded") ? " lost" : "");
     }
 
     private static Message next(MessageConsumer consumer) throws JMSException {
-        return Objects.requireNonNull(consumer.receive(LONG), "no message came");
+        return Objects.requireNonNull(consumer.receive(TIMEOUT_MILLIS), "no message came");
     }
 
-    private static List<String> temporaries() {
+    private static List<String> temporaryEndpoints() {
         List<String> names = new ArrayList<>();
         for (EndpointKind kind : EndpointKind.values()) {
             broker.administration().endpoints(kind, "", 1_000).stream()
@@ -77,22 +77,22 @@ class EmbeddedTopicTest extends EmbeddedFixture {
     }
 
     @Test
-    void aReplyComesToATemporaryQueueAndTheQueueGoesWithItsConnection() throws JMSException {
+    void temporaryQueueReceivesRepliesAndIsDeletedWithItsConnection() throws JMSException {
         TemporaryQueue replies = session.createTemporaryQueue();
         TextMessage request = session.createTextMessage("ping");
         request.setJMSReplyTo(replies);
         session.createProducer(queue).send(request);
         try (Connection server = broker.connectionFactory().createConnection()) {
             server.start();
-            Session at = server.createSession();
-            Message asked = next(at.createConsumer(queue));
-            at.createProducer(asked.getJMSReplyTo()).send(at.createTextMessage("pong"));
+            Session serverSession = server.createSession();
+            Message receivedRequest = next(serverSession.createConsumer(queue));
+            serverSession.createProducer(receivedRequest.getJMSReplyTo()).send(serverSession.createTextMessage("pong"));
         }
 
         assertThat(receive(session.createConsumer(replies))).isEqualTo("pong:1");
         connection.close();
 
-        assertThat(temporaries()).isEmpty();
+        assertThat(temporaryEndpoints()).isEmpty();
         connect();
         Session later = session(Session.AUTO_ACKNOWLEDGE);
         assertThatThrownBy(() -> later.createProducer(later.createQueue(replies.getQueueName()))
@@ -101,7 +101,7 @@ class EmbeddedTopicTest extends EmbeddedFixture {
     }
 
     @Test
-    void aNonDurableConsumerGetsWhatItRolledBackAgain() throws JMSException {
+    void nonDurableConsumerGetsARolledBackMessageAgain() throws JMSException {
         Session transacted = session(Session.SESSION_TRANSACTED);
         MessageConsumer consumer = transacted.createConsumer(transacted.createTopic(topic));
         publish("a", false, false);
@@ -112,48 +112,48 @@ class EmbeddedTopicTest extends EmbeddedFixture {
         assertThat(receive(consumer)).isEqualTo("a:2");
         transacted.commit();
         consumer.close();
-        assertThat(temporaries()).isEmpty();
+        assertThat(temporaryEndpoints()).isEmpty();
     }
 
     @Test
     void sharedNonDurableConsumersGetEachMessageOnce() throws JMSException {
-        MessageConsumer one = session.createSharedConsumer(session.createTopic(topic), "s");
-        MessageConsumer other = session(Session.AUTO_ACKNOWLEDGE).createSharedConsumer(session.createTopic(topic), "s");
+        MessageConsumer firstConsumer = session.createSharedConsumer(session.createTopic(topic), "s");
+        MessageConsumer secondConsumer = session(Session.AUTO_ACKNOWLEDGE).createSharedConsumer(session.createTopic(topic), "s");
 
         publish("a", false, false);
         publish("b", false, false);
 
-        assertThat(List.of(text(next(one)), text(next(other)))).containsExactlyInAnyOrder("a", "b");
+        assertThat(List.of(text(next(firstConsumer)), text(next(secondConsumer)))).containsExactlyInAnyOrder("a", "b");
     }
 
     @Test
-    void aRestartLeavesNothingTemporaryBehind() throws JMSException {
+    void restartDeletesTemporaryEndpoints() throws JMSException {
         session.createTemporaryQueue();
         session.createConsumer(session.createTopic(topic));
-        assertThat(temporaries()).hasSize(2);
+        assertThat(temporaryEndpoints()).hasSize(2);
 
         restart();
 
-        assertThat(temporaries()).isEmpty();
+        assertThat(temporaryEndpoints()).isEmpty();
         connection.close();
         connect();
     }
 
     @Test
-    void aLiveConsumerGetsTheSnapshotThenWhatIsPublished() throws JMSException {
+    void liveConsumerGetsTheSnapshotThenUpdates() throws JMSException {
         publish("140", false, false);
         publish("141", true, false);
         publish("144", false, false);
-        MessageConsumer consumer = live("topicDelivery=direct");
+        MessageConsumer consumer = liveConsumer("topicDelivery=direct");
 
         Message snapshot = next(consumer);
         publish("142", true, false);
         Message update = next(consumer);
 
-        assertThat(told(snapshot)).isEqualTo("SNAPSHOT 141");
+        assertThat(typeAndText(snapshot)).isEqualTo("SNAPSHOT 141");
         assertThat(snapshot.getLongProperty("JMS_Reprise_Seq")).isEqualTo(2);
         assertThat(snapshot.getLongProperty("JMS_Reprise_HeadSeq")).isEqualTo(3);
-        assertThat(told(update)).isEqualTo("UPDATE 142");
+        assertThat(typeAndText(update)).isEqualTo("UPDATE 142");
         assertThat(update.getLongProperty("JMS_Reprise_Seq")).isEqualTo(4);
         assertThat(update.getLongProperty("JMS_Reprise_Epoch"))
                 .isEqualTo(snapshot.getLongProperty("JMS_Reprise_Epoch"));
@@ -165,66 +165,66 @@ class EmbeddedTopicTest extends EmbeddedFixture {
         publish("b", false, false);
         publish("c", false, false);
 
-        MessageConsumer consumer = live("history=2");
+        MessageConsumer consumer = liveConsumer("history=2");
 
-        assertThat(told(next(consumer))).isEqualTo("HISTORICAL b");
-        assertThat(told(next(consumer))).isEqualTo("HISTORICAL c");
+        assertThat(typeAndText(next(consumer))).isEqualTo("HISTORICAL b");
+        assertThat(typeAndText(next(consumer))).isEqualTo("HISTORICAL c");
         publish("d", false, false);
-        assertThat(told(next(consumer))).isEqualTo("UPDATE d");
+        assertThat(typeAndText(next(consumer))).isEqualTo("UPDATE d");
     }
 
     @Test
-    void whoReturnsWithAPositionGetsExactlyWhatItMissed() throws JMSException {
-        MessageConsumer first = live("snapshot=false");
+    void resumingFromAPositionRecoversExactlyTheMissedMessages() throws JMSException {
+        MessageConsumer first = liveConsumer("snapshot=false");
         publish("a", false, false);
-        Message seen = next(first);
+        Message lastReceived = next(first);
         first.close();
         publish("b", true, false);
         publish("c", false, false);
 
-        MessageConsumer again = live("epoch=" + seen.getLongProperty("JMS_Reprise_Epoch") + "&seq="
-                + seen.getLongProperty("JMS_Reprise_Seq"));
+        MessageConsumer again = liveConsumer("epoch=" + lastReceived.getLongProperty("JMS_Reprise_Epoch") + "&seq="
+                + lastReceived.getLongProperty("JMS_Reprise_Seq"));
 
-        assertThat(told(next(again))).isEqualTo("RECOVERED b");
-        assertThat(told(next(again))).isEqualTo("RECOVERED c");
+        assertThat(typeAndText(next(again))).isEqualTo("RECOVERED b");
+        assertThat(typeAndText(next(again))).isEqualTo("RECOVERED c");
         publish("d", false, false);
         Message update = next(again);
-        assertThat(told(update)).isEqualTo("UPDATE d");
+        assertThat(typeAndText(update)).isEqualTo("UPDATE d");
         assertThat(update.getStringProperty("JMS_Reprise_Recovery")).isEqualTo("DATA_SYNC");
     }
 
     @Test
-    void whoReturnsWithAnotherEpochGetsTheSnapshot() throws JMSException {
+    void resumingFromAnotherEpochGetsTheSnapshot() throws JMSException {
         publish("a", true, false);
-        MessageConsumer consumer = live("epoch=1&seq=1");
+        MessageConsumer consumer = liveConsumer("epoch=1&seq=1");
 
-        assertThat(told(next(consumer))).isEqualTo("SNAPSHOT a");
+        assertThat(typeAndText(next(consumer))).isEqualTo("SNAPSHOT a");
         publish("b", false, false);
         assertThat(next(consumer).getStringProperty("JMS_Reprise_Recovery")).isEqualTo("DATA_RESYNC");
     }
 
     /** A direct message is promoted for a queue, and a guaranteed message is demoted for a live subscriber. */
     @Test
-    void modesChangeOnTheWayAsTheTableSays() throws JMSException {
+    void deliveryModeIsPromotedForQueuesAndDemotedForLiveConsumers() throws JMSException {
         broker.administration().addSubscription(EndpointKind.QUEUE, queue.getQueueName(), TopicFilter.of(topic));
-        MessageConsumer live = live("snapshot=false");
-        MessageConsumer stored = session.createConsumer(queue);
+        MessageConsumer live = liveConsumer("snapshot=false");
+        MessageConsumer queueConsumer = session.createConsumer(queue);
         MessageProducer producer = session.createProducer(session.createTopic(topic));
 
         publish("direct", false, true);
-        assertMode(next(stored), "NON_PERSISTENT", DeliveryMode.NON_PERSISTENT);
+        assertMode(next(queueConsumer), "NON_PERSISTENT", DeliveryMode.NON_PERSISTENT);
         Message direct = next(live);
         assertMode(direct, "DIRECT", DeliveryMode.NON_PERSISTENT);
         assertThat(direct.getStringProperty("JMS_Reprise_QoS")).isEqualTo("STANDARD");
 
         producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
         producer.send(session.createTextMessage("non-persistent"));
-        assertMode(next(stored), "NON_PERSISTENT", DeliveryMode.NON_PERSISTENT);
+        assertMode(next(queueConsumer), "NON_PERSISTENT", DeliveryMode.NON_PERSISTENT);
         assertMode(next(live), "DIRECT", DeliveryMode.NON_PERSISTENT);
 
         producer.setDeliveryMode(DeliveryMode.PERSISTENT);
         producer.send(session.createTextMessage("persistent"));
-        assertMode(next(stored), "PERSISTENT", DeliveryMode.PERSISTENT);
+        assertMode(next(queueConsumer), "PERSISTENT", DeliveryMode.PERSISTENT);
         Message demoted = next(live);
         assertMode(demoted, "DIRECT", DeliveryMode.NON_PERSISTENT);
         assertThat(demoted.getStringProperty("JMS_Reprise_QoS")).isEqualTo("GUARANTEED");
@@ -238,7 +238,7 @@ class EmbeddedTopicTest extends EmbeddedFixture {
     }
 
     @Test
-    void inATransactionDirectIsAnErrorAndTheRestGoesOn() throws JMSException {
+    void directSendInATransactionFailsWithoutAbortingIt() throws JMSException {
         Session transacted = session(Session.SESSION_TRANSACTED);
         MessageProducer producer = transacted.createProducer(queue);
         TextMessage direct = transacted.createTextMessage("no");
@@ -251,12 +251,12 @@ class EmbeddedTopicTest extends EmbeddedFixture {
                 .isEqualTo("direct-in-transaction");
         transacted.commit();
 
-        assertThat(left()).isEqualTo("yes:1");
+        assertThat(drainRemaining()).isEqualTo("yes:1");
     }
 
     @Test
-    void oneProducersDirectMessagesComeInTheirPlaceBetweenItsGuaranteedOnes() throws JMSException {
-        MessageConsumer live = live("snapshot=false");
+    void directAndGuaranteedMessagesOfOneProducerStayInOrder() throws JMSException {
+        MessageConsumer live = liveConsumer("snapshot=false");
         for (int i = 0; i < 50; i++) {
             publish("m" + i, false, i % 2 == 1);
         }
@@ -267,40 +267,40 @@ class EmbeddedTopicTest extends EmbeddedFixture {
     }
 
     @Test
-    void aSelectorChoosesLive() throws JMSException {
+    void selectorFiltersLiveMessages() throws JMSException {
         MessageConsumer consumer = session.createConsumer(
                 session.createTopic(topic + "?topicDelivery=direct"), "JMS_Reprise_Retained = true");
         publish("a", false, false);
         publish("b", true, false);
 
-        assertThat(told(next(consumer))).isEqualTo("UPDATE b");
+        assertThat(typeAndText(next(consumer))).isEqualTo("UPDATE b");
     }
 
     @Test
-    void aListenerHearsLiveMessagesWhileNothingWaits() throws Exception {
-        CompletableFuture<String> heard = new CompletableFuture<>();
-        live("topicDelivery=direct").setMessageListener(message -> {
+    void messageListenerReceivesLiveMessages() throws Exception {
+        CompletableFuture<String> received = new CompletableFuture<>();
+        liveConsumer("topicDelivery=direct").setMessageListener(message -> {
             try {
-                heard.complete(told(message));
+                received.complete(typeAndText(message));
             } catch (JMSException e) {
-                heard.completeExceptionally(e);
+                received.completeExceptionally(e);
             }
         });
 
         publish("a", false, true);
 
-        assertThat(heard.get(LONG, TimeUnit.MILLISECONDS)).isEqualTo("UPDATE a");
+        assertThat(received.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)).isEqualTo("UPDATE a");
     }
 
     /** Tests the transition to live messages: a snapshot, then every later sequence number exactly once. */
     @Test
-    void whoComesWhileAPublisherRunsAtFullSpeedMissesNothingAndGetsNothingTwice() throws Exception {
+    void subscribingUnderLoadCausesNoGapsOrDuplicates() throws Exception {
         AtomicBoolean running = new AtomicBoolean(true);
         publish("0", true, false);
         CompletableFuture<Void> publishing = CompletableFuture.runAsync(() -> publishWhile(running));
         try {
             for (int round = 0; round < 20; round++) {
-                try (MessageConsumer consumer = live("topicDelivery=direct")) {
+                try (MessageConsumer consumer = liveConsumer("topicDelivery=direct")) {
                     Message snapshot = next(consumer);
                     assertThat(snapshot.getStringProperty("JMS_Reprise_MessageType"))
                             .isEqualTo("SNAPSHOT");
@@ -315,16 +315,16 @@ class EmbeddedTopicTest extends EmbeddedFixture {
             }
         } finally {
             running.set(false);
-            publishing.get(LONG, TimeUnit.MILLISECONDS);
+            publishing.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
     private void publishWhile(AtomicBoolean running) {
-        try (Connection own = broker.connectionFactory().createConnection();
-                Session of = own.createSession()) {
-            MessageProducer producer = of.createProducer(of.createTopic(topic));
+        try (Connection ownConnection = broker.connectionFactory().createConnection();
+                Session ownSession = ownConnection.createSession()) {
+            MessageProducer producer = ownSession.createProducer(ownSession.createTopic(topic));
             for (int i = 1; running.get(); i++) {
-                TextMessage message = of.createTextMessage("" + i);
+                TextMessage message = ownSession.createTextMessage("" + i);
                 message.setBooleanProperty("JMS_Reprise_Retained", true);
                 producer.send(message);
             }

@@ -26,7 +26,7 @@ final class EmbeddedXaTest extends EmbeddedFixture {
         try (XAJMSContext context = factory().createXAContext()) {
             XAResource resource = context.getXAResource();
             resource.start(xid, XAResource.TMNOFLAGS);
-            assertThat(context.createConsumer(queue).receiveBody(String.class, LONG))
+            assertThat(context.createConsumer(queue).receiveBody(String.class, TIMEOUT_MILLIS))
                     .isEqualTo("in");
             context.createProducer().send(queue, "out");
             resource.end(xid, XAResource.TMSUCCESS);
@@ -40,7 +40,7 @@ final class EmbeddedXaTest extends EmbeddedFixture {
             context.getXAResource().commit(prepared[0], false);
         }
 
-        assertThat(left()).isEqualTo("out:1");
+        assertThat(drainRemaining()).isEqualTo("out:1");
     }
 
     @Test
@@ -60,7 +60,7 @@ final class EmbeddedXaTest extends EmbeddedFixture {
             enlisted.getXAResource().rollback(xid);
         }
 
-        assertThat(left()).isEqualTo("in:2! kept:1");
+        assertThat(drainRemaining()).isEqualTo("in:2! kept:1");
     }
 
     @Test
@@ -88,7 +88,7 @@ final class EmbeddedXaTest extends EmbeddedFixture {
             resource.end(next, XAResource.TMSUCCESS);
             resource.commit(next, true);
         }
-        assertThat(left()).isEqualTo("in:1 next:1");
+        assertThat(drainRemaining()).isEqualTo("in:1 next:1");
     }
 
     private static XAConnectionFactory factory() {

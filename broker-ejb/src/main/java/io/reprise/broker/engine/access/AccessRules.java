@@ -38,30 +38,30 @@ record AccessRules(
             new AccessRules(true, true, true, new TopicRule(true, List.of()), new TopicRule(true, List.of()));
 
     static AccessRules of(ObjectDirectory objects, ClientIdentity client) {
-        AttributeValues user = user(objects, client.username());
+        AttributeValues user = userSettings(objects, client.username());
         String profile = user.get(ClientUsernameAttributes.ACL_PROFILE);
-        AttributeValues rules = values(objects, ObjectName.of(ObjectKind.ACL_PROFILE, profile));
+        AttributeValues profileSettings = settingsOf(objects, ObjectName.of(ObjectKind.ACL_PROFILE, profile));
         return new AccessRules(
                 user.get(ClientUsernameAttributes.ENABLED),
-                mayConnect(rules, objects.of(ObjectKind.CLIENT_CONNECT_EXCEPTION, profile), client.address()),
+                mayConnect(profileSettings, objects.list(ObjectKind.CLIENT_CONNECT_EXCEPTION, profile), client.address()),
                 user.get(ClientUsernameAttributes.PERMISSION_OVERRIDE),
-                rule(
-                        rules.get(AclProfileAttributes.PUBLISH),
-                        objects.of(ObjectKind.PUBLISH_TOPIC_EXCEPTION, profile),
+                topicRule(
+                        profileSettings.get(AclProfileAttributes.PUBLISH),
+                        objects.list(ObjectKind.PUBLISH_TOPIC_EXCEPTION, profile),
                         client.username()),
-                rule(
-                        rules.get(AclProfileAttributes.SUBSCRIBE),
-                        objects.of(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, profile),
+                topicRule(
+                        profileSettings.get(AclProfileAttributes.SUBSCRIBE),
+                        objects.list(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, profile),
                         client.username()));
     }
 
-    private static AttributeValues user(ObjectDirectory objects, String username) {
-        ObjectView known = objects.find(ObjectName.of(ObjectKind.CLIENT_USERNAME, username));
-        if (known != null) {
-            return known.values();
+    private static AttributeValues userSettings(ObjectDirectory objects, String username) {
+        ObjectView existing = objects.find(ObjectName.of(ObjectKind.CLIENT_USERNAME, username));
+        if (existing != null) {
+            return existing.values();
         }
         if (username.equals(ClientIdentity.DEFAULT_USERNAME)) {
-            return values(objects, ObjectName.of(ObjectKind.CLIENT_USERNAME, username));
+            return settingsOf(objects, ObjectName.of(ObjectKind.CLIENT_USERNAME, username));
         }
         return ObjectKind.CLIENT_USERNAME.attributes().defaults().with(ClientUsernameAttributes.ENABLED, true);
     }
@@ -70,28 +70,28 @@ record AccessRules(
      * Returns an object's settings. Falls back to the initial settings of a built-in object that has not been created
      * yet, and then to the defaults.
      */
-    private static AttributeValues values(ObjectDirectory objects, ObjectName name) {
-        @Nullable ObjectView known = objects.find(name);
-        return known != null
-                ? known.values()
-                : ObjectReferences.permanent(0).stream()
+    private static AttributeValues settingsOf(ObjectDirectory objects, ObjectName name) {
+        @Nullable ObjectView existing = objects.find(name);
+        return existing != null
+                ? existing.values()
+                : ObjectReferences.builtInObjects(0).stream()
                         .filter(object -> object.name().equals(name))
                         .findFirst()
                         .map(ObjectView::values)
                         .orElseGet(() -> name.kind().attributes().defaults());
     }
 
-    private static boolean mayConnect(AttributeValues rules, Collection<ObjectView> exceptions, String address) {
-        boolean allowed = rules.get(AclProfileAttributes.CONNECT) == DefaultAction.ALLOW;
+    private static boolean mayConnect(AttributeValues profileSettings, Collection<ObjectView> exceptions, String address) {
+        boolean allowed = profileSettings.get(AclProfileAttributes.CONNECT) == DefaultAction.ALLOW;
         return allowed
                 != exceptions.stream()
                         .anyMatch(exception ->
                                 AddressRange.of(exception.name().name()).contains(address));
     }
 
-    private static TopicRule rule(DefaultAction action, Collection<ObjectView> exceptions, String username) {
+    private static TopicRule topicRule(DefaultAction action, Collection<ObjectView> exceptions, String username) {
         List<TopicFilter> filters = exceptions.stream()
-                .map(exception -> filter(exception.name().name(), username))
+                .map(exception -> exceptionFilter(exception.name().name(), username))
                 .filter(Objects::nonNull)
                 .toList();
         return new TopicRule(action == DefaultAction.ALLOW, filters);
@@ -101,7 +101,7 @@ record AccessRules(
      * Builds an exception's filter, substituting the username. Returns null if the filter can match no topic, because
      * the username is not a single literal level or the result is too long.
      */
-    private static @Nullable TopicFilter filter(String text, String username) {
+    private static @Nullable TopicFilter exceptionFilter(String text, String username) {
         String[] levels = text.split("/", -1);
         for (int level = 0; level < levels.length; level++) {
             if (levels[level].equals(USERNAME_VARIABLE)) {
@@ -113,7 +113,7 @@ record AccessRules(
         }
         try {
             return TopicFilter.ofDirectSubscriber(String.join("/", levels));
-        } catch (BrokerException noFilter) {
+        } catch (BrokerException invalidFilter) {
             return null;
         }
     }

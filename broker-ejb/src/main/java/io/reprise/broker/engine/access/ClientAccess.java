@@ -22,10 +22,10 @@ public final class ClientAccess {
 
     private final String vpn;
     private final ClientIdentity client;
-    private volatile @Nullable Known known;
+    private volatile @Nullable CachedRules cachedRules;
 
     /** Computed rules, with the directory and the generation that they were computed from. */
-    private record Known(ObjectDirectory objects, long generation, AccessRules rules) {}
+    private record CachedRules(ObjectDirectory objects, long generation, AccessRules rules) {}
 
     public ClientAccess(String vpn, ClientIdentity client) {
         this.vpn = vpn;
@@ -40,12 +40,12 @@ public final class ClientAccess {
         if (client.administrator()) {
             return AccessRules.UNRESTRICTED;
         }
-        Known last = known;
-        if (last == null || last.objects != objects || last.generation != objects.generation()) {
-            last = objects.whole(() -> new Known(objects, objects.generation(), AccessRules.of(objects, client)));
-            known = last;
+        CachedRules cached = cachedRules;
+        if (cached == null || cached.objects != objects || cached.generation != objects.generation()) {
+            cached = objects.readConsistently(() -> new CachedRules(objects, objects.generation(), AccessRules.of(objects, client)));
+            cachedRules = cached;
         }
-        return last.rules;
+        return cached.rules;
     }
 
     /**
@@ -63,14 +63,14 @@ public final class ClientAccess {
             }
 
             @Override
-            public @Nullable BrokerException refusal(EndpointDirectory now, TopicName topic) {
-                boolean same = now.objects() == objects && objects.generation() == generation && now.vpn() == config;
-                return same ? null : ClientAccess.this.refusal(now, topic);
+            public @Nullable BrokerException recheck(EndpointDirectory currentDirectory, TopicName topic) {
+                boolean unchanged = currentDirectory.objects() == objects && objects.generation() == generation && currentDirectory.vpn() == config;
+                return unchanged ? null : ClientAccess.this.checkSend(currentDirectory, topic);
             }
         };
     }
 
-    private @Nullable BrokerException refusal(EndpointDirectory directory, TopicName topic) {
+    private @Nullable BrokerException checkSend(EndpointDirectory directory, TopicName topic) {
         try {
             requireSend(directory, topic);
             return null;
@@ -84,10 +84,10 @@ public final class ClientAccess {
      *     disabled
      */
     public void requireConnect(EndpointDirectory directory) {
-        connected(directory);
+        requireConnectAndGetRules(directory);
     }
 
-    private AccessRules connected(EndpointDirectory directory) {
+    private AccessRules requireConnectAndGetRules(EndpointDirectory directory) {
         if (this == MANAGEMENT) {
             return AccessRules.UNRESTRICTED;
         }
@@ -125,7 +125,7 @@ public final class ClientAccess {
 
     /** @throws BrokerException {@code ACCESS_DENIED} */
     public void requirePublish(EndpointDirectory directory, TopicName topic) {
-        if (!connected(directory).publish().allows(topic)) {
+        if (!requireConnectAndGetRules(directory).publish().allows(topic)) {
             throw denied(
                     "publishing",
                     "topic '" + topic.text() + "'",
@@ -135,9 +135,9 @@ public final class ClientAccess {
 
     /** @throws BrokerException {@code ACCESS_DENIED} unless the client may subscribe to the topic */
     public void requireRead(EndpointDirectory directory, TopicName topic) {
-        AccessRules rules = connected(directory);
+        AccessRules rules = requireConnectAndGetRules(directory);
         if (topic.text().startsWith(TopicName.RESERVED_PREFIX)) {
-            requireReserved(topic.text());
+            requireReservedTopicAccess(topic.text());
         } else if (!rules.subscribe().allows(topic)) {
             throw denied(
                     "reading",
@@ -151,9 +151,9 @@ public final class ClientAccess {
      *     matches
      */
     public void requireSubscribe(EndpointDirectory directory, TopicFilter filter) {
-        AccessRules rules = connected(directory);
+        AccessRules rules = requireConnectAndGetRules(directory);
         if (filter.text().startsWith(TopicName.RESERVED_PREFIX)) {
-            requireReserved(filter.text());
+            requireReservedTopicAccess(filter.text());
         } else if (!rules.subscribe().allowsAll(filter)) {
             throw denied(
                     "subscribing",
@@ -166,7 +166,7 @@ public final class ClientAccess {
      * Reserved topics carry the messages sent to queues, so reading them would bypass endpoint permissions. No ACL
      * profile allows it.
      */
-    private void requireReserved(String text) {
+    private void requireReservedTopicAccess(String text) {
         if (!client.administrator() && !TemporaryTopicNames.belongsTo(text, client.username())) {
             throw denied(
                     "subscribing",
@@ -178,7 +178,7 @@ public final class ClientAccess {
 
     /** @throws BrokerException {@code ACCESS_DENIED} unless the client may consume from the queue or send to it */
     public void requireDeadLetterTarget(EndpointDirectory directory, EndpointConfig queue) {
-        if (!owns(directory, queue) && !queue.settings().permission().includes(Permission.CONSUME)) {
+        if (!hasOwnerRights(directory, queue) && !queue.settings().permission().includes(Permission.CONSUME)) {
             requirePublish(directory, TopicName.queueTopic(queue.name()));
         }
     }
@@ -187,12 +187,12 @@ public final class ClientAccess {
      * @throws BrokerException {@code ACCESS_DENIED} unless the client has owner rights, or the endpoint grants the
      *     permission to other clients
      */
-    public void requirePermission(EndpointDirectory directory, EndpointConfig endpoint, Permission wanted) {
-        if (!owns(directory, endpoint) && !endpoint.settings().permission().includes(wanted)) {
+    public void requirePermission(EndpointDirectory directory, EndpointConfig endpoint, Permission required) {
+        if (!hasOwnerRights(directory, endpoint) && !endpoint.settings().permission().includes(required)) {
             throw denied(
                     "using " + endpoint.label(),
                     "permission " + endpoint.settings().permission().sempName(),
-                    "its owner, or permission " + wanted.sempName() + " or more");
+                    "its owner, or permission " + required.sempName() + " or more");
         }
     }
 
@@ -201,7 +201,7 @@ public final class ClientAccess {
      *     endpoints
      */
     public void requireOwner(EndpointDirectory directory, EndpointConfig endpoint) {
-        if (!owns(directory, endpoint)) {
+        if (!hasOwnerRights(directory, endpoint)) {
             throw denied(
                     "changing settings of " + endpoint.label(),
                     "owner '" + endpoint.settings().owner() + "'",
@@ -216,15 +216,15 @@ public final class ClientAccess {
         }
     }
 
-    private boolean owns(EndpointDirectory directory, EndpointConfig endpoint) {
-        return connected(directory).overridesPermissions()
+    private boolean hasOwnerRights(EndpointDirectory directory, EndpointConfig endpoint) {
+        return requireConnectAndGetRules(directory).overridesPermissions()
                 || endpoint.settings().owner().equals(client.username());
     }
 
-    private BrokerException denied(String what, String actual, String allowed) {
+    private BrokerException denied(String action, String actual, String allowed) {
         return BrokerException.refused(
                 ErrorCode.ACCESS_DENIED,
-                what + " as '" + client.username() + "' in VPN '" + vpn + "'",
+                action + " as '" + client.username() + "' in VPN '" + vpn + "'",
                 actual,
                 allowed);
     }

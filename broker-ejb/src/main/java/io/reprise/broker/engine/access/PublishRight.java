@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface PublishRight {
     /** Allows every publish. */
-    PublishRight UNBOUND = (now, topic) -> null;
+    PublishRight UNRESTRICTED = (directory, topic) -> null;
 
     /** Returns the publisher's username; {@code default} for a client without credentials. */
     default String username() {
@@ -25,5 +25,5 @@ public interface PublishRight {
      * committer thread.
      */
     @Nullable
-    BrokerException refusal(EndpointDirectory now, TopicName topic);
+    BrokerException recheck(EndpointDirectory directory, TopicName topic);
 }

@@ -6,7 +6,7 @@ package io.reprise.broker.engine.access;
  */
 public interface Revocable {
     /** Returns whether the resource has ended, and so no longer needs checking. */
-    boolean isOver();
+    boolean hasEnded();
 
     /** Ends the resource because its client has lost the permission. */
     void revoke(String reason);

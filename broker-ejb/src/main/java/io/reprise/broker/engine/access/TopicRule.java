@@ -12,43 +12,43 @@ import java.util.concurrent.ConcurrentHashMap;
  * results are cached.
  */
 final class TopicRule {
-    private static final int KEPT_ANSWERS = 1_024;
+    private static final int MAX_CACHED_RESULTS = 1_024;
 
-    private final boolean allowed;
+    private final boolean allowedByDefault;
     private final List<TopicFilter> exceptions;
-    private final Map<String, Boolean> answers = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> resultCache = new ConcurrentHashMap<>();
 
     /**
      * Creates a rule.
      *
      * @param allowedByDefault the result for topics that match no exception; the other topics get the opposite result
      */
-    TopicRule(boolean allowed, List<TopicFilter> exceptions) {
-        this.allowed = allowed;
+    TopicRule(boolean allowedByDefault, List<TopicFilter> exceptions) {
+        this.allowedByDefault = allowedByDefault;
         this.exceptions = List.copyOf(exceptions);
     }
 
     /** Returns whether the topic is allowed. */
     boolean allows(TopicName topic) {
         if (exceptions.isEmpty()) {
-            return allowed;
+            return allowedByDefault;
         }
-        Boolean known = answers.get(topic.text());
-        if (known != null) {
-            return known;
+        Boolean cached = resultCache.get(topic.text());
+        if (cached != null) {
+            return cached;
         }
-        boolean answer = allowed != exceptions.stream().anyMatch(exception -> exception.matches(topic));
-        if (answers.size() >= KEPT_ANSWERS) {
-            answers.clear();
+        boolean result = allowedByDefault != exceptions.stream().anyMatch(exception -> exception.matches(topic));
+        if (resultCache.size() >= MAX_CACHED_RESULTS) {
+            resultCache.clear();
         }
-        answers.put(topic.text(), answer);
-        return answer;
+        resultCache.put(topic.text(), result);
+        return result;
     }
 
     /** Returns whether every topic that the filter matches is allowed. */
     boolean allowsAll(TopicFilter filter) {
-        return allowed
-                ? exceptions.stream().noneMatch(exception -> FilterRelation.meet(exception, filter))
+        return allowedByDefault
+                ? exceptions.stream().noneMatch(exception -> FilterRelation.overlap(exception, filter))
                 : exceptions.stream().anyMatch(exception -> FilterRelation.covers(exception, filter));
     }
 }

@@ -42,7 +42,7 @@ public final class ConfigurationDraft {
     private final List<Runnable> checks = new ArrayList<>();
     private long nextEndpointId;
     private @Nullable VpnConfig changedVpn;
-    private @Nullable Difference<ReplayLogConfig> log;
+    private @Nullable Difference<ReplayLogConfig> replayLogChange;
 
     private record EndpointKey(EndpointKind kind, String name) {}
 
@@ -83,7 +83,7 @@ public final class ConfigurationDraft {
                 1,
                 now,
                 List.of()));
-        ObjectReferences.permanent(now).forEach(directory.objects()::put);
+        ObjectReferences.builtInObjects(now).forEach(directory.objects()::put);
         return new ConfigurationDraft(vpn, directory, new RoutingTable(), new VpnState(), now);
     }
 
@@ -99,10 +99,10 @@ public final class ConfigurationDraft {
     }
 
     /** Like {@link #commit}, but returns the step's result, which later changes by other callers do not affect. */
-    public static <T> T committed(VpnCore core, Function<ConfigurationDraft, T> step) {
-        AtomicReference<@Nullable T> made = new AtomicReference<>();
-        commit(core, draft -> made.set(step.apply(draft)));
-        return Objects.requireNonNull(made.get());
+    public static <T> T commitAndGet(VpnCore core, Function<ConfigurationDraft, T> step) {
+        AtomicReference<@Nullable T> result = new AtomicReference<>();
+        commit(core, draft -> result.set(step.apply(draft)));
+        return Objects.requireNonNull(result.get());
     }
 
     String vpn() {
@@ -133,15 +133,15 @@ public final class ConfigurationDraft {
      */
     @Nullable
     EndpointConfig endpoint(EndpointKind kind, String name) {
-        boolean undelivered = kind == EndpointKind.QUEUE && name.equals(EndpointName.UNDELIVERED);
+        boolean isAlias = kind == EndpointKind.QUEUE && name.equals(EndpointName.UNDELIVERED);
         Difference<EndpointConfig> difference =
-                endpoints.get(new EndpointKey(kind, undelivered ? DeadMessageQueues.DEFAULT : name));
+                endpoints.get(new EndpointKey(kind, isAlias ? DeadMessageQueues.DEFAULT : name));
         return difference == null ? directory.byName(kind, name) : difference.after();
     }
 
     /** Returns the runtime state of an endpoint; null if it has none, as for a new endpoint. */
     @Nullable
-    EndpointState messages(EndpointConfig endpoint) {
+    EndpointState endpointState(EndpointConfig endpoint) {
         return state.endpoint(endpoint.id());
     }
 
@@ -151,24 +151,24 @@ public final class ConfigurationDraft {
 
     void put(EndpointConfig after) {
         EndpointKey key = new EndpointKey(after.kind(), after.name());
-        endpoints.merge(key, new Difference<>(directory.byId(after.id()), after), (old, changed) -> old.to(after));
+        endpoints.merge(key, new Difference<>(directory.byId(after.id()), after), (old, changed) -> old.withAfter(after));
     }
 
     /**
      * Removes an endpoint. It need not be in the directory, which omits temporary endpoints left over from an earlier
      * ownership epoch.
      */
-    void remove(EndpointConfig gone) {
-        endpoints.put(new EndpointKey(gone.kind(), gone.name()), new Difference<>(gone, null));
+    void remove(EndpointConfig removed) {
+        endpoints.put(new EndpointKey(removed.kind(), removed.name()), new Difference<>(removed, null));
     }
 
     @Nullable
     ReplayLogConfig replayLog() {
-        return log == null ? directory.replayLog() : log.after();
+        return replayLogChange == null ? directory.replayLog() : replayLogChange.after();
     }
 
     void putReplayLog(@Nullable ReplayLogConfig after) {
-        log = new Difference<>(directory.replayLog(), after);
+        replayLogChange = new Difference<>(directory.replayLog(), after);
     }
 
     VpnConfig vpnConfig() {
@@ -180,7 +180,7 @@ public final class ConfigurationDraft {
     }
 
     /** Adds a check that runs after all steps. The check throws {@link BrokerException} if it fails. */
-    void check(Runnable check) {
+    void deferCheck(Runnable check) {
         checks.add(check);
     }
 
@@ -200,24 +200,24 @@ public final class ConfigurationDraft {
     }
 
     private void requireRoomForSubscriptions() {
-        int more = 0;
+        int addedSubscriptions = 0;
         for (Difference<EndpointConfig> each : endpoints.values()) {
-            more += subscriptions(each.after()) - subscriptions(each.before());
+            addedSubscriptions += subscriptionCount(each.after()) - subscriptionCount(each.before());
         }
-        if (more > 0) {
-            routing.requireRoomFor(more);
+        if (addedSubscriptions > 0) {
+            routing.requireRoomFor(addedSubscriptions);
         }
     }
 
-    private static int subscriptions(@Nullable EndpointConfig endpoint) {
+    private static int subscriptionCount(@Nullable EndpointConfig endpoint) {
         return endpoint == null ? 0 : endpoint.subscriptions().size();
     }
 
     /** Estimates the number of rows that the change writes. */
-    int rows() {
-        int rows = objects.rows();
+    int estimatedRows() {
+        int rows = objects.rowCount();
         for (Difference<EndpointConfig> each : endpoints.values()) {
-            rows += 1 + Math.abs(subscriptions(each.after()) - subscriptions(each.before()));
+            rows += 1 + Math.abs(subscriptionCount(each.after()) - subscriptionCount(each.before()));
         }
         return rows;
     }
@@ -237,11 +237,11 @@ public final class ConfigurationDraft {
             parts.add(new ConfigurationPlan(
                     List.of(), writes -> writes.update(vpnAfter.row()), () -> directory.put(vpnAfter)));
         }
-        if (log != null) {
-            parts.add(new ReplayLogDifference(vpn, directory).plan(log, state, nowMillis));
+        if (replayLogChange != null) {
+            parts.add(new ReplayLogChangePlanner(vpn, directory).plan(replayLogChange, state, nowMillis));
         }
-        EndpointDifference differing = new EndpointDifference(core);
-        endpoints.values().forEach(each -> parts.add(differing.plan(each, state, nowMillis)));
+        EndpointChangePlanner endpointPlanner = new EndpointChangePlanner(core);
+        endpoints.values().forEach(each -> parts.add(endpointPlanner.plan(each, state, nowMillis)));
         if (!endpoints.isEmpty()) {
             parts.add(new ConfigurationPlan(
                     List.of(), writes -> {}, () -> core.dispatch().releaseHeld()));

@@ -33,7 +33,7 @@ public final class DeadMessageQueues {
                 .with(EndpointAttributes.DEAD_MSG_QUEUE, "");
     }
 
-    static void refuseDeletion(EndpointConfig endpoint) {
+    static void requireDeletable(EndpointConfig endpoint) {
         if (endpoint.kind() == EndpointKind.QUEUE && endpoint.name().equals(DEFAULT)) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED, endpoint.label() + " is the VPN's dead message queue and can't be deleted");
@@ -59,28 +59,28 @@ public final class DeadMessageQueues {
             return;
         }
         String label = "deadMsgQueue of " + EndpointConfig.label(kind, name);
-        Set<String> passed = new LinkedHashSet<>();
+        Set<String> visited = new LinkedHashSet<>();
         if (kind == EndpointKind.QUEUE) {
-            passed.add(name);
+            visited.add(name);
         }
         EndpointConfig next = queues.apply(target.get().text());
-        String sought = target.get().text();
-        if (next == null && !passed.contains(sought)) {
+        String targetName = target.get().text();
+        if (next == null && !visited.contains(targetName)) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, label, "'" + sought + "', which does not exist", "a queue, or empty");
+                    ErrorCode.INVALID_PARAMETER, label, "'" + targetName + "', which does not exist", "a queue, or empty");
         }
         while (true) {
-            String at = next == null ? sought : next.name();
-            if (!passed.add(at)) {
+            String currentName = next == null ? targetName : next.name();
+            if (!visited.add(currentName)) {
                 throw BrokerException.refused(
                         ErrorCode.INVALID_PARAMETER,
                         label,
-                        String.join(" -> ", passed) + " -> " + at,
+                        String.join(" -> ", visited) + " -> " + currentName,
                         "dead message queues that do not form a cycle");
             }
-            Optional<EndpointName> further =
+            Optional<EndpointName> nextTarget =
                     next == null ? Optional.empty() : next.settings().deadMsgQueue();
-            next = further.isEmpty() ? null : queues.apply(further.get().text());
+            next = nextTarget.isEmpty() ? null : queues.apply(nextTarget.get().text());
             if (next == null) {
                 return;
             }

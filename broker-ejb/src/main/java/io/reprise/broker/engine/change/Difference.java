@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param after the new value; null if the object is deleted
  */
 record Difference<T>(@Nullable T before, @Nullable T after) {
-    Difference<T> to(@Nullable T other) {
-        return new Difference<>(before, other);
+    Difference<T> withAfter(@Nullable T newAfter) {
+        return new Difference<>(before, newAfter);
     }
 }

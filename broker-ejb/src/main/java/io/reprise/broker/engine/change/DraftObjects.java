@@ -32,28 +32,28 @@ final class DraftObjects implements ObjectLookup {
     }
 
     @Override
-    public Collection<ObjectView> of(ObjectKind kind, String parent) {
-        Map<ObjectName, ObjectView> there = new TreeMap<>();
-        directory.of(kind, parent).forEach(object -> there.put(object.name(), object));
+    public Collection<ObjectView> list(ObjectKind kind, String parent) {
+        Map<ObjectName, ObjectView> result = new TreeMap<>();
+        directory.list(kind, parent).forEach(object -> result.put(object.name(), object));
         differences.forEach((name, difference) -> {
             ObjectView after = difference.after();
             if (after == null) {
-                there.remove(name);
+                result.remove(name);
             } else if (name.kind() == kind && name.parent().equals(parent)) {
-                there.put(name, after);
+                result.put(name, after);
             }
         });
-        return there.values();
+        return result.values();
     }
 
     /**
      * @param after the new value; null to delete the object
      */
     void put(ObjectName name, @Nullable ObjectView after) {
-        differences.merge(name, new Difference<>(directory.find(name), after), (old, changed) -> old.to(after));
+        differences.merge(name, new Difference<>(directory.find(name), after), (old, changed) -> old.withAfter(after));
     }
 
-    int rows() {
+    int rowCount() {
         return differences.size();
     }
 
@@ -63,22 +63,22 @@ final class DraftObjects implements ObjectLookup {
         return new ConfigurationPlan(
                 List.of(),
                 writes -> all.forEach(difference -> write(writes, difference)),
-                () -> directory.change(() -> differences.forEach(this::takeOver)));
+                () -> directory.updateAtomically(() -> differences.forEach(this::applyToDirectory)));
     }
 
     private void write(ConfigurationWrites writes, Difference<ObjectView> difference) {
         ObjectView before = difference.before();
         ObjectView after = difference.after();
         if (after == null && before != null) {
-            writes.delete(ObjectRows.row(vpn, before));
+            writes.delete(ObjectRows.toEntity(vpn, before));
         } else if (after != null && before == null) {
-            writes.insert(ObjectRows.row(vpn, after));
+            writes.insert(ObjectRows.toEntity(vpn, after));
         } else if (after != null) {
-            writes.update(ObjectRows.row(vpn, after));
+            writes.update(ObjectRows.toEntity(vpn, after));
         }
     }
 
-    private void takeOver(ObjectName name, Difference<ObjectView> difference) {
+    private void applyToDirectory(ObjectName name, Difference<ObjectView> difference) {
         ObjectView after = difference.after();
         if (after == null) {
             directory.remove(name);

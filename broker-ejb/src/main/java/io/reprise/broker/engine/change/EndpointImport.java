@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.change;
 
-import io.reprise.broker.engine.change.ImportNotes.Subject;
+import io.reprise.broker.engine.change.ImportPlanBuilder.ChangeTarget;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.definition.AttributeChange;
@@ -23,25 +23,25 @@ import java.util.TreeSet;
  */
 final class EndpointImport {
     private final ConfigurationDraft draft;
-    private final VpnDefinition wanted;
+    private final VpnDefinition definition;
     private final ImportOptions options;
-    private final ImportNotes notes;
+    private final ImportPlanBuilder planBuilder;
     private final EndpointSteps steps;
 
-    EndpointImport(ConfigurationDraft draft, VpnDefinition wanted, ImportOptions options, ImportNotes notes) {
+    EndpointImport(ConfigurationDraft draft, VpnDefinition definition, ImportOptions options, ImportPlanBuilder planBuilder) {
         this.draft = draft;
-        this.wanted = wanted;
+        this.definition = definition;
         this.options = options;
-        this.notes = notes;
+        this.planBuilder = planBuilder;
         this.steps = new EndpointSteps(draft);
     }
 
     void run() {
         for (EndpointKind kind : EndpointKind.values()) {
-            List<EndpointDefinition> ofKind = wanted.endpoints().stream()
+            List<EndpointDefinition> ofKind = definition.endpoints().stream()
                     .filter(endpoint -> endpoint.kind() == kind)
                     .toList();
-            ofKind.forEach(this::bring);
+            ofKind.forEach(this::importEndpoint);
             if (options.prune()) {
                 Set<String> names = new HashSet<>();
                 ofKind.forEach(endpoint -> names.add(endpoint.name()));
@@ -60,53 +60,53 @@ final class EndpointImport {
         return endpoint.kind() == EndpointKind.QUEUE && endpoint.name().equals(DeadMessageQueues.DEFAULT);
     }
 
-    private static Subject subject(EndpointKind kind, String name) {
-        return new Subject(DefinitionNames.collection(kind), "", name, EndpointConfig.label(kind, name));
+    private static ChangeTarget changeTarget(EndpointKind kind, String name) {
+        return new ChangeTarget(DefinitionNames.collection(kind), "", name, EndpointConfig.label(kind, name));
     }
 
-    private void delete(EndpointConfig gone) {
-        EndpointState on = draft.messages(gone);
-        long messages = on == null ? 0 : on.messages() + on.reservedMessages();
-        notes.note(subject(gone.kind(), gone.name()), PlannedAction.DELETE, List.of(), messages);
+    private void delete(EndpointConfig removed) {
+        EndpointState endpointState = draft.endpointState(removed);
+        long messages = endpointState == null ? 0 : endpointState.messages() + endpointState.reservedMessages();
+        planBuilder.addChange(changeTarget(removed.kind(), removed.name()), PlannedAction.DELETE, List.of(), messages);
         if (messages > 0 && !options.pruneMessages()) {
-            notes.problem(
+            planBuilder.addProblem(
                     ErrorCode.NOT_ALLOWED,
-                    "deleting " + gone.label() + ": " + messages + " messages on it; allowed: none, or pruneMessages");
+                    "deleting " + removed.label() + ": " + messages + " messages on it; allowed: none, or pruneMessages");
         }
-        notes.attempt(() -> steps.delete(gone.kind(), gone.name(), -1));
+        planBuilder.tryStep(() -> steps.delete(removed.kind(), removed.name(), -1));
     }
 
-    private void bring(EndpointDefinition endpoint) {
+    private void importEndpoint(EndpointDefinition endpoint) {
         EndpointKind kind = endpoint.kind();
-        EndpointConfig there = draft.endpoint(kind, endpoint.name());
-        Subject subject = subject(kind, endpoint.name());
-        if (there == null) {
-            notes.note(subject, PlannedAction.CREATE);
-            notes.attempt(() -> steps.create(kind, endpoint.name(), endpoint.settings(), endpoint.subscriptions()));
-            noteSubscriptions(endpoint, new TreeSet<>(), false);
+        EndpointConfig existing = draft.endpoint(kind, endpoint.name());
+        ChangeTarget target = changeTarget(kind, endpoint.name());
+        if (existing == null) {
+            planBuilder.addChange(target, PlannedAction.CREATE);
+            planBuilder.tryStep(() -> steps.create(kind, endpoint.name(), endpoint.settings(), endpoint.subscriptions()));
+            planSubscriptions(endpoint, new TreeSet<>(), false);
             return;
         }
-        boolean untouched = isDeadMessageQueue(there) && there.settings().equals(DeadMessageQueues.defaultSettings());
-        boolean otherTopic = hasOtherTopic(endpoint, there);
-        notes.differing(subject, untouched, differences(endpoint, there, otherTopic), () -> {
+        boolean hasInitialSettings = isDeadMessageQueue(existing) && existing.settings().equals(DeadMessageQueues.defaultSettings());
+        boolean topicChanged = isTopicChanged(endpoint, existing);
+        planBuilder.reconcile(target, hasInitialSettings, differences(endpoint, existing, topicChanged), () -> {
             steps.change(kind, endpoint.name(), endpoint.settings(), -1);
-            if (otherTopic) {
+            if (topicChanged) {
                 resubscribe(endpoint, new TreeSet<>(endpoint.subscriptions()));
             }
         });
-        if (!otherTopic) {
-            subscriptions(endpoint, there);
+        if (!topicChanged) {
+            importSubscriptions(endpoint, existing);
         }
     }
 
     private static List<AttributeChange> differences(
-            EndpointDefinition endpoint, EndpointConfig there, boolean otherTopic) {
-        List<AttributeChange> differences = ImportNotes.differences(
-                there.settings().values(), endpoint.settings().values());
-        if (otherTopic) {
+            EndpointDefinition endpoint, EndpointConfig existing, boolean topicChanged) {
+        List<AttributeChange> differences = ImportPlanBuilder.differences(
+                existing.settings().values(), endpoint.settings().values());
+        if (topicChanged) {
             differences.add(new AttributeChange(
                     DefinitionNames.SUBSCRIPTIONS,
-                    there.subscriptions().get(0).text(),
+                    existing.subscriptions().get(0).text(),
                     endpoint.subscriptions().get(0).text()));
         }
         return differences;
@@ -116,35 +116,35 @@ final class EndpointImport {
      * A topic endpoint has one topic, so a different topic in the document is a change rather than a second
      * subscription.
      */
-    private static boolean hasOtherTopic(EndpointDefinition endpoint, EndpointConfig there) {
+    private static boolean isTopicChanged(EndpointDefinition endpoint, EndpointConfig existing) {
         return endpoint.kind() == EndpointKind.TOPIC_ENDPOINT
-                && there.subscriptions().size() == 1
+                && existing.subscriptions().size() == 1
                 && endpoint.subscriptions().size() == 1
-                && !there.subscriptions().equals(endpoint.subscriptions());
+                && !existing.subscriptions().equals(endpoint.subscriptions());
     }
 
-    private void subscriptions(EndpointDefinition endpoint, EndpointConfig there) {
-        TreeSet<TopicFilter> before = new TreeSet<>(there.subscriptions());
-        TreeSet<TopicFilter> after = noteSubscriptions(endpoint, before, options.prune());
+    private void importSubscriptions(EndpointDefinition endpoint, EndpointConfig existing) {
+        TreeSet<TopicFilter> before = new TreeSet<>(existing.subscriptions());
+        TreeSet<TopicFilter> after = planSubscriptions(endpoint, before, options.prune());
         if (!after.equals(before)) {
-            notes.attempt(() -> resubscribe(endpoint, after));
+            planBuilder.tryStep(() -> resubscribe(endpoint, after));
         }
     }
 
     private void resubscribe(EndpointDefinition endpoint, TreeSet<TopicFilter> filters) {
-        EndpointConfig now = Objects.requireNonNull(draft.endpoint(endpoint.kind(), endpoint.name()));
-        steps.resubscribe(now, filters);
+        EndpointConfig current = Objects.requireNonNull(draft.endpoint(endpoint.kind(), endpoint.name()));
+        steps.replaceSubscriptions(current, filters);
     }
 
-    private TreeSet<TopicFilter> noteSubscriptions(
+    private TreeSet<TopicFilter> planSubscriptions(
             EndpointDefinition endpoint, TreeSet<TopicFilter> before, boolean prune) {
-        return FilterImport.outcome(
+        return FilterImport.merge(
                 DefinitionNames.SUBSCRIPTIONS,
                 EndpointConfig.label(endpoint.kind(), endpoint.name()),
                 endpoint.name(),
                 before,
                 endpoint.subscriptions(),
                 prune,
-                notes);
+                planBuilder);
     }
 }

@@ -52,7 +52,7 @@ public final class EndpointSteps {
     }
 
     /** @param expectedVersion -1 for any */
-    EndpointConfig expected(EndpointKind kind, String name, long expectedVersion) {
+    EndpointConfig requireAtVersion(EndpointKind kind, String name, long expectedVersion) {
         EndpointConfig endpoint = require(kind, name);
         if (expectedVersion >= 0 && endpoint.version() != expectedVersion) {
             throw BrokerException.refused(
@@ -72,8 +72,8 @@ public final class EndpointSteps {
                     EndpointConfig.label(kind, name) + " already exists in VPN '" + draft.vpn() + "'");
         }
         List<TopicFilter> filters = List.copyOf(new TreeSet<>(subscriptions));
-        refuseSecondTopic(kind, name, filters);
-        draft.check(() -> DeadMessageQueues.check(this::queue, kind, name, null, settings));
+        rejectSecondTopic(kind, name, filters);
+        draft.deferCheck(() -> DeadMessageQueues.check(this::queue, kind, name, null, settings));
         return put(new EndpointConfig(
                 draft.newEndpointId(), kind, name, settings, FirstVersion.next(), draft.nowMillis(), filters));
     }
@@ -88,7 +88,7 @@ public final class EndpointSteps {
     }
 
     /** A topic endpoint has at most one subscription. */
-    private static void refuseSecondTopic(EndpointKind kind, String name, Collection<TopicFilter> filters) {
+    private static void rejectSecondTopic(EndpointKind kind, String name, Collection<TopicFilter> filters) {
         if (kind == EndpointKind.TOPIC_ENDPOINT && filters.size() > 1) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
@@ -99,20 +99,20 @@ public final class EndpointSteps {
     }
 
     public EndpointConfig change(EndpointKind kind, String name, EndpointSettings settings, long expectedVersion) {
-        EndpointConfig before = expected(kind, name, expectedVersion);
-        refuseDuringReplay(before, settings, draft.messages(before));
-        refuseFullLastValueQueue(before, settings, draft.messages(before));
-        PartitionedQueues.refuseChangeWithMessages(before, settings, draft.messages(before));
-        draft.check(() -> DeadMessageQueues.check(this::queue, kind, before.name(), before.settings(), settings));
+        EndpointConfig before = requireAtVersion(kind, name, expectedVersion);
+        rejectTypeChangeDuringReplay(before, settings, draft.endpointState(before));
+        rejectLastValueQueueWithBacklog(before, settings, draft.endpointState(before));
+        PartitionedQueues.rejectChangeWithMessages(before, settings, draft.endpointState(before));
+        draft.deferCheck(() -> DeadMessageQueues.check(this::queue, kind, before.name(), before.settings(), settings));
         return put(before.withSettings(settings));
     }
 
     /** A replay's set-aside and held-back messages must not return to a queue of a different type. */
-    private static void refuseDuringReplay(
+    private static void rejectTypeChangeDuringReplay(
             EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
-        boolean changesKind = after.isLastValueQueue() != before.settings().isLastValueQueue()
+        boolean changesType = after.isLastValueQueue() != before.settings().isLastValueQueue()
                 || after.partitionCount() != before.settings().partitionCount();
-        if (changesKind && state != null && state.replay().state().isRunning()) {
+        if (changesType && state != null && state.replay().state().isRunning()) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
                     "maxMsgSpoolUsage or partitionCount of " + before.label(),
@@ -125,10 +125,10 @@ public final class EndpointSteps {
      * A last-value queue holds one message. The broker does not choose which of several to keep, so the administrator
      * must purge the queue first.
      */
-    private static void refuseFullLastValueQueue(
+    private static void rejectLastValueQueueWithBacklog(
             EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
-        boolean becomesOne = after.isLastValueQueue() && !before.settings().isLastValueQueue();
-        if (becomesOne && state != null && state.messages() > 1) {
+        boolean becomesLastValueQueue = after.isLastValueQueue() && !before.settings().isLastValueQueue();
+        if (becomesLastValueQueue && state != null && state.messages() > 1) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
                     before.label() + " to become a last-value queue",
@@ -138,14 +138,14 @@ public final class EndpointSteps {
     }
 
     public void delete(EndpointKind kind, String name, long expectedVersion) {
-        EndpointConfig gone = require(kind, name);
-        DeadMessageQueues.refuseDeletion(gone);
-        draft.remove(expected(kind, name, expectedVersion));
+        EndpointConfig removed = require(kind, name);
+        DeadMessageQueues.requireDeletable(removed);
+        draft.remove(requireAtVersion(kind, name, expectedVersion));
     }
 
     /** Deletes the given endpoints, including any that are not in the directory. */
-    public void delete(Collection<EndpointConfig> gone) {
-        gone.forEach(draft::remove);
+    public void delete(Collection<EndpointConfig> removed) {
+        removed.forEach(draft::remove);
     }
 
     public void subscribe(EndpointKind kind, String name, TopicFilter filter) {
@@ -157,7 +157,7 @@ public final class EndpointSteps {
         }
         TreeSet<TopicFilter> filters = new TreeSet<>(before.subscriptions());
         filters.add(filter);
-        resubscribe(before, filters);
+        replaceSubscriptions(before, filters);
     }
 
     public void unsubscribe(EndpointKind kind, String name, TopicFilter filter) {
@@ -167,17 +167,17 @@ public final class EndpointSteps {
             throw new BrokerException(
                     ErrorCode.NOT_FOUND, "subscription '" + filter.text() + "' does not exist on " + before.label());
         }
-        resubscribe(before, filters);
+        replaceSubscriptions(before, filters);
     }
 
     /** Replaces the subscriptions of a queue. */
     public void setSubscriptions(String queueName, Collection<TopicFilter> filters) {
-        resubscribe(require(EndpointKind.QUEUE, queueName), new TreeSet<>(filters));
+        replaceSubscriptions(require(EndpointKind.QUEUE, queueName), new TreeSet<>(filters));
     }
 
     /** Replaces an endpoint's subscriptions. */
-    void resubscribe(EndpointConfig before, TreeSet<TopicFilter> filters) {
-        refuseSecondTopic(before.kind(), before.name(), filters);
+    void replaceSubscriptions(EndpointConfig before, TreeSet<TopicFilter> filters) {
+        rejectSecondTopic(before.kind(), before.name(), filters);
         draft.put(before.withSubscriptions(List.copyOf(filters)));
     }
 }

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.change;
 
-import io.reprise.broker.engine.change.ImportNotes.Subject;
+import io.reprise.broker.engine.change.ImportPlanBuilder.ChangeTarget;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
@@ -11,31 +11,31 @@ final class FilterImport {
     private FilterImport() {}
 
     /** Returns the filters after the import, and adds the action on each filter to the plan. */
-    static TreeSet<TopicFilter> outcome(
+    static TreeSet<TopicFilter> merge(
             String collection,
             String ownerLabel,
             String owner,
             TreeSet<TopicFilter> before,
-            List<TopicFilter> wanted,
+            List<TopicFilter> imported,
             boolean prune,
-            ImportNotes notes) {
+            ImportPlanBuilder planBuilder) {
         TreeSet<TopicFilter> after = new TreeSet<>(before);
-        for (TopicFilter filter : wanted) {
+        for (TopicFilter filter : imported) {
             boolean isNew = after.add(filter);
-            notes.note(
-                    subject(collection, ownerLabel, owner, filter),
+            planBuilder.addChange(
+                    changeTarget(collection, ownerLabel, owner, filter),
                     isNew ? PlannedAction.CREATE : PlannedAction.UNCHANGED);
         }
         if (prune) {
-            TreeSet<TopicFilter> gone = new TreeSet<>(before);
-            wanted.forEach(gone::remove);
-            gone.forEach(filter -> notes.note(subject(collection, ownerLabel, owner, filter), PlannedAction.DELETE));
-            after.removeAll(gone);
+            TreeSet<TopicFilter> removed = new TreeSet<>(before);
+            imported.forEach(removed::remove);
+            removed.forEach(filter -> planBuilder.addChange(changeTarget(collection, ownerLabel, owner, filter), PlannedAction.DELETE));
+            after.removeAll(removed);
         }
         return after;
     }
 
-    private static Subject subject(String collection, String ownerLabel, String owner, TopicFilter filter) {
-        return new Subject(collection, owner, filter.text(), "'" + filter.text() + "' of " + ownerLabel);
+    private static ChangeTarget changeTarget(String collection, String ownerLabel, String owner, TopicFilter filter) {
+        return new ChangeTarget(collection, owner, filter.text(), "'" + filter.text() + "' of " + ownerLabel);
     }
 }

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.change;
 
-import io.reprise.broker.engine.change.ImportNotes.Subject;
+import io.reprise.broker.engine.change.ImportPlanBuilder.ChangeTarget;
 import io.reprise.broker.engine.object.ObjectReferences;
 import io.reprise.broker.model.definition.AttributeChange;
 import io.reprise.broker.model.definition.ImportOptions;
@@ -22,95 +22,95 @@ final class ObjectImport {
     private static final String NOT_SHOWN = "(not shown)";
 
     private final ConfigurationDraft draft;
-    private final VpnDefinition wanted;
+    private final VpnDefinition imported;
     private final ImportOptions options;
-    private final ImportNotes notes;
+    private final ImportPlanBuilder planBuilder;
     private final ObjectSteps steps;
 
-    ObjectImport(ConfigurationDraft draft, VpnDefinition wanted, ImportOptions options, ImportNotes notes) {
+    ObjectImport(ConfigurationDraft draft, VpnDefinition imported, ImportOptions options, ImportPlanBuilder planBuilder) {
         this.draft = draft;
-        this.wanted = wanted;
+        this.imported = imported;
         this.options = options;
-        this.notes = notes;
+        this.planBuilder = planBuilder;
         this.steps = new ObjectSteps(draft);
     }
 
     /** Relies on the objects being sorted by {@link ObjectName}, which puts parents before their children. */
     void run() {
-        wanted.objects().forEach(this::bring);
+        imported.objects().forEach(this::importObject);
         if (options.prune()) {
             Set<ObjectName> names = new HashSet<>();
-            wanted.objects().forEach(object -> names.add(object.name()));
-            superfluous(names).forEach(this::delete);
+            imported.objects().forEach(object -> names.add(object.name()));
+            objectsToPrune(names).forEach(this::delete);
         }
     }
 
-    private List<ObjectName> superfluous(Set<ObjectName> names) {
-        List<ObjectName> superfluous = new ArrayList<>();
+    private List<ObjectName> objectsToPrune(Set<ObjectName> names) {
+        List<ObjectName> toPrune = new ArrayList<>();
         for (ObjectKind kind : ObjectKind.values()) {
             for (ObjectView object : draft.directory().objects().of(kind)) {
-                if (!names.contains(object.name()) && !ObjectReferences.isPermanent(object.name())) {
-                    superfluous.add(object.name());
+                if (!names.contains(object.name()) && !ObjectReferences.isBuiltIn(object.name())) {
+                    toPrune.add(object.name());
                 }
             }
         }
-        return superfluous;
+        return toPrune;
     }
 
-    private static Subject subject(ObjectName name) {
-        return new Subject(name.kind().collection(), name.parent(), name.name(), name.label());
+    private static ChangeTarget changeTarget(ObjectName name) {
+        return new ChangeTarget(name.kind().collection(), name.parent(), name.name(), name.label());
     }
 
     /** The object may already have been deleted with its parent. */
     private void delete(ObjectName name) {
-        notes.note(subject(name), PlannedAction.DELETE);
+        planBuilder.addChange(changeTarget(name), PlannedAction.DELETE);
         if (draft.objects().find(name) != null) {
-            notes.attempt(() -> steps.delete(name, -1));
+            planBuilder.tryStep(() -> steps.delete(name, -1));
         }
     }
 
-    private void bring(ObjectDefinition object) {
+    private void importObject(ObjectDefinition object) {
         ObjectName name = object.name();
-        ObjectView there = draft.objects().find(name);
-        if (there == null) {
-            notes.note(subject(name), PlannedAction.CREATE);
-            notes.attempt(() -> steps.create(name, object.values()));
+        ObjectView existing = draft.objects().find(name);
+        if (existing == null) {
+            planBuilder.addChange(changeTarget(name), PlannedAction.CREATE);
+            planBuilder.tryStep(() -> steps.create(name, object.values()));
             return;
         }
-        AttributeValues target = keepingSecrets(object.values(), there.values());
-        notes.differing(
-                subject(name),
-                isAsMade(there),
-                differences(there.values(), target),
+        AttributeValues target = withExistingSecrets(object.values(), existing.values());
+        planBuilder.reconcile(
+                changeTarget(name),
+                hasInitialSettings(existing),
+                differences(existing.values(), target),
                 () -> steps.change(name, target, -1));
     }
 
     /** Keeps the secrets that the document omits, because exports never contain them. */
-    private static AttributeValues keepingSecrets(AttributeValues wanted, AttributeValues there) {
-        Map<String, Object> given = wanted.toStoredMap();
-        Map<String, Object> stored = there.toStoredMap();
-        given.replaceAll((name, value) -> isHidden(there, name) && value.equals("") ? stored.get(name) : value);
-        return there.with(given);
+    private static AttributeValues withExistingSecrets(AttributeValues imported, AttributeValues existing) {
+        Map<String, Object> merged = imported.toStoredMap();
+        Map<String, Object> stored = existing.toStoredMap();
+        merged.replaceAll((name, value) -> isSecret(existing, name) && value.equals("") ? stored.get(name) : value);
+        return existing.with(merged);
     }
 
-    private static boolean isHidden(AttributeValues values, String name) {
+    private static boolean isSecret(AttributeValues values, String name) {
         return !values.toMap().containsKey(name);
     }
 
-    private static List<AttributeChange> differences(AttributeValues there, AttributeValues target) {
-        List<AttributeChange> differences = ImportNotes.differences(there, target);
-        Map<String, Object> before = there.toStoredMap();
+    private static List<AttributeChange> differences(AttributeValues existing, AttributeValues target) {
+        List<AttributeChange> differences = ImportPlanBuilder.differences(existing, target);
+        Map<String, Object> before = existing.toStoredMap();
         target.toStoredMap().forEach((name, value) -> {
-            if (isHidden(target, name) && !value.equals(before.get(name))) {
+            if (isSecret(target, name) && !value.equals(before.get(name))) {
                 differences.add(new AttributeChange(name, NOT_SHOWN, NOT_SHOWN));
             }
         });
         return differences;
     }
 
-    private boolean isAsMade(ObjectView object) {
-        return ObjectReferences.permanent(draft.nowMillis()).stream()
-                .anyMatch(made ->
-                        made.name().equals(object.name()) && made.values().equals(object.values()));
+    private boolean hasInitialSettings(ObjectView object) {
+        return ObjectReferences.builtInObjects(draft.nowMillis()).stream()
+                .anyMatch(builtIn ->
+                        builtIn.name().equals(object.name()) && builtIn.values().equals(object.values()));
     }
 }

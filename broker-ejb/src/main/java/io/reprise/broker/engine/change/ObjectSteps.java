@@ -28,7 +28,7 @@ public final class ObjectSteps {
         return object;
     }
 
-    private ObjectView expected(ObjectName name, long expectedVersion) {
+    private ObjectView requireAtVersion(ObjectName name, long expectedVersion) {
         ObjectView object = require(name);
         if (expectedVersion >= 0 && object.version() != expectedVersion) {
             throw BrokerException.refused(
@@ -51,30 +51,30 @@ public final class ObjectSteps {
     }
 
     private ObjectView put(ObjectView object) {
-        draft.check(() -> ObjectReferences.requireNamed(draft.objects(), object.name(), object.values()));
+        draft.deferCheck(() -> ObjectReferences.requireReferencesExist(draft.objects(), object.name(), object.values()));
         draft.objects().put(object.name(), object);
         return object;
     }
 
     /** Creates the built-in objects that this VPN does not have yet. */
-    public void createPermanent() {
-        ObjectReferences.permanent(draft.nowMillis()).stream()
+    public void createBuiltInObjects() {
+        ObjectReferences.builtInObjects(draft.nowMillis()).stream()
                 .filter(object -> draft.objects().find(object.name()) == null)
                 .forEach(this::put);
     }
 
     public ObjectView change(ObjectName name, AttributeValues values, long expectedVersion) {
-        return put(expected(name, expectedVersion).with(values));
+        return put(requireAtVersion(name, expectedVersion).with(values));
     }
 
     /** Deletes an object and its children. */
     public void delete(ObjectName name, long expectedVersion) {
-        expected(name, expectedVersion);
-        draft.check(() -> ObjectReferences.requireUnnamed(draft.objects(), name));
+        requireAtVersion(name, expectedVersion);
+        draft.deferCheck(() -> ObjectReferences.requireDeletable(draft.objects(), name));
         name.kind()
                 .children()
                 .forEach(kind -> draft.objects()
-                        .of(kind, name.name())
+                        .list(kind, name.name())
                         .forEach(child -> draft.objects().put(child.name(), null)));
         draft.objects().put(name, null);
     }

@@ -19,14 +19,14 @@ final class PartitionedQueues {
         if (settings.partitionCount() == 0) {
             return;
         }
-        String what = label + " with partitionCount=" + settings.partitionCount();
+        String description = label + " with partitionCount=" + settings.partitionCount();
         if (settings.accessType() == AccessType.EXCLUSIVE) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, what, "accessType=exclusive", "accessType=non-exclusive");
+                    ErrorCode.INVALID_PARAMETER, description, "accessType=exclusive", "accessType=non-exclusive");
         }
         if (settings.isLastValueQueue()) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, what, "maxMsgSpoolUsage=0, a last-value queue", "1 or more");
+                    ErrorCode.INVALID_PARAMETER, description, "maxMsgSpoolUsage=0, a last-value queue", "1 or more");
         }
     }
 
@@ -34,11 +34,11 @@ final class PartitionedQueues {
      * Stored messages are already assigned to partitions. After a change of the count, one key's messages could be in
      * two partitions.
      */
-    static void refuseChangeWithMessages(EndpointConfig before, EndpointSettings after, @Nullable EndpointState on) {
-        if (after.partitionCount() == before.settings().partitionCount() || on == null) {
+    static void rejectChangeWithMessages(EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
+        if (after.partitionCount() == before.settings().partitionCount() || state == null) {
             return;
         }
-        long messages = on.messages() + on.reservedMessages();
+        long messages = state.messages() + state.reservedMessages();
         if (messages > 0) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.change;
 
-import io.reprise.broker.engine.change.ImportNotes.Subject;
+import io.reprise.broker.engine.change.ImportPlanBuilder.ChangeTarget;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.model.definition.DefinitionNames;
 import io.reprise.broker.model.definition.ImportOptions;
@@ -15,80 +15,80 @@ import java.util.TreeSet;
 /** Imports a VPN's replay log. Used only by the committer thread. */
 final class ReplayLogImport {
     private final ConfigurationDraft draft;
-    private final VpnDefinition wanted;
+    private final VpnDefinition definition;
     private final ImportOptions options;
-    private final ImportNotes notes;
+    private final ImportPlanBuilder planBuilder;
     private final ReplayLogSteps steps;
 
-    ReplayLogImport(ConfigurationDraft draft, VpnDefinition wanted, ImportOptions options, ImportNotes notes) {
+    ReplayLogImport(ConfigurationDraft draft, VpnDefinition definition, ImportOptions options, ImportPlanBuilder planBuilder) {
         this.draft = draft;
-        this.wanted = wanted;
+        this.definition = definition;
         this.options = options;
-        this.notes = notes;
+        this.planBuilder = planBuilder;
         this.steps = new ReplayLogSteps(draft);
     }
 
     /** Prunes the existing log first, because a VPN can have only one. */
     void run() {
-        ReplayLogConfig there = draft.replayLog();
-        boolean isWanted = there != null
-                && wanted.replayLogs().stream().anyMatch(log -> log.name().equals(there.name()));
-        if (there != null && !isWanted && options.prune()) {
-            delete(there);
+        ReplayLogConfig existing = draft.replayLog();
+        boolean isInDocument = existing != null
+                && definition.replayLogs().stream().anyMatch(log -> log.name().equals(existing.name()));
+        if (existing != null && !isInDocument && options.prune()) {
+            delete(existing);
         }
-        wanted.replayLogs().forEach(this::bring);
+        definition.replayLogs().forEach(this::importLog);
     }
 
-    private static Subject subject(String name) {
-        return new Subject(DefinitionNames.REPLAY_LOGS, "", name, ReplayLogConfig.label(name));
+    private static ChangeTarget changeTarget(String name) {
+        return new ChangeTarget(DefinitionNames.REPLAY_LOGS, "", name, ReplayLogConfig.label(name));
     }
 
-    private void delete(ReplayLogConfig gone) {
+    private void delete(ReplayLogConfig removed) {
         long messages = draft.state().log().messages();
-        notes.note(subject(gone.name()), PlannedAction.DELETE, List.of(), messages);
+        planBuilder.addChange(changeTarget(removed.name()), PlannedAction.DELETE, List.of(), messages);
         if (messages > 0 && !options.pruneMessages()) {
-            notes.problem(
+            planBuilder.addProblem(
                     ErrorCode.NOT_ALLOWED,
-                    "deleting " + gone.label() + ": " + messages + " messages in it; allowed: none, or pruneMessages");
+                    "deleting " + removed.label() + ": " + messages + " messages in it; allowed: none, or pruneMessages");
         }
-        notes.attempt(() -> steps.delete(gone.name(), -1));
+        planBuilder.tryStep(() -> steps.delete(removed.name(), -1));
     }
 
-    private void bring(ReplayLogDefinition log) {
-        ReplayLogConfig there = draft.replayLog();
-        if (there == null || !there.name().equals(log.name())) {
-            notes.note(subject(log.name()), PlannedAction.CREATE);
-            notes.attempt(() -> {
+    private void importLog(ReplayLogDefinition log) {
+        ReplayLogConfig existing = draft.replayLog();
+        if (existing == null || !existing.name().equals(log.name())) {
+            planBuilder.addChange(changeTarget(log.name()), PlannedAction.CREATE);
+            planBuilder.tryStep(() -> {
                 steps.create(log.name(), log.settings());
-                filters(log);
+                importFilters(log);
             });
             return;
         }
-        notes.differing(
-                subject(log.name()),
+        planBuilder.reconcile(
+                changeTarget(log.name()),
                 false,
-                ImportNotes.differences(
-                        there.settings().values(), log.settings().values()),
+                ImportPlanBuilder.differences(
+                        existing.settings().values(), log.settings().values()),
                 () -> steps.change(log.name(), log.settings(), -1));
-        filters(log);
+        importFilters(log);
     }
 
-    private void filters(ReplayLogDefinition log) {
-        ReplayLogConfig there = draft.replayLog();
-        if (there == null || !there.name().equals(log.name())) {
+    private void importFilters(ReplayLogDefinition log) {
+        ReplayLogConfig existing = draft.replayLog();
+        if (existing == null || !existing.name().equals(log.name())) {
             return;
         }
-        TreeSet<TopicFilter> before = new TreeSet<>(there.filters().filters());
-        TreeSet<TopicFilter> after = FilterImport.outcome(
+        TreeSet<TopicFilter> before = new TreeSet<>(existing.filters().filters());
+        TreeSet<TopicFilter> after = FilterImport.merge(
                 DefinitionNames.TOPIC_FILTERS,
-                there.label(),
+                existing.label(),
                 log.name(),
                 before,
                 log.filters(),
                 options.prune(),
-                notes);
+                planBuilder);
         if (!after.equals(before)) {
-            steps.refilter(there, after);
+            steps.replaceFilters(existing, after);
         }
     }
 }

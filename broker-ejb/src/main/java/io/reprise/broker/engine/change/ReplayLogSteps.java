@@ -50,7 +50,7 @@ public final class ReplayLogSteps {
         return log;
     }
 
-    private ReplayLogConfig expected(String name, long expectedVersion) {
+    private ReplayLogConfig requireAtVersion(String name, long expectedVersion) {
         ReplayLogConfig log = require(name);
         if (expectedVersion >= 0 && log.version() != expectedVersion) {
             throw BrokerException.refused(
@@ -63,7 +63,7 @@ public final class ReplayLogSteps {
     }
 
     public ReplayLogConfig create(String name, ReplayLogSettings settings) {
-        refuseSecond(name);
+        rejectSecondLog(name);
         return put(
                 new ReplayLogConfig(name, settings, FirstVersion.next(), draft.nowMillis(), FilterSet.of(List.of())));
     }
@@ -74,7 +74,7 @@ public final class ReplayLogSteps {
     }
 
     /** A VPN has at most one replay log. */
-    private void refuseSecond(String name) {
+    private void rejectSecondLog(String name) {
         ReplayLogConfig existing = draft.replayLog();
         if (existing == null) {
             return;
@@ -91,11 +91,11 @@ public final class ReplayLogSteps {
     }
 
     public ReplayLogConfig change(String name, ReplayLogSettings settings, long expectedVersion) {
-        return put(expected(name, expectedVersion).withSettings(settings));
+        return put(requireAtVersion(name, expectedVersion).withSettings(settings));
     }
 
     public void delete(String name, long expectedVersion) {
-        expected(name, expectedVersion);
+        requireAtVersion(name, expectedVersion);
         draft.putReplayLog(null);
     }
 
@@ -109,7 +109,7 @@ public final class ReplayLogSteps {
         }
         List<TopicFilter> filters = new ArrayList<>(before.filters().filters());
         filters.add(filter);
-        refilter(before, filters);
+        replaceFilters(before, filters);
     }
 
     public void removeFilter(String name, TopicFilter filter) {
@@ -119,11 +119,11 @@ public final class ReplayLogSteps {
             throw new BrokerException(
                     ErrorCode.NOT_FOUND, "topic filter '" + filter.text() + "' does not exist on " + before.label());
         }
-        refilter(before, filters);
+        replaceFilters(before, filters);
     }
 
     /** Replaces the log's filters. */
-    void refilter(ReplayLogConfig before, Collection<TopicFilter> filters) {
+    void replaceFilters(ReplayLogConfig before, Collection<TopicFilter> filters) {
         draft.putReplayLog(before.withFilters(filters));
     }
 }

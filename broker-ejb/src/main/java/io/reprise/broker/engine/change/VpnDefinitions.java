@@ -14,7 +14,7 @@ public interface VpnDefinitions {
 
     /** Plans an import without changing anything. */
     @Forwarded(QUERY)
-    VpnImportPlan plan(VpnDefinition wanted, ImportOptions options);
+    VpnImportPlan plan(VpnDefinition definition, ImportOptions options);
 
     /**
      * Applies an import in one transaction.
@@ -23,7 +23,7 @@ public interface VpnDefinitions {
      * @throws io.reprise.broker.model.error.BrokerException {@code VERSION_CONFLICT} if the plan is out of date
      */
     @Forwarded(CHANGE)
-    void apply(VpnDefinition wanted, ImportOptions options, VpnImportPlan plan, boolean isNew);
+    void apply(VpnDefinition definition, ImportOptions options, VpnImportPlan plan, boolean isNew);
 
     /** Provides the steps for each VPN. */
     interface Source {

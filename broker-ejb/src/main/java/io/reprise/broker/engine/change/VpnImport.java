@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.change;
 
-import io.reprise.broker.engine.change.ImportNotes.Subject;
+import io.reprise.broker.engine.change.ImportPlanBuilder.ChangeTarget;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.model.definition.DefinitionNames;
@@ -24,15 +24,15 @@ public final class VpnImport {
     public static final int MAX_ROWS = 30_000;
 
     private final ConfigurationDraft draft;
-    private final VpnDefinition wanted;
+    private final VpnDefinition definition;
     private final ImportOptions options;
-    private final ImportNotes notes;
+    private final ImportPlanBuilder planBuilder;
 
-    private VpnImport(ConfigurationDraft draft, VpnDefinition wanted, ImportOptions options) {
+    private VpnImport(ConfigurationDraft draft, VpnDefinition definition, ImportOptions options) {
         this.draft = draft;
-        this.wanted = wanted;
+        this.definition = definition;
         this.options = options;
-        this.notes = new ImportNotes(wanted.name(), options.onConflict());
+        this.planBuilder = new ImportPlanBuilder(definition.name(), options.onConflict());
     }
 
     /**
@@ -40,66 +40,66 @@ public final class VpnImport {
      *
      * @param draft a draft of that VPN; discard it if the plan has problems
      */
-    public static VpnImportPlan plan(ConfigurationDraft draft, VpnDefinition wanted, ImportOptions options) {
-        return new VpnImport(draft, wanted, options).plan();
+    public static VpnImportPlan plan(ConfigurationDraft draft, VpnDefinition definition, ImportOptions options) {
+        return new VpnImport(draft, definition, options).plan();
     }
 
     /** Returns the problems that can be found without VPN state. It runs before planning, on the caller's thread. */
-    public static List<DefinitionProblem> problemsOf(VpnDefinition wanted) {
+    public static List<DefinitionProblem> validate(VpnDefinition definition) {
         List<DefinitionProblem> problems = new ArrayList<>();
-        String vpn = "VPN '" + wanted.name() + "', ";
-        wanted.endpoints()
-                .forEach(each -> collect(
+        String vpn = "VPN '" + definition.name() + "', ";
+        definition.endpoints()
+                .forEach(each -> collectProblem(
                         problems,
                         vpn + EndpointConfig.label(each.kind(), each.name()),
                         () -> EndpointSteps.requireValid(each.kind(), each.name(), each.settings())));
-        wanted.replayLogs()
-                .forEach(each -> collect(
+        definition.replayLogs()
+                .forEach(each -> collectProblem(
                         problems,
                         vpn + ReplayLogConfig.label(each.name()),
                         () -> ReplayLogSteps.requireValid(each.name(), each.settings())));
         return problems;
     }
 
-    private static void collect(List<DefinitionProblem> problems, String where, Runnable check) {
+    private static void collectProblem(List<DefinitionProblem> problems, String location, Runnable check) {
         try {
             check.run();
         } catch (BrokerException refusal) {
-            problems.add(new DefinitionProblem(refusal.code(), where + ": " + refusal.getMessage()));
+            problems.add(new DefinitionProblem(refusal.code(), location + ": " + refusal.getMessage()));
         }
     }
 
     private VpnImportPlan plan() {
-        requireExpected();
-        settings();
-        new ReplayLogImport(draft, wanted, options, notes).run();
-        new EndpointImport(draft, wanted, options, notes).run();
-        new ObjectImport(draft, wanted, options, notes).run();
-        draft.problems().forEach(notes::add);
-        if (draft.rows() > MAX_ROWS) {
-            notes.problem(
+        checkExpectedDefinitions();
+        importVpnSettings();
+        new ReplayLogImport(draft, definition, options, planBuilder).run();
+        new EndpointImport(draft, definition, options, planBuilder).run();
+        new ObjectImport(draft, definition, options, planBuilder).run();
+        draft.problems().forEach(planBuilder::addRejection);
+        if (draft.estimatedRows() > MAX_ROWS) {
+            planBuilder.addProblem(
                     ErrorCode.NOT_ALLOWED,
-                    "the import writes " + draft.rows() + " rows; allowed: at most " + MAX_ROWS
+                    "the import writes " + draft.estimatedRows() + " rows; allowed: at most " + MAX_ROWS
                             + " at once, import it in parts");
         }
-        return notes.plan();
+        return planBuilder.build();
     }
 
-    private void requireExpected() {
+    private void checkExpectedDefinitions() {
         List<VpnDefinition> expected = options.expected().map(Definitions::vpns).orElse(List.of());
         expected.stream()
-                .filter(vpn -> vpn.name().equals(wanted.name()))
-                .filter(vpn -> !vpn.equals(VpnExport.of(wanted.name(), draft.directory())))
+                .filter(vpn -> vpn.name().equals(definition.name()))
+                .filter(vpn -> !vpn.equals(VpnExport.of(definition.name(), draft.directory())))
                 .forEach(vpn ->
-                        notes.problem(ErrorCode.VERSION_CONFLICT, "its definitions were changed since they were read"));
+                        planBuilder.addProblem(ErrorCode.VERSION_CONFLICT, "its definitions were changed since they were read"));
     }
 
-    private void settings() {
+    private void importVpnSettings() {
         VpnSettings before = draft.vpnConfig().settings();
-        notes.differing(
-                new Subject(DefinitionNames.VPNS, "", wanted.name(), "VPN '" + wanted.name() + "'"),
+        planBuilder.reconcile(
+                new ChangeTarget(DefinitionNames.VPNS, "", definition.name(), "VPN '" + definition.name() + "'"),
                 before.equals(VpnSettings.DEFAULTS),
-                ImportNotes.differences(before.values(), wanted.settings().values()),
-                () -> new VpnSteps(draft).change(wanted.settings(), -1));
+                ImportPlanBuilder.differences(before.values(), definition.settings().values()),
+                () -> new VpnSteps(draft).change(definition.settings(), -1));
     }
 }

@@ -38,7 +38,7 @@ public final class VpnSteps {
     }
 
     /** Creates the dead message queue and the access objects that every VPN has, where they are missing. */
-    public static void createPermanent(VpnCore core) {
+    public static void createBuiltInObjects(VpnCore core) {
         if (core.directory().byName(EndpointKind.QUEUE, DeadMessageQueues.DEFAULT) == null) {
             ConfigurationDraft.commit(
                     core,
@@ -49,9 +49,9 @@ public final class VpnSteps {
                                     DeadMessageQueues.defaultSettings(),
                                     List.of()));
         }
-        if (ObjectReferences.permanent(core.clock().millis()).stream()
+        if (ObjectReferences.builtInObjects(core.clock().millis()).stream()
                 .anyMatch(object -> core.directory().objects().find(object.name()) == null)) {
-            ConfigurationDraft.commit(core, draft -> new ObjectSteps(draft).createPermanent());
+            ConfigurationDraft.commit(core, draft -> new ObjectSteps(draft).createBuiltInObjects());
         }
     }
 }

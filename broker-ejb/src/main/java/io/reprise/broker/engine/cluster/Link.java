@@ -41,7 +41,7 @@ public interface Link {
     MemoryBudget memory();
 
     /** Returns an executor whose tasks wait while the link has much unsent data and the budget is short. */
-    Executor whenRoom(Executor executor);
+    Executor withBackPressure(Executor executor);
 
     /** Ends the link at both ends. */
     void end(String reason);

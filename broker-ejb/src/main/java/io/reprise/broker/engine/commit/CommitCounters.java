@@ -2,7 +2,7 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.Effect;
-import io.reprise.broker.engine.log.Effect.Fed;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.EntryHead;
@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.LongAdder;
  * them.
  */
 public final class CommitCounters {
-    private final Map<Long, Long> refusedReplaysByEndpoint = new ConcurrentHashMap<>();
+    private final Map<Long, Long> rejectedReplaysByEndpoint = new ConcurrentHashMap<>();
     final LongAdder published = new LongAdder();
     final LongAdder duplicates = new LongAdder();
     final LongAdder unrouted = new LongAdder();
@@ -46,26 +46,26 @@ public final class CommitCounters {
     }
 
     /** Counts an entry that has been stored. */
-    void committed(EntryHead head, int duplicatesInIt) {
+    void committed(EntryHead head, int duplicatesInEntry) {
         commits.increment();
-        duplicates.add(duplicatesInIt);
+        duplicates.add(duplicatesInEntry);
         int copies = DelayedSlots.copiesIn(head);
         published.add(head.messages().size() - copies);
-        long unroutedHere = -copies;
-        head.effects().forEach(this::replayed);
-        long loggedHere = 0;
-        long bytesHere = 0;
+        long unroutedInEntry = -copies;
+        head.effects().forEach(this::countReplayEffect);
+        long loggedInEntry = 0;
+        long loggedBytesInEntry = 0;
         for (MessageSlot slot : head.messages()) {
             if (slot.placements().size() == (slot.isPlacedOn(VpnState.SNAPSHOTS) ? 1 : 0)) {
-                unroutedHere++;
+                unroutedInEntry++;
             }
             if (slot.logged()) {
-                loggedHere++;
-                bytesHere += slot.sizeBytes();
+                loggedInEntry++;
+                loggedBytesInEntry += slot.sizeBytes();
             }
         }
-        unrouted.add(unroutedHere);
-        logged.add(head.lastTimeMillis(), loggedHere, bytesHere);
+        unrouted.add(unroutedInEntry);
+        logged.add(head.lastTimeMillis(), loggedInEntry, loggedBytesInEntry);
     }
 
     /** Counts messages that were trimmed from the replay log. */
@@ -73,10 +73,10 @@ public final class CommitCounters {
         trimmed.add(timeMillis, messages, bytes);
     }
 
-    private void replayed(Effect effect) {
+    private void countReplayEffect(Effect effect) {
         if (effect instanceof ReplayStarted) {
             replaysStarted.increment();
-        } else if (effect instanceof Fed fed) {
+        } else if (effect instanceof ReplayFed fed) {
             replayedMessages.add(fed.msgIds().length);
         } else if (effect instanceof ReplayEnded ended) {
             (ended.failure() == ReplayFailure.NONE ? replaysCompleted : replaysFailed).increment();
@@ -173,10 +173,10 @@ public final class CommitCounters {
     }
 
     public void replayRefused(long endpointId) {
-        refusedReplaysByEndpoint.merge(endpointId, 1L, Long::sum);
+        rejectedReplaysByEndpoint.merge(endpointId, 1L, Long::sum);
     }
 
     public long refusedReplays(long endpointId) {
-        return refusedReplaysByEndpoint.getOrDefault(endpointId, 0L);
+        return rejectedReplaysByEndpoint.getOrDefault(endpointId, 0L);
     }
 }

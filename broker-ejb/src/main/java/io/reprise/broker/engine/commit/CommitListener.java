@@ -31,13 +31,13 @@ public interface CommitListener {
      *
      * @param endpoint the endpoint's display name
      */
-    default void limitWasLowered(String endpoint, long msgId, int deliveries, int limit) {}
+    default void deliveryLimitLowered(String endpoint, long msgId, int deliveries, int limit) {}
 
     /** Called after messages were rejected because the replay log is full. */
     default void logOverQuota(long messages) {}
 
     /** Called on any thread when a publish is confirmed as stored or admitted, with the time since it was submitted. */
-    default void answered(long nanos) {}
+    default void publishConfirmed(long nanos) {}
 
     /** Called on any thread when a message is presented for the first time, with the time since it was spooled. */
     default void delivered(long millis) {}

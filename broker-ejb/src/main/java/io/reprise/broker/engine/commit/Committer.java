@@ -6,7 +6,7 @@ import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.live.LiveFeed;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
-import io.reprise.broker.engine.state.VpnFigures;
+import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.store.VpnStore;
@@ -39,57 +39,57 @@ final class Committer implements Runnable {
 
     private static final byte[] NO_BODY = {};
 
-    private static final long RESTS = 0;
+    private static final long IDLE = 0;
 
     /**
      * Limits the rejections while a draft is filled, so that a flood of them cannot delay the operations already
      * accepted.
      */
-    private static final int MAX_REFUSED = 1_000;
+    private static final int MAX_REJECTED_PER_ENTRY = 1_000;
 
     private final VpnStore store;
     private final VpnState state;
     private final VpnDispatch dispatch;
     private final MessageReader reader;
     private final Intake intake;
-    private final PresentedMarks marks;
-    private final LogRoom log;
+    private final DeliveryMarkQueue marks;
+    private final ReplayLogQuota logQuota;
     private final ParkedPublishes parked;
     private final InstantSource clock;
     private final CommitCounters counters;
     private final CommitListener listener;
-    private final List<BoundaryTask> tasks = new ArrayList<>();
+    private final List<CommitterTask> tasks = new ArrayList<>();
     private final SubjectHeads heads;
-    private Draft writing;
-    private volatile VpnFigures figures;
+    private Draft currentDraft;
+    private volatile VpnSummary summary;
     private volatile LiveFeed live = LiveFeed.NONE;
 
-    private volatile CoreEnd end = CoreEnd.CLOSED;
+    private volatile CommitterStopReason stopReason = CommitterStopReason.CLOSED;
     /**
      * The {@link System#nanoTime} at which the current cycle began, or {@link #IDLE}. A start time never equals that
      * value.
      */
-    private volatile long busySinceNanos = RESTS;
+    private volatile long busySinceNanos = IDLE;
 
-    Committer(Parts parts, Intake intake, PresentedMarks marks, LogRoom log, ParkedPublishes parked) {
-        this.store = parts.store();
-        this.state = parts.state();
-        this.dispatch = parts.dispatch();
-        this.reader = parts.reader();
-        this.clock = parts.clock();
-        this.counters = parts.counters();
-        this.listener = parts.listener();
+    Committer(Dependencies dependencies, Intake intake, DeliveryMarkQueue marks, ReplayLogQuota logQuota, ParkedPublishes parked) {
+        this.store = dependencies.store();
+        this.state = dependencies.state();
+        this.dispatch = dependencies.dispatch();
+        this.reader = dependencies.reader();
+        this.clock = dependencies.clock();
+        this.counters = dependencies.counters();
+        this.listener = dependencies.listener();
         this.intake = intake;
         this.marks = marks;
 
-        this.log = log;
+        this.logQuota = logQuota;
         this.parked = parked;
-        this.heads = parts.heads();
-        this.writing = new Draft(state, heads, 0);
-        this.figures = VpnFigures.of(state);
+        this.heads = dependencies.heads();
+        this.currentDraft = new Draft(state, heads, 0);
+        this.summary = VpnSummary.of(state);
     }
 
-    record Parts(
+    record Dependencies(
             VpnStore store,
             VpnState state,
             SubjectHeads heads,
@@ -102,11 +102,11 @@ final class Committer implements Runnable {
     @Override
     public void run() {
         try {
-            boolean goesOn = true;
-            while (goesOn) {
+            boolean keepRunning = true;
+            while (keepRunning) {
                 intake.awaitCallers();
-                intake.awaitWork(parked.restNanos(System.nanoTime()));
-                goesOn = !intake.isOver() && busy();
+                intake.awaitWork(parked.nanosUntilDue(System.nanoTime()));
+                keepRunning = !intake.isDrained() && runTimedCycle();
             }
         } finally {
             rejectWaiting();
@@ -114,31 +114,31 @@ final class Committer implements Runnable {
     }
 
     private void rejectWaiting() {
-        CommitOutcome last = end == CoreEnd.FENCED
+        CommitOutcome rejection = stopReason == CommitterStopReason.FENCED
                 ? new Rejected(ErrorCode.STEPPED_DOWN, "VPN '" + store.vpn() + "' was taken over by another broker")
                 : new Rejected(ErrorCode.VPN_DOWN, "VPN '" + store.vpn() + "' is not served here now");
-        tasks.forEach(task -> task.settle(last));
-        parked.abandon(last);
-        intake.abandon(last);
-        Operation left = intake.poll();
-        while (left != null) {
-            left.settle(last);
-            left = intake.poll();
+        tasks.forEach(task -> task.settle(rejection));
+        parked.abandon(rejection);
+        intake.abandon(rejection);
+        Operation remaining = intake.poll();
+        while (remaining != null) {
+            remaining.settle(rejection);
+            remaining = intake.poll();
         }
     }
 
     /** Sets the feed that receives the committed entries. Must be called before the committer runs. */
-    void onLive(LiveFeed told) {
-        live = told;
+    void setLiveFeed(LiveFeed feed) {
+        live = feed;
     }
 
-    CoreEnd end() {
-        return end;
+    CommitterStopReason stopReason() {
+        return stopReason;
     }
 
     /** Returns a summary of the VPN as of the last entry. Thread-safe, and never blocks. */
-    VpnFigures figures() {
-        return figures;
+    VpnSummary summary() {
+        return summary;
     }
 
     /**
@@ -147,45 +147,45 @@ final class Committer implements Runnable {
      */
     long busyNanos() {
         long since = busySinceNanos;
-        return since == RESTS ? 0 : Math.max(0, System.nanoTime() - since);
+        return since == IDLE ? 0 : Math.max(0, System.nanoTime() - since);
     }
 
-    private boolean busy() {
+    private boolean runTimedCycle() {
         busySinceNanos = System.nanoTime() | 1;
         try {
-            return round();
+            return runCycle();
         } finally {
-            busySinceNanos = RESTS;
+            busySinceNanos = IDLE;
         }
     }
 
     /** Fills, writes and applies one entry. Returns false if the committer must stop. */
-    private boolean round() {
-        Draft draft = begin();
+    private boolean runCycle() {
+        Draft draft = newDraft();
         ConfigurationOperation configuration = null;
-        boolean goesOn = false;
+        boolean keepRunning = false;
         try {
-            parked.look(System.nanoTime());
-            configuration = gather(draft);
-            marks.into(draft, System.nanoTime());
-            goesOn = commit(draft) && (configuration == null || configure(configuration));
+            parked.retryOrExpire(System.nanoTime());
+            configuration = fillDraft(draft);
+            marks.addDueMarksTo(draft, System.nanoTime());
+            keepRunning = commit(draft) && (configuration == null || configure(configuration));
         } catch (Throwable fault) {
             // After any error, the state in memory may differ from the log, and must be rebuilt from the database.
-            brokenBy(fault);
+            handleFatalError(fault);
         }
         if (configuration != null) {
             configuration.settle(new Rejected(
                     ErrorCode.VPN_DOWN, "VPN '" + store.vpn() + "' stepped down before the operation ran"));
         }
-        parked.tell();
+        parked.reportRejections();
         tasks.forEach(this::runTask);
         tasks.clear();
-        return goesOn;
+        return keepRunning;
     }
 
-    private Draft begin() {
+    private Draft newDraft() {
         Draft draft = new Draft(state, heads, clock.millis());
-        writing = draft;
+        currentDraft = draft;
         return draft;
     }
 
@@ -195,7 +195,7 @@ final class Committer implements Runnable {
      */
     private void settle(Draft draft) {
         if (draft.isFailed()) {
-            marks.again(draft);
+            marks.requeue(draft);
         }
         int lost = draft.lostMessages();
         if (lost > 0) {
@@ -209,20 +209,20 @@ final class Committer implements Runnable {
         draft.settleAll();
     }
 
-    private void brokenBy(Throwable fault) {
+    private void handleFatalError(Throwable fault) {
         LOG.log(
                 System.Logger.Level.ERROR,
                 "the committer of VPN '" + store.vpn() + "' failed; recovering from the log",
                 fault);
-        end = CoreEnd.REBUILD;
-        writing.fail(new Unknown("being stored when the committer failed: " + fault));
-        settle(writing);
+        stopReason = CommitterStopReason.REBUILD;
+        currentDraft.fail(new Unknown("being stored when the committer failed: " + fault));
+        settle(currentDraft);
     }
 
-    private void runTask(BoundaryTask task) {
+    private void runTask(CommitterTask task) {
         try {
             task.run();
-            figures = VpnFigures.of(state);
+            summary = VpnSummary.of(state);
             task.settle(Outcomes.DONE);
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "a committer task failed", e);
@@ -234,9 +234,9 @@ final class Committer implements Runnable {
      * Adds queued operations to the draft. Stops at a configuration change and returns it, because it needs an entry of
      * its own.
      */
-    private @Nullable ConfigurationOperation gather(Draft draft) {
+    private @Nullable ConfigurationOperation fillDraft(Draft draft) {
         int decided = 0;
-        while (draft.operations() < MAX_OPERATIONS && decided - draft.operations() < MAX_REFUSED) {
+        while (draft.operationCount() < MAX_OPERATIONS && decided - draft.operationCount() < MAX_REJECTED_PER_ENTRY) {
             Operation next = intake.poll();
             if (next == null) {
                 next = intake.pollPromoted(draft);
@@ -247,7 +247,7 @@ final class Committer implements Runnable {
             if (next instanceof ConfigurationOperation configuration) {
                 return configuration;
             }
-            if (next instanceof BoundaryTask task) {
+            if (next instanceof CommitterTask task) {
                 tasks.add(task);
             } else if (!decide(next, draft)) {
                 return null;
@@ -284,35 +284,35 @@ final class Committer implements Runnable {
         if (draft.isFailed() || draft.isEmpty()) {
             if (!draft.isFailed()) {
                 counters.duplicates.add(draft.duplicates().size());
-                retransmitted(draft);
+                forwardDuplicates(draft);
             }
             settle(draft);
             return true;
         }
-        log.trimFor(draft);
+        logQuota.trimFor(draft);
         EntryHead head = draft.head();
         LogEntry entry = entry(head, draft.body());
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         AppendResult result = store.append(entry);
-        long nanos = System.nanoTime() - began;
-        intake.group().written(draft.callers(), intake.size(), entry.bodyBytes(), nanos);
-        return finish(result, entry, head, draft, () -> {
+        long nanos = System.nanoTime() - startNanos;
+        intake.groupCommit().written(draft.waitingCallers(), intake.size(), entry.bodyBytes(), nanos);
+        return handleAppendResult(result, entry, head, draft, () -> {
             counters.committed(head, draft.duplicates().size());
             listener.applied(head, dispatch::label);
             listener.committed(
-                    nanos, draft.operations(), head.messages().size(), entry.head().length + entry.bodyBytes());
+                    nanos, draft.operationCount(), head.messages().size(), entry.head().length + entry.bodyBytes());
         });
     }
 
     /**
      * @param afterApply further in-memory updates to run once the entry is stored and applied
      */
-    private boolean finish(AppendResult result, LogEntry entry, EntryHead head, Draft draft, Runnable alongside) {
+    private boolean handleAppendResult(AppendResult result, LogEntry entry, EntryHead head, Draft draft, Runnable afterApply) {
         return switch (result.kind()) {
-            case COMMITTED -> applied(entry, head, draft, alongside);
+            case COMMITTED -> applyAndSettle(entry, head, draft, afterApply);
             case REFUSED -> {
                 state.apply(entry.commitNo(), EntryCodec.decode(EntryCodec.emptyHead()), 0);
-                figures = VpnFigures.of(state);
+                summary = VpnSummary.of(state);
                 draft.fail(new Rejected(ErrorCode.NOT_STORED, "not stored: " + result.reason()));
                 settle(draft);
                 yield true;
@@ -322,39 +322,39 @@ final class Committer implements Runnable {
                 // not a rejection.
                 draft.fail(new Unknown("being stored when another broker took over: " + result.reason()));
                 settle(draft);
-                end = CoreEnd.FENCED;
+                stopReason = CommitterStopReason.FENCED;
                 yield false;
             }
             case ABANDONED -> {
                 draft.fail(new Unknown("being stored when the broker gave up: " + result.reason()));
                 settle(draft);
-                end = CoreEnd.REBUILD;
+                stopReason = CommitterStopReason.REBUILD;
                 yield false;
             }
         };
     }
 
     /** Applies a stored entry. Its operations succeed even if applying fails, because the entry is durable. */
-    private boolean applied(LogEntry entry, EntryHead head, Draft draft, Runnable alongside) {
+    private boolean applyAndSettle(LogEntry entry, EntryHead head, Draft draft, Runnable afterApply) {
         try {
             long trimmedBefore = state.log().trimmedCount();
             long trimmedBytesBefore = state.log().trimmedBytes();
             state.apply(entry.commitNo(), head, entry.head().length, entry.bodyBytes());
             heads.committed(head);
-            figures = VpnFigures.of(state);
+            summary = VpnSummary.of(state);
             counters.trimmed(
                     state.log().trimmedCount() - trimmedBefore,
                     state.log().trimmedBytes() - trimmedBytesBefore,
                     head.lastTimeMillis());
-            alongside.run();
-            assert log.isWithinQuota() : "replay log holds " + state.log().sizeBytes() + " B";
+            afterApply.run();
+            assert logQuota.isWithinQuota() : "replay log holds " + state.log().sizeBytes() + " B";
             byte[] body = entry.body();
             if (body != null && !head.messages().isEmpty()) {
                 reader.committed(entry.commitNo(), new LoadedEntry(head.messages(), body));
             }
             dispatch.committed(head, state);
             live.committed(head, body == null ? NO_BODY : body);
-            retransmitted(draft);
+            forwardDuplicates(draft);
             draft.overflowing().forEach(dispatch::overflowed);
             return true;
         } catch (RuntimeException e) {
@@ -363,16 +363,16 @@ final class Committer implements Runnable {
                     "applying entry " + entry.commitNo() + " of VPN '" + store.vpn()
                             + "' failed; recovering from the log",
                     e);
-            end = CoreEnd.REBUILD;
+            stopReason = CommitterStopReason.REBUILD;
             return false;
         } finally {
             settle(draft);
         }
     }
 
-    private void retransmitted(Draft draft) {
-        for (EncodedMessage again : draft.duplicates()) {
-            live.retransmitted(again.message());
+    private void forwardDuplicates(Draft draft) {
+        for (EncodedMessage duplicate : draft.duplicates()) {
+            live.retransmitted(duplicate.message());
         }
     }
 
@@ -388,27 +388,27 @@ final class Committer implements Runnable {
             operation.settle(new Rejected(ErrorCode.INTERNAL_ERROR, "planning failed: " + e));
             return true;
         }
-        Draft draft = begin();
-        plan.effects().forEach(draft::effect);
+        Draft draft = newDraft();
+        plan.effects().forEach(draft::addEffect);
         draft.include(operation, Outcomes.DONE);
         EntryHead head = draft.head();
         LogEntry entry = entry(head, draft.body());
         AppendResult result = store.appendWithConfiguration(entry, plan.write());
-        return finish(result, entry, head, draft, () -> {
+        return handleAppendResult(result, entry, head, draft, () -> {
             counters.committed(head, 0);
             plan.apply().run();
         });
     }
 
     private LogEntry entry(EntryHead head, byte[] body) {
-        boolean any = !head.messages().isEmpty();
+        boolean hasMessages = !head.messages().isEmpty();
         return new LogEntry(
                 store.vpn(),
                 state.lastCommitNo() + 1,
                 store.epoch(),
                 ThreadLocalRandom.current().nextLong(),
-                any ? head.messages().get(0).msgId() : 0,
-                any ? head.messages().get(head.messages().size() - 1).msgId() : 0,
+                hasMessages ? head.messages().get(0).msgId() : 0,
+                hasMessages ? head.messages().get(head.messages().size() - 1).msgId() : 0,
                 head.lastTimeMillis(),
                 head.lastTimeMillis(),
                 body.length,

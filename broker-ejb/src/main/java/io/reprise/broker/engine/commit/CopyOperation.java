@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.commit;
 
-import io.reprise.broker.engine.commit.Admission.Refusal;
+import io.reprise.broker.engine.commit.AdmissionCheck.Rejection;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.Alias;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Appends a logged or spooled message to an endpoint under a new id, restarting its time to live [LOG.md L13]. */
 public final class CopyOperation extends Operation {
     /** The {@link #sourceId} that denotes the replay log. */
-    public static final long OF_LOG = -1;
+    public static final long FROM_REPLAY_LOG = -1;
 
     private final VpnCore core;
     private final MessageSlot original;
@@ -44,35 +44,35 @@ public final class CopyOperation extends Operation {
     protected boolean decide(Draft draft) {
         VpnState state = draft.state();
         EndpointDirectory directory = core.directory();
-        Overflow overflow = core.overflow();
+        OverflowControl overflow = core.overflow();
         EndpointConfig endpoint = directory.byId(endpointId);
-        EndpointState on = state.endpoint(endpointId);
-        if (endpoint == null || on == null) {
+        EndpointState endpointState = state.endpoint(endpointId);
+        if (endpoint == null || endpointState == null) {
             settle(new Rejected(ErrorCode.NOT_FOUND, "the endpoint has been deleted"));
             return true;
         }
-        Rejected gone = gone(state);
-        if (gone != null) {
-            settle(gone);
+        Rejected sourceMissing = checkSource(state);
+        if (sourceMissing != null) {
+            settle(sourceMissing);
             return true;
         }
         long addedBytes = draft.added(endpoint.id()).bytes;
-        Refusal refusal = Admission.refusalToMove(
-                endpoint, on, addedBytes, overflow.limitBytes(endpoint, on, addedBytes), original.sizeBytes());
-        if (refusal != null) {
-            settle(refusal.rejected());
+        Rejection rejection = AdmissionCheck.checkMove(
+                endpoint, endpointState, addedBytes, overflow.limitBytes(endpoint, endpointState, addedBytes), original.sizeBytes());
+        if (rejection != null) {
+            settle(rejection.rejected());
             return true;
         }
-        overflow.admitted(endpoint, on, addedBytes + original.sizeBytes(), draft);
-        MessageSlot placed = LastValue.place(template(original, endpoint, draft), state, directory, draft);
+        overflow.admitted(endpoint, endpointState, addedBytes + original.sizeBytes(), draft);
+        MessageSlot placed = MessagePlacer.place(template(original, endpoint, draft), state, directory, draft);
         draft.include(this, new Stored(placed.msgId(), 1));
         return true;
     }
 
     /** Returns a rejection if the message has left its source since it was looked up; otherwise null. */
-    private @Nullable Rejected gone(VpnState state) {
+    private @Nullable Rejected checkSource(VpnState state) {
         long msgId = original.msgId();
-        if (sourceId == OF_LOG) {
+        if (sourceId == FROM_REPLAY_LOG) {
             return msgId > state.log().trimmedThroughMsgId()
                     ? null
                     : new Rejected(
@@ -86,14 +86,14 @@ public final class CopyOperation extends Operation {
     }
 
     private static MessageSlot template(MessageSlot original, EndpointConfig endpoint, Draft draft) {
-        long expirationMillis = Admission.deadline(draft.nowMillis(), original.ttlMillis());
-        Placement placement = Admission.placement(
+        long expirationMillis = AdmissionCheck.deadline(draft.nowMillis(), original.ttlMillis());
+        Placement placement = AdmissionCheck.placement(
                 endpoint,
                 PartitionKey.of(original, endpoint.id()),
                 original.priority(),
                 expirationMillis,
                 draft.nowMillis());
-        return original.moved(
+        return original.movedTo(
                 placement,
                 expirationMillis,
                 new Alias(original.rootMsgId(), false, endpoint.id(), endpoint.name(), null));

@@ -5,7 +5,7 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Delayed;
-import io.reprise.broker.engine.log.Effect.Fed;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Removal;
@@ -53,7 +53,7 @@ public final class Draft {
     private final DraftHorizons horizons;
     private final DraftSubjects subjects;
     private final Set<AckRef> prepared = new HashSet<>();
-    private final Map<Long, Added> added = new HashMap<>();
+    private final Map<Long, EndpointDelta> added = new HashMap<>();
     private final Set<PublisherAccepted> publishers = new HashSet<>();
     private final Map<String, Long> highestSequences = new HashMap<>();
     private final Set<PublisherAccepted> preparedPublishers = new HashSet<>();
@@ -62,14 +62,14 @@ public final class Draft {
     private final Set<Long> overflowing = new HashSet<>(0);
     private final List<EncodedMessage> duplicates = new ArrayList<>(0);
     private final List<Included> included = new ArrayList<>();
-    private final List<EngineDelivery> marked = new ArrayList<>();
+    private final List<EngineDelivery> markedDeliveries = new ArrayList<>();
     private final List<byte[]> contents = new ArrayList<>();
     private int bodyBytes;
     private @Nullable CommitOutcome failure;
     private long nextMsgId;
     private int entryBytes;
     private int promotedBytes;
-    private int callers;
+    private int waitingCallers;
     private boolean sealed;
     private long addedBytes;
     private long loggedCount;
@@ -84,7 +84,7 @@ public final class Draft {
      * The draft's net change to one endpoint, on top of the committed state and its reservations. Negative if more was
      * removed than added.
      */
-    public static final class Added {
+    public static final class EndpointDelta {
         public long messages;
         public long bytes;
         /** The newest message that this draft places on a last-value queue, or {@code NONE}. */
@@ -131,13 +131,13 @@ public final class Draft {
                 && trimmed.messages() == 0;
     }
 
-    int operations() {
+    int operationCount() {
         return included.size();
     }
 
     /** Returns how many of its operations have a waiting caller. */
-    int callers() {
-        return callers;
+    int waitingCallers() {
+        return waitingCallers;
     }
 
     /** Returns whether the given number of bytes still fits. The first operation of an entry always fits. */
@@ -165,19 +165,19 @@ public final class Draft {
     }
 
     /** Delays the first delivery of a message in this draft until the given time, in epoch milliseconds. */
-    void delay(EndpointState on, long msgId, long untilMillis) {
-        effect(new Delayed(on.id(), on.generationOf(msgId), msgId, untilMillis));
+    void delay(EndpointState endpoint, long msgId, long untilMillis) {
+        addEffect(new Delayed(endpoint.id(), endpoint.generationOf(msgId), msgId, untilMillis));
         entryBytes += DELAY_BYTES;
     }
 
     public void include(Operation operation, CommitOutcome outcome) {
         included.add(new Included(operation, outcome));
-        callers += operation.hasWaitingCaller() ? 1 : 0;
+        waitingCallers += operation.hasWaitingCaller() ? 1 : 0;
         entryBytes += operation.entryBytes();
     }
 
     /** Records that the draft stores a direct message of the given size. */
-    public void promoted(int bytes) {
+    public void addPromotedBytes(int bytes) {
         promotedBytes += bytes;
     }
 
@@ -187,8 +187,8 @@ public final class Draft {
     }
 
     /** Fails the draft. All included operations get this outcome instead of their own. */
-    void fail(CommitOutcome instead) {
-        failure = instead;
+    void fail(CommitOutcome outcome) {
+        failure = outcome;
     }
 
     boolean isFailed() {
@@ -202,24 +202,24 @@ public final class Draft {
     int lostMessages() {
         int lost = 0;
         if (isFailed()) {
-            for (Included each : included) {
-                lost += each.operation().lostMessages();
+            for (Included item : included) {
+                lost += item.operation().lostMessages();
             }
         }
         return lost;
     }
 
     /** Records that a delivery was presented, unless its message is gone or is being removed. */
-    void mark(EngineDelivery delivery) {
+    void markPresented(EngineDelivery delivery) {
         AckRef ref = delivery.ref();
-        marked.add(delivery);
-        if (isThere(ref)) {
-            effect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), delivery.deliveryCount()));
+        markedDeliveries.add(delivery);
+        if (isRemovable(ref)) {
+            addEffect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), delivery.deliveryCount()));
         }
     }
 
     /** Records that this draft takes an endpoint over its quota, so that its oldest messages must be discarded. */
-    public void overflow(long endpointId) {
+    public void markOverflowing(long endpointId) {
         overflowing.add(endpointId);
     }
 
@@ -227,21 +227,21 @@ public final class Draft {
         return overflowing;
     }
 
-    List<EngineDelivery> marked() {
-        return marked;
+    List<EngineDelivery> markedDeliveries() {
+        return markedDeliveries;
     }
 
     /** Completes every included operation with its outcome, or with the draft's failure. */
     void settleAll() {
-        CommitOutcome failed = failure;
-        for (Included each : included) {
-            each.operation().settle(failed == null ? each.outcome() : failed);
-            each.operation().over();
+        CommitOutcome failureOutcome = failure;
+        for (Included item : included) {
+            item.operation().settle(failureOutcome == null ? item.outcome() : failureOutcome);
+            item.operation().onDraftFinished();
         }
     }
 
-    public Added added(long endpointId) {
-        return added.computeIfAbsent(endpointId, none -> new Added());
+    public EndpointDelta added(long endpointId) {
+        return added.computeIfAbsent(endpointId, key -> new EndpointDelta());
     }
 
     /** Returns the net number of bytes that this draft adds to all endpoints; see {@link EndpointDelta}. */
@@ -274,7 +274,7 @@ public final class Draft {
     }
 
     /** Appends content to the entry's body, and returns its location. */
-    public BodyLocation append(byte[] content, int crc32c) {
+    public BodyLocation appendContent(byte[] content, int crc32c) {
         BodyLocation location = new BodyLocation(null, bodyBytes, content.length, crc32c);
         contents.add(content);
         bodyBytes += content.length;
@@ -284,7 +284,7 @@ public final class Draft {
     /** Assigns the next id to a message, and adds it to the entry and to its endpoints. */
     public MessageSlot place(MessageSlot template) {
         long msgId = nextMsgId++;
-        MessageSlot slot = subjects.place(template.accepted(msgId), this);
+        MessageSlot slot = subjects.place(template.withMsgId(msgId), this);
         messages.add(slot);
         if (slot.logged()) {
             loggedCount++;
@@ -297,9 +297,9 @@ public final class Draft {
 
     private void add(List<Placement> placements, int messagesEach, int bytesEach) {
         for (Placement placement : placements) {
-            Added on = added(placement.endpointId());
-            on.messages += messagesEach;
-            on.bytes += bytesEach;
+            EndpointDelta delta = added(placement.endpointId());
+            delta.messages += messagesEach;
+            delta.bytes += bytesEach;
             addBytes(placement.endpointId(), bytesEach);
         }
     }
@@ -326,32 +326,32 @@ public final class Draft {
      * Returns whether the message is on its endpoint, and is neither acknowledged by a prepared branch nor removed by
      * this draft.
      */
-    public boolean isThere(AckRef ref) {
-        return isOn(ref) && !state.isInDoubt(ref) && !isPrepared(ref);
+    public boolean isRemovable(AckRef ref) {
+        return isOnEndpoint(ref) && !state.isInDoubt(ref) && !isPrepared(ref);
     }
 
     /** Returns whether the message is on its endpoint, and this draft does not remove it. */
-    public boolean isOn(AckRef ref) {
-        EndpointState on = state.endpoint(ref.endpointId());
-        return on != null && on.contains(ref.generation(), ref.msgId()) && !isRemoved(ref);
+    public boolean isOnEndpoint(AckRef ref) {
+        EndpointState endpoint = state.endpoint(ref.endpointId());
+        return endpoint != null && endpoint.contains(ref.generation(), ref.msgId()) && !isRemoved(ref);
     }
 
     /**
      * Returns whether an acknowledgement of the message would have an effect. It must be on the endpoint, or in the
      * backlog that a replay has set aside, and must not be acknowledged by a prepared branch.
      */
-    public boolean isKept(AckRef ref) {
-        return isThere(ref) || isSetAside(ref) && !state.isInDoubt(ref) && !isPrepared(ref);
+    public boolean isAcknowledgeable(AckRef ref) {
+        return isRemovable(ref) || isSetAside(ref) && !state.isInDoubt(ref) && !isPrepared(ref);
     }
 
     /** Returns whether a replay has set the message aside, and this draft does not remove it. */
     public boolean isSetAside(AckRef ref) {
-        EndpointState on = state.endpoint(ref.endpointId());
-        return on != null && on.isSetAside(ref.generation(), ref.msgId()) && !isRemoved(ref);
+        EndpointState endpoint = state.endpoint(ref.endpointId());
+        return endpoint != null && endpoint.isSetAside(ref.generation(), ref.msgId()) && !isRemoved(ref);
     }
 
     public boolean isRemoved(AckRef ref) {
-        return removals.contain(ref);
+        return removals.contains(ref);
     }
 
     /**
@@ -360,20 +360,20 @@ public final class Draft {
      * backlog is restored.
      */
     public void remove(AckRef ref, Removal reason) {
-        EndpointState from = state.endpoint(ref.endpointId());
+        EndpointState endpoint = state.endpoint(ref.endpointId());
         removals.add(ref, reason);
-        if (from != null && from.isSetAside(ref.generation(), ref.msgId())) {
+        if (endpoint != null && endpoint.isSetAside(ref.generation(), ref.msgId())) {
             return;
         }
-        boolean isCopy = from != null && ref.generation() == from.replay().generation();
-        int original = from == null || !isCopy || reason == Removal.REPLACED ? 0 : from.setAsideIn(ref.msgId());
+        boolean isCopy = endpoint != null && ref.generation() == endpoint.replay().generation();
+        int original = endpoint == null || !isCopy || reason == Removal.REPLACED ? 0 : endpoint.setAsideIn(ref.msgId());
         AckRef setAside = new AckRef(ref.endpointId(), original, ref.msgId(), ref.sizeBytes());
         if (original != 0 && !isRemoved(setAside)) {
             removals.add(setAside, reason);
         }
-        Added on = added(ref.endpointId());
-        on.messages--;
-        on.bytes -= ref.sizeBytes();
+        EndpointDelta delta = added(ref.endpointId());
+        delta.messages--;
+        delta.bytes -= ref.sizeBytes();
         addBytes(ref.endpointId(), -ref.sizeBytes());
     }
 
@@ -381,7 +381,7 @@ public final class Draft {
      * Reserves quota for a message of a branch that is being prepared. The message gets its id and position only at
      * commit.
      */
-    public void reserve(Planned.Accepted accepted) {
+    public void reserve(RoutingDecision.Accepted accepted) {
         reservedLogBytes += accepted.logged() ? accepted.message().sizeBytes() : 0;
         add(accepted.placements(), 1, accepted.message().sizeBytes());
         entryBytes += (int) placementBytes(accepted.placements().size());
@@ -394,7 +394,7 @@ public final class Draft {
     }
 
     /** Records an acknowledgement in a branch that this draft prepares. */
-    public void prepared(AckRef ref) {
+    public void addPreparedAck(AckRef ref) {
         prepared.add(ref);
     }
 
@@ -402,7 +402,7 @@ public final class Draft {
         return prepared.contains(ref);
     }
 
-    public void effect(Effect effect) {
+    public void addEffect(Effect effect) {
         effects.add(effect);
     }
 
@@ -415,17 +415,17 @@ public final class Draft {
         return highestSequences.getOrDefault(publisherId, -1L);
     }
 
-    public void publisher(PublisherAccepted sequence) {
+    public void acceptSequence(PublisherAccepted sequence) {
         publishers.add(sequence);
         highestSequences.merge(sequence.publisherId(), sequence.sequence(), Math::max);
-        effect(sequence);
+        addEffect(sequence);
     }
 
     /**
      * Records a publisher sequence number in a branch that this draft prepares. It is accepted only if the branch
      * commits.
      */
-    public void preparedPublisher(PublisherAccepted sequence) {
+    public void addPreparedSequence(PublisherAccepted sequence) {
         preparedPublishers.add(sequence);
     }
 
@@ -434,7 +434,7 @@ public final class Draft {
     }
 
     /** Records a duplicate message. It is acknowledged and not stored, but is still passed to live subscribers. */
-    public void duplicate(EncodedMessage message) {
+    public void addDuplicate(EncodedMessage message) {
         duplicates.add(message);
     }
 
@@ -457,16 +457,16 @@ public final class Draft {
         return replays.contains(endpointId);
     }
 
-    public void replay(long endpointId) {
+    public void markReplayTouched(long endpointId) {
         replays.add(endpointId);
     }
 
     /** Adds a batch of replayed copies to an endpoint. */
-    public void feed(Fed fed) {
-        effect(fed);
-        Added on = added(fed.endpointId());
-        on.messages += fed.msgIds().length;
-        on.bytes += fed.sizeBytes();
+    public void addReplayBatch(ReplayFed fed) {
+        addEffect(fed);
+        EndpointDelta delta = added(fed.endpointId());
+        delta.messages += fed.msgIds().length;
+        delta.bytes += fed.sizeBytes();
         addedBytes += fed.sizeBytes();
         for (int i = 0; i < fed.msgIds().length; i++) {
             reserveHorizon(fed.endpointId(), Lanes.priority(fed.lanes()[i]), fed.msgIds()[i] + DraftHorizons.AHEAD_IDS);
@@ -482,7 +482,7 @@ public final class Draft {
         return branches.contains(branch);
     }
 
-    public void branch(BranchId branch) {
+    public void markBranchTouched(BranchId branch) {
         branches.add(branch);
     }
 

@@ -41,20 +41,20 @@ public final class DraftHorizons {
      * @param addedMessages the number of messages that the draft adds to the endpoint
      */
     void expect(Placement placement, long msgId, long addedMessages) {
-        EndpointState on = state.endpoint(placement.endpointId());
+        EndpointState endpoint = state.endpoint(placement.endpointId());
         int priority = Lanes.priority(placement.lane());
-        if (on != null
-                && !on.replay().state().holdsBack()
-                && msgId > horizon(on, priority) - AHEAD_IDS / 2
-                && on.messages() + addedMessages < AHEAD_IDS / 2) {
-            reserve(on.id(), priority, msgId + AHEAD_IDS);
+        if (endpoint != null
+                && !endpoint.replay().state().holdsBack()
+                && msgId > horizon(endpoint, priority) - AHEAD_IDS / 2
+                && endpoint.messages() + addedMessages < AHEAD_IDS / 2) {
+            reserve(endpoint.id(), priority, msgId + AHEAD_IDS);
         }
     }
 
     /** Advances the horizon of a priority to the given id, unless it is already there. */
     public void reserve(long endpointId, int priority, long msgId) {
-        EndpointState on = state.endpoint(endpointId);
-        if (on != null && msgId > horizon(on, priority)) {
+        EndpointState endpoint = state.endpoint(endpointId);
+        if (endpoint != null && msgId > horizon(endpoint, priority)) {
             reserved.put(new Key(endpointId, priority), msgId);
         }
     }
@@ -63,29 +63,29 @@ public final class DraftHorizons {
      * Returns the horizon to reserve for the delivery of a message. It covers the next 500 messages of its priority,
      * however far apart their ids are, and never more than {@link #AHEAD_IDS} messages.
      */
-    public static long aheadOf(@Nullable EndpointState on, int priority, long msgId) {
+    public static long horizonFor(@Nullable EndpointState endpoint, int priority, long msgId) {
         int half = AHEAD_IDS / 2;
-        if (on == null || msgId + half <= on.horizon(priority)) {
+        if (endpoint == null || msgId + half <= endpoint.horizon(priority)) {
             return msgId + AHEAD_IDS;
         }
         PriorityQueue<Long> nearest = new PriorityQueue<>(Comparator.reverseOrder());
         nearest.add(msgId);
-        for (int lane : on.laneNumbers()) {
+        for (int lane : endpoint.laneNumbers()) {
             if (Lanes.priority(lane) == priority) {
-                on.forEachInLane(
+                endpoint.forEachInLane(
                         lane, msgId + 1, id -> nearest.add(id) && (nearest.size() <= half || nearest.remove() != id));
             }
         }
         return Math.max(msgId + AHEAD_IDS, nearest.element() + half);
     }
 
-    private long horizon(EndpointState on, int priority) {
+    private long horizon(EndpointState endpoint, int priority) {
         return reserved.isEmpty()
-                ? on.horizon(priority)
-                : reserved.getOrDefault(new Key(on.id(), priority), on.horizon(priority));
+                ? endpoint.horizon(priority)
+                : reserved.getOrDefault(new Key(endpoint.id(), priority), endpoint.horizon(priority));
     }
 
-    public void forEach(Consumer<Effect> each) {
-        reserved.forEach((key, msgId) -> each.accept(new Horizon(key.endpointId(), key.priority(), msgId)));
+    public void forEach(Consumer<Effect> action) {
+        reserved.forEach((key, msgId) -> action.accept(new Horizon(key.endpointId(), key.priority(), msgId)));
     }
 }

@@ -33,7 +33,7 @@ final class DraftRemovals {
             bytes += sizeBytes;
         }
 
-        long[] rising() {
+        long[] sorted() {
             long[] ids = Arrays.copyOf(msgIds, count);
             Arrays.sort(ids);
             return ids;
@@ -44,18 +44,18 @@ final class DraftRemovals {
         return removed.isEmpty();
     }
 
-    boolean contain(AckRef ref) {
+    boolean contains(AckRef ref) {
         return removed.contains(ref);
     }
 
     void add(AckRef ref, Removal reason) {
         removed.add(ref);
-        byReason.computeIfAbsent(new Key(ref.endpointId(), ref.generation(), reason), none -> new Ids())
+        byReason.computeIfAbsent(new Key(ref.endpointId(), ref.generation(), reason), unused -> new Ids())
                 .add(ref.msgId(), ref.sizeBytes());
     }
 
-    void forEach(Consumer<Effect> each) {
+    void forEach(Consumer<Effect> action) {
         byReason.forEach((key, ids) ->
-                each.accept(new Removed(key.endpointId(), key.generation(), key.reason(), ids.rising(), ids.bytes)));
+                action.accept(new Removed(key.endpointId(), key.generation(), key.reason(), ids.sorted(), ids.bytes)));
     }
 }

@@ -36,7 +36,7 @@ public final class DraftSubjects {
      * Returns a message's placements on endpoints, plus a placement as its subject's snapshot if it is guaranteed and
      * retained.
      */
-    public static List<Placement> placements(Planned.Accepted accepted) {
+    public static List<Placement> placements(RoutingDecision.Accepted accepted) {
         Message message = accepted.message().message();
         if (!message.becomesSnapshot() || !message.deliveryMode().isGuaranteed()) {
             return accepted.placements();
@@ -53,8 +53,8 @@ public final class DraftSubjects {
 
     /** Returns a subject's state, including this draft's changes. */
     public Head head(String subject) {
-        Head here = changed.get(subject);
-        return here != null ? here : heads.of(subject);
+        Head drafted = changed.get(subject);
+        return drafted != null ? drafted : heads.get(subject);
     }
 
     /**
@@ -72,7 +72,7 @@ public final class DraftSubjects {
             return DelayedSlots.delayed(slot);
         }
         Head before = head(slot.topic());
-        MessageSlot placed = slot.direct() ? slot : slot.onSubject(before.next(slot.msgId()));
+        MessageSlot placed = slot.direct() ? slot : slot.withPosition(before.next(slot.msgId()));
         if (snapshot) {
             removeSnapshot(before, Removal.REPLACED, draft);
         }
@@ -84,8 +84,8 @@ public final class DraftSubjects {
     public boolean removeSnapshot(Head head, Removal reason, Draft draft) {
         long msgId = head.snapshotMsgId();
         AckRef ref = new AckRef(VpnState.SNAPSHOTS, state.snapshots().generationOf(msgId), msgId, head.snapshotBytes());
-        boolean isPlacedHere = msgId > state.lastMsgId();
-        if (msgId == 0 || draft.isRemoved(ref) || !isPlacedHere && !draft.isOn(ref)) {
+        boolean isInDraft = msgId > state.lastMsgId();
+        if (msgId == 0 || draft.isRemoved(ref) || !isInDraft && !draft.isOnEndpoint(ref)) {
             return false;
         }
         draft.remove(ref, reason);

@@ -33,8 +33,8 @@ public record EncodedMessage(
     }
 
     /** Returns a copy that refers to uploaded content. */
-    public EncodedMessage uploaded(UploadRef where, int offset) {
-        return new EncodedMessage(message, content, crc32c, sizeBytes, where, offset);
+    public EncodedMessage uploaded(UploadRef uploadRef, int offset) {
+        return new EncodedMessage(message, content, crc32c, sizeBytes, uploadRef, offset);
     }
 
     /** Estimates the number of bytes that the message adds to an entry. */

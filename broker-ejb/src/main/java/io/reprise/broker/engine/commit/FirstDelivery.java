@@ -18,15 +18,15 @@ public final class FirstDelivery {
     /** Records the message's delay on each endpoint where it has one, in the entry that places the message. */
     static void delay(MessageSlot placed, VpnState state, EndpointDirectory directory, Draft draft) {
         // The sender's delivery time does not apply on a dead message queue.
-        boolean dead = placed.deadLetter() != null;
+        boolean deadLettered = placed.deadLetter() != null;
         for (Placement placement : placed.placements()) {
             EndpointConfig endpoint = directory.byId(placement.endpointId());
-            EndpointState on = state.endpoint(placement.endpointId());
-            if (endpoint != null && on != null) {
+            EndpointState endpointState = state.endpoint(placement.endpointId());
+            if (endpoint != null && endpointState != null) {
                 long untilMillis =
-                        untilMillis(endpoint.settings(), dead ? 0 : placed.deliveryTimeMillis(), draft.nowMillis());
+                        untilMillis(endpoint.settings(), deadLettered ? 0 : placed.deliveryTimeMillis(), draft.nowMillis());
                 if (untilMillis != 0) {
-                    draft.delay(on, placed.msgId(), untilMillis);
+                    draft.delay(endpointState, placed.msgId(), untilMillis);
                 }
             }
         }

@@ -29,7 +29,7 @@ final class HistoryRange {
     /** The first and last entry of each page, newest first. */
     private final List<long[]> pages = new ArrayList<>();
 
-    private long roomBytes;
+    private long remainingBytes;
     private long fromCommitNo;
 
     /** All messages above this id are in the log. */
@@ -46,7 +46,7 @@ final class HistoryRange {
         this.floorMsgId = floor == Checkpoint.NO_HISTORY_FLOOR ? Long.MAX_VALUE : floor;
         this.oldestMillis = nowMillis - settings.cacheExpireTime().toMillis();
         this.originCommitNo = originCommitNo;
-        this.roomBytes = settings.maxCacheBytes();
+        this.remainingBytes = settings.maxCacheBytes();
         this.fromCommitNo = state.lastCommitNo() + 1;
         this.missingThroughMsgId = state.lastMsgId();
 
@@ -72,8 +72,8 @@ final class HistoryRange {
     }
 
     private boolean include(LogEntry entry) {
-        roomBytes -= entry.bodyBytes();
-        if (entry.commitNo() <= originCommitNo || roomBytes < 0 || !EntryCodec.isIntact(entry.head())) {
+        remainingBytes -= entry.bodyBytes();
+        if (entry.commitNo() <= originCommitNo || remainingBytes < 0 || !EntryCodec.isIntact(entry.head())) {
             return false;
         }
         if (entry.firstMsgId() == 0) {
@@ -81,7 +81,7 @@ final class HistoryRange {
         }
 
         EntryHead head = EntryCodec.decode(entry.head());
-        boolean repaired = head.effects().stream().anyMatch(Effect.Opened.class::isInstance);
+        boolean repaired = head.effects().stream().anyMatch(Effect.EpochOpened.class::isInstance);
         if (repaired || entry.lastTime() < oldestMillis || entry.lastMsgId() <= afterMsgId() && isBehindAGap(entry)) {
             return false;
         }
@@ -111,9 +111,9 @@ final class HistoryRange {
     }
 
     /** Reads the heads of the range again, oldest first. */
-    void forEach(Consumer<LogEntry> each) {
+    void forEach(Consumer<LogEntry> action) {
         for (int i = pages.size() - 1; i >= 0; i--) {
-            store.readHeads(pages.get(i)[0], pages.get(i)[1]).forEach(each);
+            store.readHeads(pages.get(i)[0], pages.get(i)[1]).forEach(action);
         }
     }
 }

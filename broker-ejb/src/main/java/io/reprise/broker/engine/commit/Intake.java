@@ -27,13 +27,13 @@ public final class Intake {
     private final ArrayDeque<Operation> putBack = new ArrayDeque<>();
 
     private final AtomicInteger queued = new AtomicInteger();
-    private final GroupCommit group = new GroupCommit();
-    private final Room room;
+    private final GroupCommit groupCommit = new GroupCommit();
+    private final IntakeCapacity capacity;
     private final OperationTimeouts timeouts;
-    private final PresentedMarks marks;
+    private final DeliveryMarkQueue marks;
     private volatile @Nullable Thread committer;
     /** Whether the committer is parked with no delivery mark pending, so that a new mark must wake it. */
-    private volatile boolean resting;
+    private volatile boolean parkedWithoutMarks;
 
     private volatile boolean idle;
     private volatile @Nullable CommitOutcome closedWith;
@@ -43,20 +43,20 @@ public final class Intake {
      * @param promotionKib the capacity for queued promotions
      * @param marks the pending delivery marks, which force an entry when they are old enough
      */
-    Intake(int totalKib, int promotionKib, PresentedMarks marks, OperationTimeouts timeouts, MemoryBudget memory) {
+    Intake(int totalKib, int promotionKib, DeliveryMarkQueue marks, OperationTimeouts timeouts, MemoryBudget memory) {
         this.timeouts = timeouts;
         this.promotions = new PromotionLane(promotionKib, memory);
         this.marks = marks;
-        this.room = new Room(totalKib, memory);
+        this.capacity = new IntakeCapacity(totalKib, memory);
     }
 
     /** Queues an operation. A publish waits up to {@code waitMillis} for capacity, and is then rejected. */
     public void offer(Operation operation, long waitMillis) {
-        operation.timeWith(timeouts);
-        if (!room.take(operation, waitMillis)) {
+        operation.setTimeouts(timeouts);
+        if (!capacity.acquire(operation, waitMillis)) {
             operation.withdraw(new CommitOutcome.Rejected(
                     ErrorCode.BACK_PRESSURE,
-                    "not stored: no room in the intake of " + room.totalKib() + " KiB within " + waitMillis + " ms"));
+                    "not stored: no room in the intake of " + capacity.totalKib() + " KiB within " + waitMillis + " ms"));
             return;
         }
         queued.incrementAndGet();
@@ -65,28 +65,28 @@ public final class Intake {
         if (closed != null) {
             operation.withdraw(closed);
         }
-        if (operation.hasWaitingCaller() && group.arrived()) {
+        if (operation.hasWaitingCaller() && groupCommit.arrived()) {
             LockSupport.unpark(committer);
         } else {
             wake();
         }
     }
 
-    GroupCommit group() {
-        return group;
+    GroupCommit groupCommit() {
+        return groupCommit;
     }
 
     /**
      * Waits briefly for the callers of the last entry, if they are expected to return. Called only by the committer.
      */
     void awaitCallers() {
-        long leftNanos = group.waitNanos();
+        long leftNanos = groupCommit.waitNanos();
         long deadlineNanos = System.nanoTime() + leftNanos;
-        while (leftNanos > 0 && group.expectsCallers() && putBack.isEmpty()) {
+        while (leftNanos > 0 && groupCommit.expectsCallers() && putBack.isEmpty()) {
             LockSupport.parkNanos(this, leftNanos);
             leftNanos = deadlineNanos - System.nanoTime();
         }
-        group.waitEnded();
+        groupCommit.waitEnded();
     }
 
     /** Queues a direct message for promotion. It is rejected if there is no capacity within {@code waitMillis}. */
@@ -97,7 +97,7 @@ public final class Intake {
                 operation.withdraw(closed);
             }
             // The first message in the lane also wakes the committer, which may be parked without a timeout.
-            if (promotions.isFirst(operation) || promotions.restNanos(System.nanoTime()) <= 0) {
+            if (promotions.isFirst(operation) || promotions.nanosUntilDue(System.nanoTime()) <= 0) {
                 wake();
             }
         }
@@ -132,9 +132,9 @@ public final class Intake {
      */
     @Nullable
     Operation poll() {
-        Operation again = putBack.poll();
-        if (again != null) {
-            return again;
+        Operation retried = putBack.poll();
+        if (retried != null) {
+            return retried;
         }
         while (true) {
             Operation next = settlements.poll();
@@ -142,14 +142,14 @@ public final class Intake {
             if (next == null && closedWith == null) {
                 next = publishes.poll();
                 if (next != null) {
-                    promotions.giveWay(System.nanoTime());
+                    promotions.yieldToGuaranteed(System.nanoTime());
                 }
             }
             if (next == null) {
                 return null;
             }
             queued.decrementAndGet();
-            room.giveBack(next);
+            capacity.release(next);
             if (next.take()) {
                 return next;
             }
@@ -164,7 +164,7 @@ public final class Intake {
     }
 
     /** Requeues an operation that was parked, behind the others that were put back. Called only by the committer. */
-    void tryAgain(Operation operation) {
+    void requeue(Operation operation) {
         putBack.addLast(operation);
     }
 
@@ -172,14 +172,14 @@ public final class Intake {
     public void presented(EngineDelivery delivery) {
         marks.add(delivery);
         Thread thread = committer;
-        if (resting && thread != null) {
+        if (parkedWithoutMarks && thread != null) {
             LockSupport.unpark(thread);
         }
     }
 
     /** Makes the next entry mark all unmarked deliveries, however recent they are. */
     void markRegardlessOfAge() {
-        marks.regardlessOfAge();
+        marks.ignoreMinAge();
     }
 
     /**
@@ -187,17 +187,17 @@ public final class Intake {
      *
      * @param maxWaitNanos the maximum wait; {@link Long#MAX_VALUE} for no limit
      */
-    void awaitWork(long atMostNanos) {
-        long beganNanos = System.nanoTime();
+    void awaitWork(long maxWaitNanos) {
+        long startNanos = System.nanoTime();
         committer = Thread.currentThread();
         idle = true;
         try {
             boolean interrupted = false;
             while (putBack.isEmpty() && settlements.isEmpty() && publishes.isEmpty() && closedWith == null) {
                 long nowNanos = System.nanoTime();
-                long untilMarkNanos = marks.forcedInNanos(nowNanos);
-                long leftNanos = atMostNanos == Long.MAX_VALUE ? atMostNanos : atMostNanos - (nowNanos - beganNanos);
-                long untilPromotionNanos = promotions.restNanos(nowNanos);
+                long untilMarkNanos = marks.nanosUntilForced(nowNanos);
+                long leftNanos = maxWaitNanos == Long.MAX_VALUE ? maxWaitNanos : maxWaitNanos - (nowNanos - startNanos);
+                long untilPromotionNanos = promotions.nanosUntilDue(nowNanos);
                 if (untilMarkNanos <= 0 || leftNanos <= 0 || untilPromotionNanos <= 0) {
                     break;
                 }
@@ -219,13 +219,13 @@ public final class Intake {
             LockSupport.parkNanos(this, Math.min(untilMarkNanos, leftNanos));
             return;
         }
-        resting = true;
+        parkedWithoutMarks = true;
         if (marks.isEmpty() && leftNanos == Long.MAX_VALUE) {
             LockSupport.park(this);
         } else if (marks.isEmpty()) {
             LockSupport.parkNanos(this, leftNanos);
         }
-        resting = false;
+        parkedWithoutMarks = false;
     }
 
     /**
@@ -233,7 +233,7 @@ public final class Intake {
      * processed, so that a clean stop loses no acknowledgement or delivery count.
      */
     void close(CommitOutcome outcome) {
-        shut(outcome);
+        markClosed(outcome);
         withdrawAll(publishes, outcome);
         promotions.close(outcome);
         Thread thread = committer;
@@ -243,9 +243,9 @@ public final class Intake {
     }
 
     /** Marks the intake as closed, and wakes the threads that wait for capacity. */
-    private void shut(CommitOutcome outcome) {
+    private void markClosed(CommitOutcome outcome) {
         closedWith = outcome;
-        room.open();
+        capacity.close();
     }
 
     private static void withdrawAll(Queue<Operation> lane, CommitOutcome outcome) {
@@ -258,13 +258,13 @@ public final class Intake {
     }
 
     /** Returns whether the intake is closed and has nothing left to process. */
-    boolean isOver() {
+    boolean isDrained() {
         return closedWith != null && putBack.isEmpty() && settlements.isEmpty();
     }
 
     /** Completes all queued operations with the given outcome, after the committer has stopped. */
     void abandon(CommitOutcome outcome) {
-        shut(outcome);
+        markClosed(outcome);
         withdrawAll(settlements, outcome);
         withdrawAll(publishes, outcome);
         promotions.close(outcome);

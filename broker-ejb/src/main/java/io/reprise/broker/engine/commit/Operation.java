@@ -24,9 +24,9 @@ public abstract class Operation implements PendingOutcomeSpi {
     private final List<Listener> listeners = new ArrayList<>(0);
     private @Nullable OperationTimeouts timeouts;
     /** The deadline for waiting for space in the replay log. Used only by the committer thread. */
-    private long waitsUntilNanos;
+    private long parkDeadlineNanos;
 
-    private boolean waits;
+    private boolean hasParkDeadline;
 
     private record Listener(Executor executor, Consumer<CommitOutcome> consumer, boolean timed) {}
 
@@ -63,16 +63,16 @@ public abstract class Operation implements PendingOutcomeSpi {
      * Sets the deadline for waiting for space in the replay log. Later calls keep the first deadline. Called only by
      * the committer.
      */
-    final void waitAtMost(long nanos) {
-        if (!waits) {
-            waits = true;
-            waitsUntilNanos = System.nanoTime() + nanos;
+    final void startParkDeadline(long nanos) {
+        if (!hasParkDeadline) {
+            hasParkDeadline = true;
+            parkDeadlineNanos = System.nanoTime() + nanos;
         }
     }
 
     /** Returns how much longer the operation may wait for space. Called only by the committer. */
-    final long waitsForNanos(long nowNanos) {
-        return waitsUntilNanos - nowNanos;
+    final long remainingParkNanos(long nowNanos) {
+        return parkDeadlineNanos - nowNanos;
     }
 
     /** Takes the operation for the committer. Returns false if it was withdrawn. */
@@ -81,18 +81,18 @@ public abstract class Operation implements PendingOutcomeSpi {
     }
 
     /** Cancels the operation with the given outcome. Returns false if it is no longer queued. */
-    final boolean withdraw(CommitOutcome instead) {
+    final boolean withdraw(CommitOutcome result) {
         if (!state.compareAndSet(OperationState.QUEUED, OperationState.SETTLED)) {
             return false;
         }
-        finish(instead);
+        finish(result);
         return true;
     }
 
     /** Completes the operation. Only the first outcome has an effect. */
-    public final void settle(CommitOutcome how) {
+    public final void settle(CommitOutcome result) {
         if (state.getAndSet(OperationState.SETTLED) != OperationState.SETTLED) {
-            finish(how);
+            finish(result);
         }
     }
 
@@ -105,22 +105,22 @@ public abstract class Operation implements PendingOutcomeSpi {
     }
 
     /** Called when the operation is settled, on the committer thread or the thread that withdraws it. */
-    protected void settled(CommitOutcome how) {}
+    protected void onSettled(CommitOutcome result) {}
 
     /**
      * Called on the committer thread after the operation's draft was stored or discarded, even if the operation was
      * settled earlier.
      */
-    protected void over() {}
+    protected void onDraftFinished() {}
 
-    private void finish(CommitOutcome how) {
-        settled(how);
-        List<Listener> told;
+    private void finish(CommitOutcome result) {
+        onSettled(result);
+        List<Listener> toNotify;
         synchronized (this) {
-            outcome = how;
-            told = List.copyOf(listeners);
+            outcome = result;
+            toNotify = List.copyOf(listeners);
             listeners.clear();
-            if (timeouts != null && !told.isEmpty()) {
+            if (timeouts != null && !toNotify.isEmpty()) {
                 timeouts.forget(this);
             }
         }
@@ -128,7 +128,7 @@ public abstract class Operation implements PendingOutcomeSpi {
         if (waiting != null) {
             LockSupport.unpark(waiting);
         }
-        told.forEach(listener -> tell(listener, how));
+        toNotify.forEach(listener -> notifyListener(listener, result));
     }
 
     @Override
@@ -147,11 +147,11 @@ public abstract class Operation implements PendingOutcomeSpi {
                 if (done != null) {
                     return done;
                 }
-                long left = deadlineNanos - System.nanoTime();
-                if (left <= 0) {
+                long remainingNanos = deadlineNanos - System.nanoTime();
+                if (remainingNanos <= 0) {
                     return timedOut();
                 }
-                LockSupport.parkNanos(this, left);
+                LockSupport.parkNanos(this, remainingNanos);
                 interrupted |= Thread.interrupted();
             }
         } finally {
@@ -163,9 +163,9 @@ public abstract class Operation implements PendingOutcomeSpi {
     }
 
     private CommitOutcome timedOut() {
-        CommitOutcome.Rejected late = Outcomes.notItsTurn(timeoutNanos / 1_000_000);
-        if (withdraw(late)) {
-            return late;
+        CommitOutcome.Rejected timeoutOutcome = Outcomes.timedOutInQueue(timeoutNanos / 1_000_000);
+        if (withdraw(timeoutOutcome)) {
+            return timeoutOutcome;
         }
         CommitOutcome done = outcome;
         return done != null ? done : Outcomes.unknownAfter(timeoutNanos / 1_000_000);
@@ -173,31 +173,31 @@ public abstract class Operation implements PendingOutcomeSpi {
 
     @Override
     public final void whenSettled(Executor executor, Consumer<CommitOutcome> consumer) {
-        listen(new Listener(executor, consumer, true));
+        addListener(new Listener(executor, consumer, true));
     }
 
     @Override
     public final void whenDecided(Executor executor, Consumer<CommitOutcome> consumer) {
-        listen(new Listener(executor, consumer, false));
+        addListener(new Listener(executor, consumer, false));
     }
 
     /** Called before the operation is visible to other threads. */
-    final void timeWith(OperationTimeouts shared) {
+    final void setTimeouts(OperationTimeouts shared) {
         timeouts = shared;
     }
 
     /** Withdraws the operation if it is still queued; otherwise reports an unknown outcome to the listeners with a time limit. */
     final void timeOutListeners() {
-        CommitOutcome late = timedOut();
-        List<Listener> told;
+        CommitOutcome timeoutOutcome = timedOut();
+        List<Listener> toNotify;
         synchronized (this) {
-            told = listeners.stream().filter(Listener::timed).toList();
+            toNotify = listeners.stream().filter(Listener::timed).toList();
             listeners.removeIf(Listener::timed);
         }
-        told.forEach(listener -> tell(listener, late));
+        toNotify.forEach(listener -> notifyListener(listener, timeoutOutcome));
     }
 
-    private void listen(Listener added) {
+    private void addListener(Listener added) {
         CommitOutcome done;
         synchronized (this) {
             done = outcome;
@@ -209,13 +209,13 @@ public abstract class Operation implements PendingOutcomeSpi {
             }
         }
         if (done != null) {
-            tell(added, done);
+            notifyListener(added, done);
         }
     }
 
-    private static void tell(Listener told, CommitOutcome how) {
+    private static void notifyListener(Listener listener, CommitOutcome result) {
         try {
-            told.executor().execute(() -> told.consumer().accept(how));
+            listener.executor().execute(() -> listener.consumer().accept(result));
         } catch (RejectedExecutionException e) {
             SafeLogger.of(Operation.class)
                     .log(System.Logger.Level.DEBUG, "the listener's executor rejected the task", e);

@@ -27,7 +27,7 @@ final class OperationTimeouts {
     private synchronized void schedule(long delayNanos) {
         if (!scheduled) {
             scheduled = true;
-            timer.after(Math.max(0, delayNanos) / 1_000_000 + 1, this::expire);
+            timer.schedule(Math.max(0, delayNanos) / 1_000_000 + 1, this::expire);
         }
     }
 

@@ -13,7 +13,7 @@ public final class Outcomes {
 
     private Outcomes() {}
 
-    static Rejected notItsTurn(long millis) {
+    static Rejected timedOutInQueue(long millis) {
         return new Rejected(
                 ErrorCode.BACK_PRESSURE, "not stored: still queued after publishTimeout, " + millis + " ms");
     }

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.commit;
 
-import io.reprise.broker.engine.commit.LogRoom.Verdict;
+import io.reprise.broker.engine.commit.ReplayLogQuota.Verdict;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -23,9 +23,9 @@ import java.util.Set;
  * committer thread.
  */
 public final class ParkedPublishes {
-    private static final Key NAMELESS = new Key(false, "");
+    private static final Key ANONYMOUS_PUBLISHER = new Key(false, "");
 
-    private final LogRoom room;
+    private final ReplayLogQuota logQuota;
     private final Intake intake;
     private final CommitCounters counters;
     private final CommitListener listener;
@@ -33,11 +33,11 @@ public final class ParkedPublishes {
     private final long maxBytes;
     private final ArrayDeque<Parked> parked = new ArrayDeque<>();
     /** The number of parked operations per publisher and per subject. */
-    private final Map<Key, Integer> waiting = new HashMap<>();
+    private final Map<Key, Integer> parkedByKey = new HashMap<>();
 
     private long bytes;
     /** The number of rejected messages that the listener has not been notified of yet. */
-    private long refused;
+    private long unreportedRejections;
 
     /** A publisher id or a subject. */
     private record Key(boolean isSubject, String name) {}
@@ -51,20 +51,20 @@ public final class ParkedPublishes {
      * @param bytes the size that counts towards the limit on parked operations
      */
     private record Parked(
-            Operation operation, Set<Key> behind, Set<Key> holds, int messages, long logBytes, long bytes) {}
+            Operation operation, Set<Key> waitsFor, Set<Key> blocks, int messages, long logBytes, long bytes) {}
 
     /**
      * @param waitNanos the maximum time that an operation stays parked
      * @param maxBytes the maximum total size of the parked operations
      */
     ParkedPublishes(
-            LogRoom room,
+            ReplayLogQuota logQuota,
             Intake intake,
             CommitCounters counters,
             CommitListener listener,
             long waitNanos,
             long maxBytes) {
-        this.room = room;
+        this.logQuota = logQuota;
         this.intake = intake;
         this.counters = counters;
         this.listener = listener;
@@ -74,7 +74,7 @@ public final class ParkedPublishes {
 
     /** Returns whether a publisher of these messages already has a parked operation. */
     public boolean isBehindAnother(List<EncodedMessage> messages) {
-        return !parked.isEmpty() && !Collections.disjoint(waiting.keySet(), publishers(messages));
+        return !parked.isEmpty() && !Collections.disjoint(parkedByKey.keySet(), publishers(messages));
     }
 
     /**
@@ -82,47 +82,47 @@ public final class ParkedPublishes {
      */
     public void park(Operation operation, List<EncodedMessage> messages) {
         if (bytes + operation.entryBytes() > maxBytes) {
-            refuse(
+            reject(
                     operation,
                     ErrorCode.REPLAY_LOG_QUOTA_EXCEEDED,
                     messages.size(),
                     "and more than " + maxBytes + " B wait for room");
             return;
         }
-        operation.waitAtMost(waitNanos);
+        operation.startParkDeadline(waitNanos);
         long logBytes = 0;
         for (EncodedMessage message : messages) {
-            logBytes += room.takes(message.message().topic()) ? message.sizeBytes() : 0;
+            logBytes += logQuota.accepts(message.message().topic()) ? message.sizeBytes() : 0;
         }
         Set<Key> publishers = publishers(messages);
-        Set<Key> holds = new HashSet<>(publishers);
+        Set<Key> blocks = new HashSet<>(publishers);
         messages.forEach(
-                message -> holds.add(new Key(true, message.message().topic().text())));
-        add(new Parked(operation, publishers, holds, messages.size(), logBytes, operation.entryBytes()));
+                message -> blocks.add(new Key(true, message.message().topic().text())));
+        add(new Parked(operation, publishers, blocks, messages.size(), logBytes, operation.entryBytes()));
     }
 
     /**
      * Parks a direct message if a publish on its subject is parked, and returns whether that is the case. The message
      * is dropped if the size limit would be exceeded.
      */
-    public boolean parkIfBehind(Operation follow, String topic) {
+    public boolean parkIfBehind(Operation directMessage, String topic) {
         Key subject = new Key(true, topic);
-        if (!waiting.containsKey(subject)) {
+        if (!parkedByKey.containsKey(subject)) {
             return false;
         }
-        long followBytes = follow.intakeKib() * 1024L;
-        if (bytes + followBytes > maxBytes) {
-            follow.settle(new Rejected(ErrorCode.BACK_PRESSURE, "more than " + maxBytes + " B wait for room"));
+        long messageBytes = directMessage.intakeKib() * 1024L;
+        if (bytes + messageBytes > maxBytes) {
+            directMessage.settle(new Rejected(ErrorCode.BACK_PRESSURE, "more than " + maxBytes + " B wait for room"));
         } else {
-            follow.waitAtMost(waitNanos);
-            add(new Parked(follow, Set.of(subject), Set.of(subject), 0, 0, followBytes));
+            directMessage.startParkDeadline(waitNanos);
+            add(new Parked(directMessage, Set.of(subject), Set.of(subject), 0, 0, messageBytes));
         }
         return true;
     }
 
     private void add(Parked added) {
         bytes += added.bytes();
-        added.holds().forEach(key -> waiting.merge(key, 1, Integer::sum));
+        added.blocks().forEach(key -> parkedByKey.merge(key, 1, Integer::sum));
         parked.add(added);
     }
 
@@ -130,97 +130,97 @@ public final class ParkedPublishes {
         Set<Key> publishers = new HashSet<>(2);
         for (EncodedMessage message : messages) {
             PublisherStamp stamp = message.message().publisher();
-            publishers.add(stamp == null ? NAMELESS : new Key(false, stamp.publisherId()));
+            publishers.add(stamp == null ? ANONYMOUS_PUBLISHER : new Key(false, stamp.publisherId()));
         }
         return publishers;
     }
 
     /** Rejects the operations that have timed out, and requeues those that now fit, ahead of new operations. */
-    void look(long nowNanos) {
+    void retryOrExpire(long nowNanos) {
         if (parked.isEmpty()) {
             return;
         }
-        Set<Key> before = new HashSet<>();
-        long taken = 0;
-        for (Iterator<Parked> all = parked.iterator(); all.hasNext(); ) {
-            Parked next = all.next();
-            if (next.messages() > 0 && next.operation().waitsForNanos(nowNanos) <= 0) {
-                leave(next, all);
-                refuse(
+        Set<Key> blockedKeys = new HashSet<>();
+        long retriedBytes = 0;
+        for (Iterator<Parked> iterator = parked.iterator(); iterator.hasNext(); ) {
+            Parked next = iterator.next();
+            if (next.messages() > 0 && next.operation().remainingParkNanos(nowNanos) <= 0) {
+                remove(next, iterator);
+                reject(
                         next.operation(),
                         ErrorCode.REPLAY_LOG_QUOTA_EXCEEDED,
                         next.messages(),
                         "within replayLogWait, " + waitNanos / 1_000_000 + " ms");
-            } else if (Collections.disjoint(before, next.behind()) && isToBeTried(next, taken)) {
-                leave(next, all);
-                taken += next.logBytes();
-                intake.tryAgain(next.operation());
+            } else if (Collections.disjoint(blockedKeys, next.waitsFor()) && shouldRetry(next, retriedBytes)) {
+                remove(next, iterator);
+                retriedBytes += next.logBytes();
+                intake.requeue(next.operation());
             } else {
-                before.addAll(next.holds());
+                blockedKeys.addAll(next.blocks());
             }
         }
     }
 
     /** An operation that can never fit is also retried, so that it is rejected. */
-    private boolean isToBeTried(Parked next, long taken) {
-        return room.verdictAlone(taken + next.logBytes()) == Verdict.FITS
-                || room.verdictAlone(next.logBytes()) == Verdict.NEVER;
+    private boolean shouldRetry(Parked next, long retriedBytes) {
+        return logQuota.checkInEmptyDraft(retriedBytes + next.logBytes()) == Verdict.FITS
+                || logQuota.checkInEmptyDraft(next.logBytes()) == Verdict.NEVER;
     }
 
-    private void leave(Parked one, Iterator<Parked> all) {
-        all.remove();
-        bytes -= one.bytes();
-        one.holds().forEach(key -> waiting.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1));
+    private void remove(Parked item, Iterator<Parked> iterator) {
+        iterator.remove();
+        bytes -= item.bytes();
+        item.blocks().forEach(key -> parkedByKey.computeIfPresent(key, (unused, count) -> count == 1 ? null : count - 1));
     }
 
     /**
      * Returns how long the committer may sleep: 0 if an operation is due now, and {@link Long#MAX_VALUE} if none is
      * parked.
      */
-    long restNanos(long nowNanos) {
+    long nanosUntilDue(long nowNanos) {
         if (parked.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        Set<Key> before = new HashSet<>();
-        long least = Long.MAX_VALUE;
+        Set<Key> blockedKeys = new HashSet<>();
+        long shortestNanos = Long.MAX_VALUE;
         for (Parked next : parked) {
-            if (Collections.disjoint(before, next.behind()) && isToBeTried(next, 0)) {
+            if (Collections.disjoint(blockedKeys, next.waitsFor()) && shouldRetry(next, 0)) {
                 return 0;
             }
-            before.addAll(next.holds());
-            least = Math.min(least, Math.max(0, next.operation().waitsForNanos(nowNanos)));
+            blockedKeys.addAll(next.blocks());
+            shortestNanos = Math.min(shortestNanos, Math.max(0, next.operation().remainingParkNanos(nowNanos)));
         }
-        return least;
+        return shortestNanos;
     }
 
     /** Rejects a work unit that exceeds the log's quota or cannot wait any longer. */
-    public void refuse(Operation operation, ErrorCode code, int messages, String why) {
+    public void reject(Operation operation, ErrorCode code, int messages, String reason) {
         Rejected outcome = new Rejected(
                 code,
                 "not stored: no room in the replay log for " + messages + (messages == 1 ? " message, " : " messages, ")
-                        + why);
-        refusedOverQuota(messages);
+                        + reason);
+        countOverQuota(messages);
         operation.settle(outcome);
     }
 
     /** Counts messages that were rejected because the log is full. */
-    void refusedOverQuota(int messages) {
+    void countOverQuota(int messages) {
         counters.overQuota.add(messages);
-        refused += messages;
+        unreportedRejections += messages;
     }
 
     /** Reports the rejections to the listener. Called once per entry. */
-    void tell() {
-        if (refused > 0) {
-            listener.logOverQuota(refused);
-            refused = 0;
+    void reportRejections() {
+        if (unreportedRejections > 0) {
+            listener.logOverQuota(unreportedRejections);
+            unreportedRejections = 0;
         }
     }
 
     /** Completes all parked operations with the given outcome, after the committer has stopped. */
     void abandon(CommitOutcome outcome) {
-        parked.forEach(each -> each.operation().settle(outcome));
+        parked.forEach(item -> item.operation().settle(outcome));
         parked.clear();
-        waiting.clear();
+        parkedByKey.clear();
     }
 }

@@ -15,31 +15,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class PromotionLane {
     /** The limit for promoted messages in an entry that they share with guaranteed messages. */
-    private static final int ASIDE_BYTES = 32 * 1024;
+    private static final int MAX_SHARED_ENTRY_BYTES = 32 * 1024;
 
     /**
      * The limit for promoted messages in an entry of their own. It keeps the write short, in case a guaranteed message
      * arrives meanwhile.
      */
-    private static final int ALONE_BYTES = 256 * 1024;
+    private static final int MAX_OWN_ENTRY_BYTES = 256 * 1024;
 
     /** For this long after a guaranteed publish, promoted messages get no entry of their own. */
-    private static final long GIVE_WAY_NANOS = 20_000_000;
+    private static final long YIELD_NANOS = 20_000_000;
 
     private final Queue<Operation> waiting = new ConcurrentLinkedQueue<>();
-    private final Room room;
+    private final IntakeCapacity capacity;
     /** The time from which promoted messages may have an entry of their own. Written by the committer. */
-    private volatile long aloneFromNanos = System.nanoTime();
+    private volatile long ownEntryFromNanos = System.nanoTime();
 
     PromotionLane(int totalKib, MemoryBudget memory) {
-        this.room = new Room(totalKib, memory);
+        this.capacity = new IntakeCapacity(totalKib, memory);
     }
 
     /** Queues an operation. If there is no capacity within {@code waitMillis}, rejects it and returns false. */
     boolean offer(Operation operation, long waitMillis) {
-        if (!room.take(operation, waitMillis)) {
+        if (!capacity.acquire(operation, waitMillis)) {
             operation.withdraw(new CommitOutcome.Rejected(
-                    ErrorCode.BACK_PRESSURE, "not promoted: no room in the lane of " + room.totalKib() + " KiB"));
+                    ErrorCode.BACK_PRESSURE, "not promoted: no room in the lane of " + capacity.totalKib() + " KiB"));
             return false;
         }
         waiting.add(operation);
@@ -52,20 +52,20 @@ final class PromotionLane {
     }
 
     boolean hasRoom() {
-        return room.isLeft();
+        return capacity.isAvailable();
     }
 
     /** Records that a guaranteed message is being stored. Called only by the committer. */
-    void giveWay(long nowNanos) {
-        aloneFromNanos = nowNanos + GIVE_WAY_NANOS;
+    void yieldToGuaranteed(long nowNanos) {
+        ownEntryFromNanos = nowNanos + YIELD_NANOS;
     }
 
     /**
      * Returns how long the committer may sleep before it must serve this lane; {@link Long#MAX_VALUE} if the lane is
      * empty.
      */
-    long restNanos(long nowNanos) {
-        return waiting.isEmpty() ? Long.MAX_VALUE : aloneFromNanos - nowNanos;
+    long nanosUntilDue(long nowNanos) {
+        return waiting.isEmpty() ? Long.MAX_VALUE : ownEntryFromNanos - nowNanos;
     }
 
     /**
@@ -74,15 +74,15 @@ final class PromotionLane {
      */
     @Nullable
     Operation poll(Draft draft, long nowNanos) {
-        boolean alone = aloneFromNanos - nowNanos <= 0;
+        boolean ownEntryAllowed = ownEntryFromNanos - nowNanos <= 0;
         if (waiting.isEmpty()
-                || !alone && draft.isBlank()
-                || draft.promotedBytes() >= (alone ? ALONE_BYTES : ASIDE_BYTES)) {
+                || !ownEntryAllowed && draft.isBlank()
+                || draft.promotedBytes() >= (ownEntryAllowed ? MAX_OWN_ENTRY_BYTES : MAX_SHARED_ENTRY_BYTES)) {
             return null;
         }
         Operation next = waiting.poll();
         while (next != null) {
-            room.giveBack(next);
+            capacity.release(next);
             if (next.take()) {
                 return next;
             }
@@ -93,7 +93,7 @@ final class PromotionLane {
 
     /** Completes the queued operations with the given outcome, and wakes the threads that wait for capacity. */
     void close(CommitOutcome outcome) {
-        room.open();
+        capacity.close();
         waiting.forEach(operation -> operation.withdraw(outcome));
     }
 }

@@ -12,7 +12,7 @@ public final class ReplayLogTrim {
     private ReplayLogTrim() {}
 
     /** Returns the log size above which the oldest entries are trimmed. */
-    static long lineBytes(long quotaBytes) {
+    static long thresholdBytes(long quotaBytes) {
         return quotaBytes - quotaBytes / 10;
     }
 
@@ -21,11 +21,11 @@ public final class ReplayLogTrim {
      * branches. Empty if the log is within the threshold.
      */
     public static List<Effect> toQuota(VpnState state, long quotaBytes) {
-        long used = state.log().sizeBytes() + state.reservedLogBytes();
-        long tooMuch = used - lineBytes(quotaBytes);
-        return tooMuch <= 0
+        long usedBytes = state.log().sizeBytes() + state.reservedLogBytes();
+        long excessBytes = usedBytes - thresholdBytes(quotaBytes);
+        return excessBytes <= 0
                 ? List.of()
-                : effects(state.log(), state.entries().logged().oldest(tooMuch));
+                : effects(state.log(), state.entries().logged().oldest(excessBytes));
     }
 
     /** Returns the effects that empty the log, for its deletion. */

@@ -78,7 +78,7 @@ public final class SubjectHeads {
         return DelayedSlots.isSnapshot(slot);
     }
 
-    Head of(String subject) {
+    Head get(String subject) {
         Head retained = withSnapshot.get(subject);
         return retained != null ? retained : withoutSnapshot.getOrDefault(subject, Head.UNKNOWN);
     }
@@ -100,7 +100,7 @@ public final class SubjectHeads {
         delayed.committed(head);
         for (MessageSlot slot : head.messages()) {
             if (isOnSubject(slot) && (!slot.direct() || isSnapshot(slot))) {
-                put(slot.topic(), of(slot.topic()).after(slot));
+                put(slot.topic(), get(slot.topic()).after(slot));
             }
         }
     }
@@ -111,17 +111,17 @@ public final class SubjectHeads {
      * @param isInHistoryRange whether all later messages of its subject are passed too; otherwise its position may not
      *     be the latest, and is ignored
      */
-    void recovered(MessageSlot slot, boolean isSnapshot, boolean isNewest) {
-        Head known = of(slot.topic());
-        Head next = known.after(slot);
+    void recovered(MessageSlot slot, boolean isSnapshot, boolean isInHistoryRange) {
+        Head current = get(slot.topic());
+        Head next = current.after(slot);
         put(
                 slot.topic(),
                 new Head(
-                        isNewest ? next.position() : known.position(),
-                        isNewest ? next.positionMillis() : known.positionMillis(),
-                        isSnapshot ? next.snapshotMsgId() : known.snapshotMsgId(),
-                        isSnapshot ? next.snapshotBytes() : known.snapshotBytes(),
-                        isSnapshot ? next.retainedMsgId() : known.retainedMsgId()));
+                        isInHistoryRange ? next.position() : current.position(),
+                        isInHistoryRange ? next.positionMillis() : current.positionMillis(),
+                        isSnapshot ? next.snapshotMsgId() : current.snapshotMsgId(),
+                        isSnapshot ? next.snapshotBytes() : current.snapshotBytes(),
+                        isSnapshot ? next.retainedMsgId() : current.retainedMsgId()));
     }
 
     /** Evicts the subjects that have no snapshot and no message since the given time, in epoch milliseconds. */

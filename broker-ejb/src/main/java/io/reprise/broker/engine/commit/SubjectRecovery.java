@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SubjectRecovery {
     private static final System.Logger LOG = SafeLogger.of(SubjectRecovery.class);
-    private static final int SCATTERED_A_PAGE = 1_000;
+    private static final int SNAPSHOT_ENTRIES_PER_PAGE = 1_000;
     private static final long PAGE_BYTES = 4 << 20;
 
     private final VpnStore store;
@@ -48,14 +48,14 @@ final class SubjectRecovery {
         HistoryRange range = new HistoryRange(store, state, originCommitNo, settings, nowMillis);
         long from = range.fromCommitNo();
         live.recovering(range.missingThroughMsgId());
-        long before = scattered(from);
-        range.forEach(entry -> tell(entry, range.afterMsgId()));
+        long olderSnapshots = restoreOlderSnapshots(from);
+        range.forEach(entry -> restoreEntry(entry, range.afterMsgId()));
         live.recoveredThrough(state.lastMsgId());
         LOG.log(
                 System.Logger.Level.DEBUG,
                 "VPN ''{0}'': restoring {1} older snapshots, and subjects from entries {2} to {3}",
                 store.vpn(),
-                before,
+                olderSnapshots,
                 from,
                 state.lastCommitNo());
     }
@@ -74,37 +74,37 @@ final class SubjectRecovery {
     }
 
     /** Restores the snapshots stored before the given entry, and returns their number. */
-    private long scattered(long beforeCommitNo) {
+    private long restoreOlderSnapshots(long beforeCommitNo) {
         Set<Long> sorted = new TreeSet<>();
         state.snapshots().forEach((lane, msgId) -> {
-            EntryIndex.Location at = state.entries().find(msgId);
-            if (at.exists() && at.commitNo() < beforeCommitNo) {
-                sorted.add(at.commitNo());
+            EntryIndex.Location location = state.entries().find(msgId);
+            if (location.exists() && location.commitNo() < beforeCommitNo) {
+                sorted.add(location.commitNo());
             }
         });
         List<Long> commitNos = List.copyOf(sorted);
-        long[] told = {0};
+        long[] restored = {0};
         int done = 0;
         while (done < commitNos.size()) {
-            List<Long> page = commitNos.subList(done, Math.min(commitNos.size(), done + SCATTERED_A_PAGE));
+            List<Long> page = commitNos.subList(done, Math.min(commitNos.size(), done + SNAPSHOT_ENTRIES_PER_PAGE));
             List<LogEntry> entries = store.readHeads(page, PAGE_BYTES);
-            entries.forEach(entry -> told[0] += tell(entry, Long.MAX_VALUE));
+            entries.forEach(entry -> restored[0] += restoreEntry(entry, Long.MAX_VALUE));
             done += Math.max(1, entries.size());
         }
-        return told[0];
+        return restored[0];
     }
 
     /** Restores the messages of an entry, and returns how many of them are snapshots. */
-    private int tell(LogEntry entry, long keptAfterMsgId) {
+    private int restoreEntry(LogEntry entry, long historyAfterMsgId) {
         EntryHead head = head(entry);
         int snapshots = 0;
         for (MessageSlot slot : head == null ? List.<MessageSlot>of() : head.messages()) {
-            boolean kept = slot.msgId() > keptAfterMsgId;
+            boolean inHistory = slot.msgId() > historyAfterMsgId;
             boolean snapshot =
                     SubjectHeads.isSnapshot(slot) && state.snapshots().contains(slot.msgId());
-            if (SubjectHeads.isOnSubject(slot) && (snapshot || kept && !slot.direct())) {
-                heads.recovered(slot, snapshot, kept);
-                live.recovered(slot, snapshot, kept);
+            if (SubjectHeads.isOnSubject(slot) && (snapshot || inHistory && !slot.direct())) {
+                heads.recovered(slot, snapshot, inHistory);
+                live.recovered(slot, snapshot, inHistory);
                 snapshots += snapshot ? 1 : 0;
             } else if (DelayedSlots.isDelayed(slot) && state.snapshots().contains(slot.msgId())) {
                 heads.delayed.add(slot);

@@ -6,7 +6,7 @@ import io.reprise.broker.engine.deliver.DispatchContext;
 import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.MessageReader;
-import io.reprise.broker.engine.deliver.ReplayLink;
+import io.reprise.broker.engine.deliver.ReplayWakeup;
 import io.reprise.broker.engine.deliver.SettlementSink;
 import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
@@ -17,7 +17,7 @@ import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.engine.state.UnusedUploads;
-import io.reprise.broker.engine.state.VpnFigures;
+import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -55,11 +55,11 @@ public final class VpnCore {
     private final Intake intake;
     private final Committer committer;
     private final EngineSettings settings;
-    private final Overflow overflow;
-    private final LogRoom log;
+    private final OverflowControl overflow;
+    private final ReplayLogQuota logQuota;
     private final ParkedPublishes parked;
     private final DispatchTimer timer;
-    private final ReplayLink replays = new ReplayLink();
+    private final ReplayWakeup replays = new ReplayWakeup();
     private final SubjectHeads heads = new SubjectHeads();
     private final InstantSource clock;
     private final CommitCounters counters;
@@ -90,7 +90,7 @@ public final class VpnCore {
         this.reader = new MessageReader(store, state.entries(), settings.cacheBytes());
         this.memory = memory;
         reader.chargeTo(memory);
-        PresentedMarks marks = new PresentedMarks(settings.leastMarkAge(), settings.forcedMarkAge());
+        DeliveryMarkQueue marks = new DeliveryMarkQueue(settings.leastMarkAge(), settings.forcedMarkAge());
         this.intake =
                 new Intake(settings.intakeKib(), settings.promotionKib(), marks, new OperationTimeouts(timer), memory);
         this.timer = timer;
@@ -106,29 +106,29 @@ public final class VpnCore {
                 new DeliveryTokens(),
                 store.status()::mayPresent));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
-        this.overflow = new Overflow(dispatch);
-        this.log = new LogRoom(state, directory);
+        this.overflow = new OverflowControl(dispatch);
+        this.logQuota = new ReplayLogQuota(state, directory);
         this.parked = new ParkedPublishes(
-                log, intake, counters, listener, settings.replayLogWait().toNanos(), settings.intakeKib() * 1024L);
+                logQuota, intake, counters, listener, settings.replayLogWait().toNanos(), settings.intakeKib() * 1024L);
         this.clock = clock;
         this.counters = counters;
         this.listener = listener;
         this.committer = new Committer(
-                new Committer.Parts(store, state, heads, dispatch, reader, clock, counters, listener),
+                new Committer.Dependencies(store, state, heads, dispatch, reader, clock, counters, listener),
                 intake,
                 marks,
-                log,
+                logQuota,
                 parked);
     }
 
     /** Runs the committer on the calling thread until {@link #close} or a fatal error, and returns why it stopped. */
-    public CoreEnd run() {
+    public CommitterStopReason run() {
         try {
             committer.run();
         } finally {
             dispatch.endAll("VPN '" + store.vpn() + "' is not served here now");
         }
-        return committer.end();
+        return committer.stopReason();
     }
 
     /**
@@ -184,12 +184,12 @@ public final class VpnCore {
         return intake;
     }
 
-    public Overflow overflow() {
+    public OverflowControl overflow() {
         return overflow;
     }
 
-    public LogRoom log() {
-        return log;
+    public ReplayLogQuota replayLogQuota() {
+        return logQuota;
     }
 
     public ParkedPublishes parked() {
@@ -242,12 +242,12 @@ public final class VpnCore {
     }
 
     /** Returns a summary of the VPN as of the last entry, without waiting for the committer. */
-    public VpnFigures figures() {
-        return committer.figures();
+    public VpnSummary summary() {
+        return committer.summary();
     }
 
     /** Returns how long the committer has been working on the current entry, or zero if it is idle. Never blocks. */
-    public Duration committerBusy() {
+    public Duration committerBusyTime() {
         return Duration.ofNanos(committer.busyNanos());
     }
 
@@ -266,11 +266,11 @@ public final class VpnCore {
      * Restores the stored subjects into a live feed, and registers it for new entries. Must be called before the
      * committer runs. Reads from the database.
      */
-    public void onLive(LiveFeed told) {
-        new SubjectRecovery(store, state, heads, told, directory.vpn().row().originCommitNo())
+    public void attachLiveFeed(LiveFeed feed) {
+        new SubjectRecovery(store, state, heads, feed, directory.vpn().row().originCommitNo())
                 .run(directory.vpn().settings(), clock.millis());
-        live = told;
-        committer.onLive(told);
+        live = feed;
+        committer.setLiveFeed(feed);
     }
 
     /**
@@ -279,10 +279,10 @@ public final class VpnCore {
      *
      * @param tailFrom the first entry that recovery needs
      */
-    public long keptFrom(long tailFrom) {
-        long msgId = live.keptFromMsgId();
-        EntryIndex.Location kept = state.entries().find(msgId);
-        return kept.exists() ? Math.min(tailFrom, kept.commitNo()) : tailFrom;
+    public long firstRetainedCommitNo(long tailFrom) {
+        long msgId = live.retainFromMsgId();
+        EntryIndex.Location location = state.entries().find(msgId);
+        return location.exists() ? Math.min(tailFrom, location.commitNo()) : tailFrom;
     }
 
     /** See {@link LiveFeed#takeHistoryChanges}. */
@@ -299,14 +299,14 @@ public final class VpnCore {
      * a new epoch.
      */
     public void forgetSubjectsOlderThan(long millis) {
-        atBoundary(vpn -> {
+        callOnCommitter(vpn -> {
             heads.forgetOlderThan(millis, vpn);
             return true;
         });
     }
 
     /** Returns the hook through which delivery wakes the replay feeders. */
-    public ReplayLink replays() {
+    public ReplayWakeup replays() {
         return replays;
     }
 
@@ -314,12 +314,12 @@ public final class VpnCore {
      * Records a clean shutdown with all deliveries settled, so that no message is suspect after the restart [LOG.md
      * L24].
      */
-    public PendingOutcome quiesced() {
-        return write(draft -> draft.effect(new Quiesced()));
+    public PendingOutcome recordCleanShutdown() {
+        return write(draft -> draft.addEffect(new Quiesced()));
     }
 
     /** Marks the unsettled deliveries in the log before a shutdown, so that they count as attempts. */
-    public PendingOutcome leftUnsettled() {
+    public PendingOutcome recordUnsettledDeliveries() {
         intake.markRegardlessOfAge();
         return write(draft -> {});
     }
@@ -330,9 +330,9 @@ public final class VpnCore {
      * @param task reads or copies the state; it must be short, and must not run application code
      * @throws io.reprise.broker.model.error.BrokerException if the committer has stopped
      */
-    public <T> T atBoundary(Function<VpnState, T> task) {
-        BoundaryTask.Result<T> result = new BoundaryTask.Result<>(() -> task.apply(state));
-        return result.get(offer(new BoundaryTask(
+    public <T> T callOnCommitter(Function<VpnState, T> task) {
+        CommitterTask.Result<T> result = new CommitterTask.Result<>(() -> task.apply(state));
+        return result.get(offer(new CommitterTask(
                         result::compute, settings.publishTimeout().toMillis()))
                 .await());
     }
@@ -347,8 +347,8 @@ public final class VpnCore {
     }
 
     /** Like {@link #callOnCommitter}, but does not wait. */
-    public PendingOutcome startAtBoundary(Consumer<VpnState> task) {
-        return offer(new BoundaryTask(() -> task.accept(state), timeoutMillis()));
+    public PendingOutcome submitToCommitter(Consumer<VpnState> task) {
+        return offer(new CommitterTask(() -> task.accept(state), timeoutMillis()));
     }
 
     /** Queues an operation for the committer. A publish may block until the intake has capacity. */
@@ -362,11 +362,11 @@ public final class VpnCore {
      * entry.
      */
     public PendingOutcome decide(int entryBytes, BiPredicate<Operation, Draft> decision) {
-        return offer(new DecidedOperation(64 + entryBytes, decision, timeoutMillis()));
+        return offer(new FunctionOperation(64 + entryBytes, decision, timeoutMillis()));
     }
 
     /** Queues a change that cannot be rejected. The outcome carries the number of messages that the change returns. */
-    public PendingOutcome count(int entryBytes, ToIntFunction<Draft> change) {
+    public PendingOutcome writeAndCount(int entryBytes, ToIntFunction<Draft> change) {
         return decide(entryBytes, (operation, draft) -> {
             draft.include(operation, new Stored(0, change.applyAsInt(draft)));
             return true;
@@ -375,7 +375,7 @@ public final class VpnCore {
 
     /** Queues a small change that cannot be rejected. */
     public PendingOutcome write(Consumer<Draft> change) {
-        return count(0, draft -> {
+        return writeAndCount(0, draft -> {
             change.accept(draft);
             return 0;
         });

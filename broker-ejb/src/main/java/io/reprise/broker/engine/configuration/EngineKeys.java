@@ -64,7 +64,7 @@ public final class EngineKeys {
             60_000,
             200,
             "Interval between checkpoints. Recovery applies the log entries after the last one.");
-    public static final Attribute<Long> DUTY_INTERVAL = number(
+    public static final Attribute<Long> BACKGROUND_TASK_INTERVAL = number(
             "reprise.engine.dutyInterval",
             "ms",
             100,

@@ -22,7 +22,7 @@ final class BlockedKeys {
     private final PackedTable unidentified = new PackedTable(2);
 
     /** Rows of key queue, priority rank and message id, so that each key queue is in delivery order. */
-    private final PackedTable lines = new PackedTable(3);
+    private final PackedTable keyQueues = new PackedTable(3);
 
     /** Rows of message id, key queue and priority rank. */
     private final PackedTable byId = new PackedTable(1);
@@ -59,12 +59,12 @@ final class BlockedKeys {
      * must park it.
      */
     boolean admit(long claimedMsgId, int keyHash) {
-        if (lines.isEmpty()) {
+        if (keyQueues.isEmpty()) {
             return true;
         }
         int lane = free.lane(claimedMsgId);
-        long line = join(claimedMsgId, lane, keyHash);
-        boolean first = firstOf(line) == claimedMsgId;
+        long keyQueue = join(claimedMsgId, lane, keyHash);
+        boolean first = firstOf(keyQueue) == claimedMsgId;
         if (first) {
             remove(claimedMsgId);
         }
@@ -78,7 +78,7 @@ final class BlockedKeys {
         }
         long[] row = byId.isEmpty() ? null : byId.remove(msgId);
         if (row != null) {
-            lines.remove(row[1], row[2], msgId);
+            keyQueues.remove(row[1], row[2], msgId);
             long next = firstOf(row[1]);
             if (next != FreeMessages.NONE) {
                 free.unpark(next);
@@ -87,15 +87,15 @@ final class BlockedKeys {
     }
 
     private long join(long msgId, int lane, int keyHash) {
-        long line = ((long) Lanes.partition(lane) << Integer.SIZE) | Integer.toUnsignedLong(keyHash);
+        long keyQueue = ((long) Lanes.partition(lane) << Integer.SIZE) | Integer.toUnsignedLong(keyHash);
         int rank = Lanes.PRIORITIES - Lanes.priority(lane);
-        lines.put(line, rank, msgId);
-        byId.put(msgId, line, rank);
-        return line;
+        keyQueues.put(keyQueue, rank, msgId);
+        byId.put(msgId, keyQueue, rank);
+        return keyQueue;
     }
 
-    private long firstOf(long line) {
-        long[] row = lines.higher(line, BEFORE_ALL, BEFORE_ALL);
-        return row != null && row[0] == line ? row[2] : FreeMessages.NONE;
+    private long firstOf(long keyQueue) {
+        long[] row = keyQueues.higher(keyQueue, BEFORE_ALL, BEFORE_ALL);
+        return row != null && row[0] == keyQueue ? row[2] : FreeMessages.NONE;
     }
 }

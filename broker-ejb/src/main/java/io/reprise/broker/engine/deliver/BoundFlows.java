@@ -19,7 +19,7 @@ final class BoundFlows {
     private final List<EngineFlow> flows = new ArrayList<>();
     private final Traffic traffic;
     private long lastId;
-    private @Nullable ErrorCode ended;
+    private @Nullable ErrorCode endCode;
     private String endReason = "";
 
     BoundFlows(Traffic traffic) {
@@ -29,9 +29,9 @@ final class BoundFlows {
     /** Binds a flow. Throws if the endpoint has ended, has egress disabled or has reached {@code maxBindCount}. */
     void add(EngineFlow flow, EndpointConfig config, Instant now) {
         traffic.binds().add(now.toEpochMilli(), 0);
-        ErrorCode over = ended;
-        if (over != null) {
-            throw new BrokerException(over, "bind to " + config.label() + ": " + endReason);
+        ErrorCode code = endCode;
+        if (code != null) {
+            throw new BrokerException(code, "bind to " + config.label() + ": " + endReason);
         }
         if (!config.settings().egressEnabled()) {
             traffic.add(Statistic.DISABLED_BIND_FAILURE_COUNT, 1);
@@ -52,7 +52,7 @@ final class BoundFlows {
         }
         flows.add(flow);
         traffic.add(Statistic.BIND_SUCCESS_COUNT, 1);
-        flow.bound(++lastId, now);
+        flow.onBound(++lastId, now);
     }
 
     void remove(EngineFlow flow) {
@@ -61,14 +61,14 @@ final class BoundFlows {
 
     /** Deactivates all flows and rejects further binds. Returns the flows, which the caller must notify. */
     List<EngineFlow> end(ErrorCode code, String reason) {
-        ended = code;
+        endCode = code;
         endReason = reason;
         return List.copyOf(flows);
     }
 
     /** Returns whether a flow receives messages. On an exclusive endpoint, only the first flow does. */
     boolean isActive(EngineFlow flow, EndpointSettings settings) {
-        return ended == null
+        return endCode == null
                 && settings.egressEnabled()
                 && (settings.accessType() == AccessType.NON_EXCLUSIVE
                         ? flows.contains(flow)
@@ -83,8 +83,8 @@ final class BoundFlows {
         return flows.size();
     }
 
-    int active(EndpointSettings settings) {
-        if (ended != null || !settings.egressEnabled()) {
+    int activeCount(EndpointSettings settings) {
+        if (endCode != null || !settings.egressEnabled()) {
             return 0;
         }
         return settings.accessType() == AccessType.NON_EXCLUSIVE ? flows.size() : Math.min(1, flows.size());

@@ -22,9 +22,9 @@ final class Claims {
      */
     private final Map<Long, Claim> prepared = new HashMap<>(0);
     /** The number of claims whose messages are being returned to the endpoint. */
-    private int returning;
+    private int returningCount;
     /** Whether all waiting sessions must be woken; reset by {@link #takeWakeAllPending}. */
-    private boolean returned;
+    private boolean wakeAllPending;
 
     private static final class Claim {
         final EngineSession session;
@@ -34,7 +34,7 @@ final class Claims {
 
         /** {@code FAILED} or {@code RETURNING} while the message is being returned; otherwise null. */
         @Nullable
-        DeliveryFact returning;
+        DeliveryState returnState;
 
         Claim(EngineSession session) {
             this.session = session;
@@ -45,7 +45,7 @@ final class Claims {
          * otherwise wait for its own transaction or acknowledgement.
          */
         boolean isContinuedBy(EngineSession next) {
-            return returning == null
+            return returnState == null
                     && (next.flow().sharesClientSession(session.flow())
                             || (delivery != null && delivery.isEnlisted() && next.sharesConnection(session)));
         }
@@ -53,68 +53,68 @@ final class Claims {
 
     void add(EngineSession session, long msgId) {
         inFlight.put(msgId, new Claim(session));
-        session.flow().took();
+        session.flow().incrementInFlight();
     }
 
     /** Returns the state of a claimed message, or null if it is not claimed. */
     @Nullable
-    DeliveryFact fact(long msgId) {
+    DeliveryState state(long msgId) {
         Claim claim = inFlight.get(msgId);
         if (claim == null) {
             return null;
         }
-        if (claim.returning != null) {
-            return claim.returning;
+        if (claim.returnState != null) {
+            return claim.returnState;
         }
         if (claim.delivery != null && claim.delivery.wasSent()) {
-            return DeliveryFact.SENT;
+            return DeliveryState.SENT;
         }
-        return claim.delivery != null && claim.delivery.wasPresented() ? DeliveryFact.PRESENTED : DeliveryFact.CLAIMED;
+        return claim.delivery != null && claim.delivery.wasPresented() ? DeliveryState.PRESENTED : DeliveryState.CLAIMED;
     }
 
-    boolean isOf(EngineSession session, long msgId) {
+    boolean isClaimedBy(EngineSession session, long msgId) {
         Claim claim = inFlight.get(msgId);
         return claim != null && claim.session == session;
     }
 
     /** Returns whether this is the message's current delivery. It is not if a replay has since started and failed. */
-    boolean isOf(EngineDelivery delivery) {
+    boolean isClaimedBy(EngineDelivery delivery) {
         Claim claim = inFlight.get(delivery.msgId());
         return claim != null && claim.delivery == delivery;
     }
 
     /** Returns whether the delivery's message has since been claimed again by any session. */
-    boolean isOvertaken(EngineDelivery delivery) {
+    boolean isSuperseded(EngineDelivery delivery) {
         Claim claim = inFlight.get(delivery.msgId());
         return claim != null && claim.delivery != delivery;
     }
 
-    boolean isHeld(long msgId) {
+    boolean isClaimedAndNotFailed(long msgId) {
         Claim claim = inFlight.get(msgId);
-        return claim != null && claim.returning != DeliveryFact.FAILED;
+        return claim != null && claim.returnState != DeliveryState.FAILED;
     }
 
     /** Attaches the delivery to its claim, which must exist, after the message was read. */
-    void read(long msgId, EngineDelivery delivery) {
+    void attachDelivery(long msgId, EngineDelivery delivery) {
         Objects.requireNonNull(inFlight.get(msgId)).delivery = delivery;
     }
 
     /** Records that a delivery's message is being returned to the endpoint. */
-    void returning(EngineDelivery delivery, DeliveryFact why) {
+    void markReturning(EngineDelivery delivery, DeliveryState state) {
         Claim claim = inFlight.get(delivery.msgId());
-        if (claim != null && claim.delivery == delivery && claim.returning == null) {
-            claim.returning = why;
-            returning++;
+        if (claim != null && claim.delivery == delivery && claim.returnState == null) {
+            claim.returnState = state;
+            returningCount++;
         }
     }
 
     /** Returns whether the session must wait until one of its own messages has been returned. */
     boolean mustReturnBefore(EngineSession session) {
-        if (returning == 0) {
+        if (returningCount == 0) {
             return false;
         }
         for (Claim claim : inFlight.values()) {
-            if (claim.returning != null && claim.session == session) {
+            if (claim.returnState != null && claim.session == session) {
                 return true;
             }
         }
@@ -155,7 +155,7 @@ final class Claims {
     /** Removes a prepared delivery, and returns whether it existed. */
     boolean dropPrepared(long msgId) {
         Claim claim = prepared.isEmpty() ? null : prepared.remove(msgId);
-        returned |= claim != null && claim.session.flow().isClosed();
+        wakeAllPending |= claim != null && claim.session.flow().isClosed();
         return claim != null;
     }
 
@@ -163,9 +163,9 @@ final class Claims {
      * Returns whether all waiting sessions must be woken, for example after a message was returned, and resets that
      * flag.
      */
-    boolean takeReturned() {
-        boolean result = returned;
-        returned = false;
+    boolean takeWakeAllPending() {
+        boolean result = wakeAllPending;
+        wakeAllPending = false;
         return result;
     }
 
@@ -173,7 +173,7 @@ final class Claims {
     void acknowledged(long msgId) {
         Claim claim = inFlight.get(msgId);
         if (claim != null) {
-            claim.session.flow().acknowledged();
+            claim.session.flow().countAcknowledged();
         }
     }
 
@@ -186,12 +186,12 @@ final class Claims {
         if (claim.delivery != null) {
             claim.delivery.settle();
         }
-        if (claim.returning != null) {
-            returning--;
-            returned = true;
+        if (claim.returnState != null) {
+            returningCount--;
+            wakeAllPending = true;
         }
-        claim.session.flow().gaveUp();
-        returned |= claim.session.flow().isClosed(); // all sessions of a standby flow may start now
+        claim.session.flow().decrementInFlight();
+        wakeAllPending |= claim.session.flow().isClosed(); // all sessions of a standby flow may start now
         return true;
     }
 
@@ -214,15 +214,15 @@ final class Claims {
     }
 
     /** Drops all claims without returning their messages. Later settlements of those deliveries have no effect here. */
-    void orphanAll() {
+    void voidAll() {
         for (Claim claim : inFlight.values()) {
-            claim.session.flow().gaveUp();
+            claim.session.flow().decrementInFlight();
             if (claim.delivery != null) {
                 claim.delivery.markVoided();
             }
         }
         inFlight.clear();
-        returning = 0;
+        returningCount = 0;
     }
 
     List<EngineDelivery> presentedTo(EngineSession session) {
@@ -236,13 +236,13 @@ final class Claims {
         return result;
     }
 
-    boolean anyOf(Predicate<EngineSession> sessions) {
+    boolean anySessionMatches(Predicate<EngineSession> sessions) {
         return inFlight.values().stream().anyMatch(claim -> sessions.test(claim.session));
     }
 
     /** Makes all waiting sessions check for messages again, as after a return. */
     void wakeAll() {
-        returned = true;
+        wakeAllPending = true;
     }
 
     boolean isEmpty() {

@@ -18,7 +18,7 @@ import java.util.function.LongPredicate;
 final class CommittedFeed {
     private final DispatchMonitor monitor;
     private final OfferTimer timer;
-    private final Orphans orphans = new Orphans();
+    private final VoidedDeliveries voided = new VoidedDeliveries();
 
     CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         this.monitor = monitor;
@@ -32,11 +32,11 @@ final class CommittedFeed {
      * @param inDoubtAcks the messages that prepared branches acknowledge
      * @param lastMsgId the last message id assigned so far
      */
-    void load(EndpointState state, Set<AckRef> undecided, long lastMsgId) {
+    void load(EndpointState state, Set<AckRef> inDoubtAcks, long lastMsgId) {
         synchronized (monitor) {
             monitor.horizon().load(state, lastMsgId);
             monitor.backlogs(state);
-            fill(state, undecided);
+            fill(state, inDoubtAcks);
         }
         timer.schedule();
     }
@@ -46,18 +46,18 @@ final class CommittedFeed {
      *
      * @param isDelayed whether the message is withheld until {@link #delayed} has set its delivery time
      */
-    void placed(int lane, long msgId, boolean waits) {
+    void placed(int lane, long msgId, boolean isDelayed) {
         if (monitor.backlogs().holdsBack()) {
-            heldBack();
+            countHeldBack();
             return;
         }
         monitor.change(() -> {
             monitor.counters().accepted++;
-            monitor.places().placed(lane, msgId, waits);
+            monitor.messages().placed(lane, msgId, isDelayed);
         });
     }
 
-    private void heldBack() {
+    private void countHeldBack() {
         synchronized (monitor) {
             monitor.counters().accepted++;
         }
@@ -67,8 +67,8 @@ final class CommittedFeed {
     void removed(long msgId, Removal reason) {
         monitor.change(() -> {
             monitor.counters().removed(reason);
-            monitor.places()
-                    .forget(msgId, reason == Removal.ACKNOWLEDGED ? DeliveryFact.ACKNOWLEDGED : DeliveryFact.REMOVED);
+            monitor.messages()
+                    .forget(msgId, reason == Removal.ACKNOWLEDGED ? DeliveryState.ACKNOWLEDGED : DeliveryState.REMOVED);
         });
     }
 
@@ -77,27 +77,27 @@ final class CommittedFeed {
      *
      * @param delayedUntilMillis the earliest redelivery time, in epoch milliseconds; 0 for immediately
      */
-    void counted(long msgId, int attemptsNow, long delayedUntilMillis) {
-        monitor.change(() -> failed(msgId, attemptsNow, delayedUntilMillis));
+    void attemptsStored(long msgId, int attempts, long delayedUntilMillis) {
+        monitor.change(() -> failed(msgId, attempts, delayedUntilMillis));
     }
 
     /**
      * Offers a message again after the database definitely rejected its failed attempt. The attempt counts in memory,
      * and is stored with the next one, because counts are absolute.
      */
-    void returned(EngineDelivery delivery) {
+    void attemptNotStored(EngineDelivery delivery) {
         monitor.change(() -> {
-            if (monitor.places().claims().isOf(delivery)) {
+            if (monitor.messages().claims().isClaimedBy(delivery)) {
                 failed(delivery.msgId(), delivery.deliveryCount(), 0);
             }
         });
     }
 
-    private void failed(long msgId, int attemptsNow, long delayedUntilMillis) {
-        monitor.places()
+    private void failed(long msgId, int attempts, long delayedUntilMillis) {
+        monitor.messages()
                 .failed(
                         msgId,
-                        attemptsNow,
+                        attempts,
                         delayedUntilMillis,
                         monitor.context().clock().millis());
         if (delayedUntilMillis != 0) {
@@ -106,20 +106,20 @@ final class CommittedFeed {
     }
 
     /** Offers a message again after the mark of a delivery that was never presented has been withdrawn in the log. */
-    void unseen(long msgId) {
-        monitor.change(() -> monitor.places().unseen(msgId));
+    void markWithdrawn(long msgId) {
+        monitor.change(() -> monitor.messages().returnUnpresented(msgId));
     }
 
     /** Delays a message that is not in flight until the given time, in epoch milliseconds. 0 ends the delay. */
     void delayed(long msgId, long untilMillis) {
-        monitor.change(() -> monitor.places().delay(msgId, untilMillis));
+        monitor.change(() -> monitor.messages().delay(msgId, untilMillis));
         timer.schedule();
     }
 
     /** Advances the delivery horizon after it was stored. */
-    void reserved(int priority, long msgId) {
+    void horizonStored(int priority, long msgId) {
         synchronized (monitor) {
-            monitor.horizon().reserved(priority, msgId);
+            monitor.horizon().advance(priority, msgId);
         }
     }
 
@@ -128,28 +128,28 @@ final class CommittedFeed {
      * message overtake another with the same key.
      */
     void prepared(List<Long> msgIds) {
-        Runnable hold = () -> msgIds.forEach(monitor.places()::prepared);
+        Runnable hold = () -> msgIds.forEach(monitor.messages()::prepared);
         if (msgIds.size() == 1) {
             monitor.change(hold);
         } else {
-            monitor.changeForAll(hold);
+            monitor.changeAndWakeAll(hold);
         }
     }
 
     /** Applies a change to the endpoint's settings or subscriptions. */
     void reconfigured(EndpointConfig changed) {
-        List<EngineFlow> selecting = new ArrayList<>(0);
-        monitor.changeForAll(() -> {
+        List<EngineFlow> selectorFlows = new ArrayList<>(0);
+        monitor.changeAndWakeAll(() -> {
             monitor.reconfigure(changed);
-            monitor.places().buffers().giveBackAll();
-            monitor.deal();
+            monitor.messages().buffers().giveBackAll();
+            monitor.assignPartitions();
             if (monitor.partitions().areUsed()) {
                 monitor.flows().all().stream()
                         .filter(flow -> flow.scan() != null)
-                        .forEach(selecting::add);
+                        .forEach(selectorFlows::add);
             }
         });
-        selecting.forEach(flow -> flow.end(
+        selectorFlows.forEach(flow -> flow.end(
                 ErrorCode.NOT_SUPPORTED, changed.label() + " is now partitioned and does not support selectors"));
     }
 
@@ -159,14 +159,14 @@ final class CommittedFeed {
      * Rebuilds the dispatch state from the endpoint's state, after a replay has started, failed or been cancelled.
      * Sessions stay open, but their unacknowledged deliveries become void.
      */
-    void restart(EndpointState state, Set<AckRef> undecided) {
-        monitor.changeForAll(() -> {
-            orphans.add(monitor.places().claims().presented());
-            monitor.places().claims().orphanAll();
-            monitor.clearPlaces();
+    void restart(EndpointState state, Set<AckRef> inDoubtAcks) {
+        monitor.changeAndWakeAll(() -> {
+            voided.add(monitor.messages().claims().presented());
+            monitor.messages().claims().voidAll();
+            monitor.resetMessages();
             monitor.backlogs(state);
-            fill(state, undecided);
-            orphans.comeBack(state, monitor.places()::seen);
+            fill(state, inDoubtAcks);
+            voided.restore(state, monitor.messages()::raiseAttempts);
         });
         timer.schedule();
     }
@@ -177,43 +177,43 @@ final class CommittedFeed {
      * @param expirationMillis the expiry time of each copy, in epoch milliseconds; 0 for never
      * @param isDelayed whether a copy is withheld until {@link #delayed} has set its delivery time
      */
-    void fed(int[] lanes, long[] msgIds, long[] expirationMillis, LongPredicate waits) {
-        monitor.changeForAll(() -> {
+    void replayBatchAdded(int[] lanes, long[] msgIds, long[] expirationMillis, LongPredicate isDelayed) {
+        monitor.changeAndWakeAll(() -> {
             for (int i = 0; i < msgIds.length; i++) {
-                monitor.places().copied(lanes[i], msgIds[i], expirationMillis[i], waits.test(msgIds[i]));
+                monitor.messages().copied(lanes[i], msgIds[i], expirationMillis[i], isDelayed.test(msgIds[i]));
             }
         });
     }
 
     /** Offers the held-back messages behind the replayed copies, after a replay has fed its whole range. */
-    void joined(EndpointState state, Set<AckRef> undecided) {
+    void replayJoined(EndpointState state, Set<AckRef> inDoubtAcks) {
         LiveBacklogs before = monitor.backlogs();
-        monitor.changeForAll(() -> {
+        monitor.changeAndWakeAll(() -> {
             monitor.backlogs(state);
             long nowMillis = monitor.context().clock().millis();
             for (int generation : monitor.backlogs().ranges().values()) {
                 if (!before.isLive(generation)) {
-                    state.forEach(generation, (lane, msgId) -> load(state, lane, msgId, undecided, nowMillis));
+                    state.forEach(generation, (lane, msgId) -> load(state, lane, msgId, inDoubtAcks, nowMillis));
                 }
             }
         });
         timer.schedule();
     }
 
-    void completed(EndpointState state) {
+    void replayCompleted(EndpointState state) {
         synchronized (monitor) {
             monitor.backlogs(state);
-            orphans.clear();
+            voided.clear();
         }
     }
 
-    private void fill(EndpointState state, Set<AckRef> undecided) {
+    private void fill(EndpointState state, Set<AckRef> inDoubtAcks) {
         long nowMillis = monitor.context().clock().millis();
-        state.forEach((lane, msgId) -> load(state, lane, msgId, undecided, nowMillis));
+        state.forEach((lane, msgId) -> load(state, lane, msgId, inDoubtAcks, nowMillis));
     }
 
-    private void load(EndpointState state, int lane, long msgId, Set<AckRef> undecided, long nowMillis) {
-        boolean inDoubt = !undecided.isEmpty() && undecided.contains(monitor.ref(msgId, 0));
-        monitor.places().load(state, lane, msgId, inDoubt, nowMillis);
+    private void load(EndpointState state, int lane, long msgId, Set<AckRef> inDoubtAcks, long nowMillis) {
+        boolean inDoubt = !inDoubtAcks.isEmpty() && inDoubtAcks.contains(monitor.ref(msgId, 0));
+        monitor.messages().load(state, lane, msgId, inDoubt, nowMillis);
     }
 }

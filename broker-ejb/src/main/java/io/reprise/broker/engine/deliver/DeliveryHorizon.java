@@ -11,11 +11,11 @@ import io.reprise.broker.engine.state.EndpointState;
  */
 final class DeliveryHorizon {
     /** When deliveries come within this many ids of the horizon, it is advanced in the background. */
-    private static final int ASKED_AHEAD_IDS = 500;
+    private static final int ADVANCE_MARGIN_IDS = 500;
 
     private final long[] reserved = new long[Lanes.PRIORITIES];
-    private final long[] suspect = new long[Lanes.PRIORITIES];
-    private final long[] asked = new long[Lanes.PRIORITIES];
+    private final long[] suspectUpTo = new long[Lanes.PRIORITIES];
+    private final long[] requested = new long[Lanes.PRIORITIES];
 
     /**
      * Loads the recovered horizons.
@@ -25,17 +25,17 @@ final class DeliveryHorizon {
     void load(EndpointState state, long lastMsgId) {
         for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
             reserved[priority] = state.horizon(priority);
-            suspect[priority] = Math.min(lastMsgId, state.suspectUpTo(priority));
+            suspectUpTo[priority] = Math.min(lastMsgId, state.suspectUpTo(priority));
         }
     }
 
     /** Advances the horizon to a value that has been stored in the log. */
-    void reserved(int priority, long msgId) {
+    void advance(int priority, long msgId) {
         reserved[priority] = Math.max(reserved[priority], msgId);
     }
 
     boolean isSuspect(int priority, long msgId) {
-        return msgId <= suspect[priority];
+        return msgId <= suspectUpTo[priority];
     }
 
     boolean isBeyond(int priority, long msgId) {
@@ -43,11 +43,11 @@ final class DeliveryHorizon {
     }
 
     /** Returns whether the horizon should be advanced in the background. Returns true only once for each advance. */
-    boolean shouldMove(int priority, long msgId) {
-        if (msgId + ASKED_AHEAD_IDS <= Math.max(reserved[priority], asked[priority])) {
+    boolean shouldAdvance(int priority, long msgId) {
+        if (msgId + ADVANCE_MARGIN_IDS <= Math.max(reserved[priority], requested[priority])) {
             return false;
         }
-        asked[priority] = msgId + 2 * ASKED_AHEAD_IDS;
+        requested[priority] = msgId + 2 * ADVANCE_MARGIN_IDS;
         return true;
     }
 }

@@ -70,9 +70,9 @@ public final class DeliveryTokens {
      *
      * @throws BrokerException {@code DELIVERY_LOST} if it belongs to an earlier epoch
      */
-    public PendingOutcome settle(Delivery delivery, Function<EngineDelivery, PendingOutcome> how) {
+    public PendingOutcome settle(Delivery delivery, Function<EngineDelivery, PendingOutcome> settlement) {
         EngineDelivery own = resolve(delivery);
-        return own == null ? PendingOutcome.done() : how.apply(own);
+        return own == null ? PendingOutcome.done() : settlement.apply(own);
     }
 
     /**

@@ -25,7 +25,7 @@ public record DispatchContext(
         SettlementSink sink,
         Executor wakeUps,
         DispatchTimer timer,
-        ReplayLink replays,
+        ReplayWakeup replays,
         InstantSource clock,
         DeliveryTokens tokens,
         BooleanSupplier mayPresent) {}

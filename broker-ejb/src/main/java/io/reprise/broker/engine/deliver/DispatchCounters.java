@@ -75,17 +75,17 @@ public final class DispatchCounters {
     }
 
     /** Adds another endpoint's counters to these. */
-    void add(DispatchCounters others) {
-        accepted += others.accepted;
-        acknowledged += others.acknowledged;
-        redelivered += others.redelivered;
-        expired += others.expired;
-        undeliverable += others.undeliverable;
-        consumerRejected += others.consumerRejected;
-        overflowed += others.overflowed;
-        retried += others.retried;
-        discarded += others.discarded;
-        rejected += others.rejected;
+    void add(DispatchCounters other) {
+        accepted += other.accepted;
+        acknowledged += other.acknowledged;
+        redelivered += other.redelivered;
+        expired += other.expired;
+        undeliverable += other.undeliverable;
+        consumerRejected += other.consumerRejected;
+        overflowed += other.overflowed;
+        retried += other.retried;
+        discarded += other.discarded;
+        rejected += other.rejected;
     }
 
     DispatchCounters copy() {

@@ -23,15 +23,15 @@ final class DispatchMonitor {
     private final BoundFlows flows = new BoundFlows(traffic);
     private final WaitingSessions waiting = new WaitingSessions();
     private final DispatchCounters counters = new DispatchCounters();
-    private volatile MessagePlaces places;
+    private volatile MessageStateTable messages;
     private volatile EndpointConfig config;
     private volatile LiveBacklogs backlogs = LiveBacklogs.FIRST;
 
     DispatchMonitor(DispatchContext context, EndpointConfig config) {
         this.context = context;
         this.config = config;
-        this.places = new MessagePlaces(partitions, config.label());
-        deal();
+        this.messages = new MessageStateTable(partitions, config.label());
+        assignPartitions();
     }
 
     Traffic traffic() {
@@ -62,13 +62,13 @@ final class DispatchMonitor {
 
     /** See {@link FreeMessages#hasPriorities}. Does not need the monitor. */
     boolean hasPriorities() {
-        return places.free().hasPriorities();
+        return messages.free().hasPriorities();
     }
 
     // ---- Methods that require the monitor ----
 
-    MessagePlaces places() {
-        return places;
+    MessageStateTable messages() {
+        return messages;
     }
 
     Partitions partitions() {
@@ -101,18 +101,18 @@ final class DispatchMonitor {
     }
 
     /** Clears the state of all messages, and restarts the selector scans. */
-    void clearPlaces() {
-        places = new MessagePlaces(partitions, config.label());
+    void resetMessages() {
+        messages = new MessageStateTable(partitions, config.label());
         flows.all().stream()
                 .map(EngineFlow::scan)
                 .filter(Objects::nonNull)
-                .forEach(scan -> places.free().watch(scan));
+                .forEach(scan -> messages.free().addScan(scan));
     }
 
     /** Assigns the partitions to the currently bound flows. */
-    void deal() {
-        partitions.deal(config.settings().partitionCount(), flows.all());
-        places.free().reassignPartitions();
+    void assignPartitions() {
+        partitions.assign(config.settings().partitionCount(), flows.all());
+        messages.free().reassignPartitions();
     }
 
     /**
@@ -138,34 +138,34 @@ final class DispatchMonitor {
      * Later messages would otherwise overtake them.
      */
     boolean mayTake(EngineSession session) {
-        return !session.isOver()
+        return !session.isEnded()
                 && context.mayPresent().getAsBoolean()
                 && isActive(session.flow())
-                && !places.solo().blocks(session)
-                && session.flow().hasRoom(config.settings().maxDeliveredUnackedMsgsPerFlow())
-                && !places.claims().mustReturnBefore(session)
+                && !messages.soloAttempts().blocks(session)
+                && session.flow().hasCapacity(config.settings().maxDeliveredUnackedMsgsPerFlow())
+                && !messages.claims().mustReturnBefore(session)
                 && !(config.settings().accessType() == AccessType.EXCLUSIVE
-                        && places.claims().isRunningElsewhere(session));
+                        && messages.claims().isRunningElsewhere(session));
     }
 
     /**
      * Returns the sessions to signal after a change: all if a message was returned, and otherwise one that has a
      * message available.
      */
-    List<EngineSession> woken() {
-        if (places.claims().takeReturned()) {
+    List<EngineSession> sessionsToWake() {
+        if (messages.claims().takeWakeAllPending()) {
             return waiting.signalAll();
         }
-        if (waiting.isEmpty() || !places.hasAny()) {
+        if (waiting.isEmpty() || !messages.hasAny()) {
             return List.of();
         }
-        EngineSession next = waiting.signalFirst(session -> places.hasAnyFor(session) && mayTake(session));
+        EngineSession next = waiting.signalFirst(session -> messages.hasAnyFor(session) && mayTake(session));
         return next == null ? List.of() : List.of(next);
     }
 
     /** Wakes the threads in {@link #awaitSettled} if nothing is in flight. */
-    private void tellIfSettled() {
-        if (places.claims().isEmpty()) {
+    private void notifyIfSettled() {
+        if (messages.claims().isEmpty()) {
             notifyAll();
         }
     }
@@ -174,13 +174,13 @@ final class DispatchMonitor {
 
     /** Runs a change under the monitor, and then signals the affected sessions outside it. */
     void change(Runnable change) {
-        List<EngineSession> woken;
+        List<EngineSession> toWake;
         synchronized (this) {
             change.run();
-            tellIfSettled();
-            woken = woken();
+            notifyIfSettled();
+            toWake = sessionsToWake();
         }
-        woken.forEach(EngineSession::signal);
+        toWake.forEach(EngineSession::signal);
     }
 
     /** Like {@link #change}, and returns whether the change took effect. */
@@ -194,11 +194,11 @@ final class DispatchMonitor {
      * Like {@link #change}, but signals all waiting sessions. Used for changes that affect several messages, or which
      * sessions may receive.
      */
-    void changeForAll(Runnable change) {
+    void changeAndWakeAll(Runnable change) {
         List<EngineSession> sessions;
         synchronized (this) {
             change.run();
-            tellIfSettled();
+            notifyIfSettled();
             sessions = waiting.signalAll();
         }
         sessions.forEach(EngineSession::signal);
@@ -211,13 +211,13 @@ final class DispatchMonitor {
     synchronized boolean awaitSettled(long deadlineNanos) {
         boolean interrupted = false;
         try {
-            while (!places.claims().isEmpty()) {
-                long leftMillis = (deadlineNanos - System.nanoTime()) / 1_000_000;
-                if (leftMillis <= 0) {
+            while (!messages.claims().isEmpty()) {
+                long remainingMillis = (deadlineNanos - System.nanoTime()) / 1_000_000;
+                if (remainingMillis <= 0) {
                     return false;
                 }
                 try {
-                    wait(leftMillis);
+                    wait(remainingMillis);
                 } catch (InterruptedException e) {
                     interrupted = true;
                 }

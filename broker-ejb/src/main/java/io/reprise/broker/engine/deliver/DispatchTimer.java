@@ -8,5 +8,5 @@ public interface DispatchTimer {
      *
      * @param delayMillis must not be negative
      */
-    void after(long delayMillis, Runnable task);
+    void schedule(long delayMillis, Runnable task);
 }

@@ -5,7 +5,7 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
-import io.reprise.broker.engine.state.EndpointFigures;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -30,20 +30,20 @@ public final class EndpointDispatch {
     private final DispatchMonitor monitor;
     private final OfferTimer timer;
     private final CommittedFeed feed;
-    private final HandOver handOver;
-    private final Seizures seizures;
+    private final SessionDispatcher sessionDispatcher;
+    private final RemovalReservations reservations;
     private final RemoteReturns remoteReturns;
     private final RecentFailures failures = new RecentFailures();
-    private volatile EndpointFigures durable = EndpointFigures.NONE;
+    private volatile EndpointSummary storedSummary = EndpointSummary.NONE;
     private volatile boolean canDiscard = true;
 
     EndpointDispatch(DispatchContext context, EndpointConfig config) {
         this.monitor = new DispatchMonitor(context, config);
         this.timer = new OfferTimer(monitor);
         this.feed = new CommittedFeed(monitor, timer);
-        this.handOver = new HandOver(monitor);
+        this.sessionDispatcher = new SessionDispatcher(monitor);
         this.remoteReturns = new RemoteReturns(monitor, timer);
-        this.seizures = new Seizures(monitor, timer);
+        this.reservations = new RemovalReservations(monitor, timer);
     }
 
     DispatchContext context() {
@@ -58,8 +58,8 @@ public final class EndpointDispatch {
         return feed;
     }
 
-    HandOver handOver() {
-        return handOver;
+    SessionDispatcher sessionDispatcher() {
+        return sessionDispatcher;
     }
 
     RemoteReturns remoteReturns() {
@@ -70,8 +70,8 @@ public final class EndpointDispatch {
         return failures;
     }
 
-    public Seizures seizures() {
-        return seizures;
+    public RemovalReservations reservations() {
+        return reservations;
     }
 
     /** Returns the backlog generations of the endpoint's messages, which the committer updates. */
@@ -90,19 +90,19 @@ public final class EndpointDispatch {
     public ConsumerFlow bind(EngineFlow flow) {
 
         synchronized (monitor) {
-            refuseSelector(flow);
+            checkSelectorAllowed(flow);
             monitor.flows().add(flow, config(), context().clock().instant());
-            monitor.deal();
+            monitor.assignPartitions();
             if (flow.scan() != null) {
-                monitor.places().free().watch(flow.scan());
-                monitor.places().buffers().giveBackAll();
+                monitor.messages().free().addScan(flow.scan());
+                monitor.messages().buffers().giveBackAll();
             }
         }
-        replayMayGoOn();
+        wakeReplay();
         return flow;
     }
 
-    private void refuseSelector(EngineFlow flow) {
+    private void checkSelectorAllowed(EngineFlow flow) {
         if (monitor.partitions().areUsed() && flow.scan() != null) {
             throw BrokerException.refused(
                     ErrorCode.NOT_SUPPORTED,
@@ -119,26 +119,26 @@ public final class EndpointDispatch {
             return monitor.flows().all().stream()
                     .flatMap(flow -> flow.sessions().stream())
                     .anyMatch(session ->
-                            monitor.mayTake(session) && !monitor.places().hasAnyFor(session));
+                            monitor.mayTake(session) && !monitor.messages().hasAnyFor(session));
         }
     }
 
     /** Wakes a running replay, because a consumer may have capacity and no message to take. */
-    void replayMayGoOn() {
+    void wakeReplay() {
         if (backlogs().holdsBack()) {
-            context().replays().step(config().id());
+            context().replays().wake(config().id());
         }
     }
 
     void unbind(EngineFlow flow) {
-        monitor.changeForAll(() -> {
+        monitor.changeAndWakeAll(() -> {
             monitor.flows().remove(flow);
-            monitor.deal();
+            monitor.assignPartitions();
             if (flow.scan() != null) {
-                monitor.places().free().unwatch(flow.scan());
+                monitor.messages().free().removeScan(flow.scan());
             }
             monitor.waiting().removeAll(flow);
-            monitor.places().buffers().giveBackAll(flow);
+            monitor.messages().buffers().giveBackAll(flow);
         });
     }
 
@@ -153,7 +153,7 @@ public final class EndpointDispatch {
         synchronized (monitor) {
             return monitor.flows().all().stream()
                     .map(flow -> flow.view(
-                            config(), monitor.isActive(flow), monitor.places().buffers()::sizeOf))
+                            config(), monitor.isActive(flow), monitor.messages().buffers()::sizeOf))
                     .toList();
         }
     }
@@ -189,7 +189,7 @@ public final class EndpointDispatch {
     /** Returns a message's counted attempts, including those that could not be stored. */
     public int attempts(long msgId) {
         synchronized (monitor) {
-            return monitor.places().attempts(msgId);
+            return monitor.messages().attempts(msgId);
         }
     }
 
@@ -213,7 +213,7 @@ public final class EndpointDispatch {
             }
             int priority = config().settings().respectMsgPriorityEnabled() ? slot.priority() : Message.DEFAULT_PRIORITY;
             return new Placement(
-                    config().id(), Lanes.backlog(priority, 0), monitor.places().expirationMillis(slot.msgId()));
+                    config().id(), Lanes.backlog(priority, 0), monitor.messages().expirationMillis(slot.msgId()));
         }
     }
 
@@ -225,16 +225,16 @@ public final class EndpointDispatch {
     }
 
     /** Returns the status of a message that is on this endpoint. */
-    public Whereabouts whereabouts(long msgId) {
+    public MessageStatus status(long msgId) {
         synchronized (monitor) {
-            return monitor.places().whereabouts(msgId);
+            return monitor.messages().status(msgId);
         }
     }
 
     /** Returns the ids of the delayed messages in ascending order. */
     public List<Long> delayed() {
         synchronized (monitor) {
-            return monitor.places().delays().ids();
+            return monitor.messages().delays().ids();
         }
     }
 
@@ -244,19 +244,19 @@ public final class EndpointDispatch {
         return monitor.traffic();
     }
 
-    public DispatchFigures figures() {
+    public DispatchMetrics metrics() {
         synchronized (monitor) {
-            MessagePlaces places = monitor.places();
-            return new DispatchFigures(
-                    places.buffers().size(),
-                    places.claims().size(),
-                    places.outOfReach().inDoubt(),
-                    places.outOfReach().held(),
-                    places.delays().size(),
+            MessageStateTable messages = monitor.messages();
+            return new DispatchMetrics(
+                    messages.buffers().size(),
+                    messages.claims().size(),
+                    messages.undeliverable().inDoubtCount(),
+                    messages.undeliverable().heldCount(),
+                    messages.delays().size(),
                     monitor.flows().size(),
                     monitor.partitions().areUsed()
-                            ? monitor.partitions().flows()
-                            : monitor.flows().active(config().settings()),
+                            ? monitor.partitions().flowCount()
+                            : monitor.flows().activeCount(config().settings()),
                     monitor.counters().copy());
         }
     }
@@ -264,14 +264,14 @@ public final class EndpointDispatch {
     /** Returns the id of the oldest message that keeps failing. */
     public Optional<Long> oldestOftenFailed() {
         synchronized (monitor) {
-            return monitor.places().oldestOftenFailed();
+            return monitor.messages().oldestOftenFailed();
         }
     }
 
     /** Describes the oldest message that was open on enough lost connections to raise an alarm. */
-    public Optional<String> oftenStruck() {
+    public Optional<String> describeStrikeAlarm() {
         synchronized (monitor) {
-            return monitor.places().remote().oftenStruck();
+            return monitor.messages().remoteHistory().describeStrikeAlarm();
         }
     }
 
@@ -285,12 +285,12 @@ public final class EndpointDispatch {
     /** Returns the number of held messages. */
     public int held() {
         synchronized (monitor) {
-            return monitor.places().outOfReach().held();
+            return monitor.messages().undeliverable().heldCount();
         }
     }
 
     /** Counts a message that this endpoint rejected, with or without notifying the publisher. */
-    public void refused(ErrorCode cause, boolean toSender) {
+    public void countRejection(ErrorCode cause, boolean toSender) {
         traffic().refused(cause);
         synchronized (monitor) {
             if (toSender) {
@@ -302,14 +302,14 @@ public final class EndpointDispatch {
     }
 
     /** Returns a summary of the stored backlog as of the last entry. Never blocks. */
-    public EndpointFigures durable() {
-        return durable;
+    public EndpointSummary storedSummary() {
+        return storedSummary;
     }
 
     /** Updates the summary after an entry has changed the backlog. */
-    void durable(EndpointFigures now) {
-        durable = now;
-        traffic().raise(Statistic.MSG_SPOOL_PEAK_USAGE, now.sizeBytes());
+    void storedSummary(EndpointSummary summary) {
+        storedSummary = summary;
+        traffic().raise(Statistic.MSG_SPOOL_PEAK_USAGE, summary.sizeBytes());
     }
 
     /** Returns whether the oldest messages can currently be discarded to make space. Thread-safe. */
@@ -318,7 +318,7 @@ public final class EndpointDispatch {
     }
 
     /** Records whether the overflow task was able to discard the oldest messages. */
-    public void canDiscard(boolean now) {
-        canDiscard = now;
+    public void canDiscard(boolean possible) {
+        canDiscard = possible;
     }
 }

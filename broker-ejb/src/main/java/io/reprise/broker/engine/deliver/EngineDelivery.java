@@ -59,7 +59,7 @@ public final class EngineDelivery implements Delivery {
     private final long spooledTimeMillis;
     private final long expirationMillis;
     private final int deliveryCount;
-    private final Outlook outlook;
+    private final ClaimInfo claimInfo;
 
     /** Set when it is sent to a remote consumer. */
     private volatile @Nullable Runnable onOutcome;
@@ -71,7 +71,7 @@ public final class EngineDelivery implements Delivery {
 
     private volatile BatchRole batchRole = BatchRole.NONE;
     /** The record to store in the log before presenting; null if none is needed. */
-    private final @Nullable Announcement mark;
+    private final @Nullable PendingDeliveryMark requiredMark;
     /** Whether the message was passed to application code, so that a failure counts as an attempt. */
     private volatile boolean presented;
 
@@ -93,9 +93,9 @@ public final class EngineDelivery implements Delivery {
             Message message,
             long spooledTimeMillis,
             long expirationMillis,
-            Outlook outlook,
-            @Nullable Announcement mark) {
-        this.mark = mark;
+            ClaimInfo claimInfo,
+            @Nullable PendingDeliveryMark requiredMark) {
+        this.requiredMark = requiredMark;
         this.session = session;
         this.token = session.context().tokens().next();
         this.ref = ref;
@@ -104,8 +104,8 @@ public final class EngineDelivery implements Delivery {
         this.message = message;
         this.spooledTimeMillis = spooledTimeMillis;
         this.expirationMillis = expirationMillis;
-        this.deliveryCount = outlook.attempts() + 1;
-        this.outlook = outlook;
+        this.deliveryCount = claimInfo.attempts() + 1;
+        this.claimInfo = claimInfo;
     }
 
     @Override
@@ -164,7 +164,7 @@ public final class EngineDelivery implements Delivery {
      * Changes the settlement atomically, and returns false if another thread changed it first. An illegal transition is
      * a bug.
      */
-    private boolean move(Settlement from, Settlement to) {
+    private boolean transition(Settlement from, Settlement to) {
         assert from.next().contains(to) : from + " to " + to;
         return settlement.compareAndSet(from, to);
     }
@@ -195,12 +195,12 @@ public final class EngineDelivery implements Delivery {
     }
 
     /** Records that the message is being passed to application code. Called under the dispatch monitor. */
-    void presentNow() {
+    void recordPresented() {
         presentedNanos = System.nanoTime();
         presented = true;
     }
 
-    void sendNow(Runnable callback) {
+    void recordSent(Runnable callback) {
         onOutcome = callback;
     }
 
@@ -219,7 +219,7 @@ public final class EngineDelivery implements Delivery {
 
     @Override
     public boolean doubted() {
-        return outlook.suspect() || outlook.strikes().isPresent();
+        return claimInfo.suspect() || claimInfo.strikes().isPresent();
     }
 
     BatchRole batchRole() {
@@ -233,7 +233,7 @@ public final class EngineDelivery implements Delivery {
     /** Presents it as the next message of a batch; false if it must not be presented. */
     boolean joinBatch(EngineDelivery previous) {
         batchRole = BatchRole.MEMBER;
-        boolean joined = session.dispatch().handOver().present(this);
+        boolean joined = session.dispatch().sessionDispatcher().present(this);
         if (joined) {
             previous.batchRole = BatchRole.MEMBER;
         }
@@ -251,7 +251,7 @@ public final class EngineDelivery implements Delivery {
 
     /** Whether the message may have been in flight when a server crashed. */
     public boolean isSuspect() {
-        return outlook.suspect();
+        return claimInfo.suspect();
     }
 
     /**
@@ -259,12 +259,12 @@ public final class EngineDelivery implements Delivery {
      * docs/guarantees.md.
      */
     int strikes() {
-        return outlook.strikes().orElse(0);
+        return claimInfo.strikes().orElse(0);
     }
 
     /** Records that the connection has ended. The delivery is then returned through the log, like a marked one. */
-    void lost(int strikesNow) {
-        strikesAfterLoss = OptionalInt.of(strikesNow);
+    void connectionLost(int newStrikes) {
+        strikesAfterLoss = OptionalInt.of(newStrikes);
         marked = true;
     }
 
@@ -305,12 +305,12 @@ public final class EngineDelivery implements Delivery {
 
     /** Returns the record to store in the log before presenting; null if none is needed. */
     @Nullable
-    Announcement mark() {
-        return mark;
+    PendingDeliveryMark requiredMark() {
+        return requiredMark;
     }
 
     /** Records that the delivery is being marked in the log before it is presented. */
-    void announced() {
+    void setMarked() {
         marked = true;
     }
 
@@ -339,7 +339,7 @@ public final class EngineDelivery implements Delivery {
     }
 
     /** Records that the mark could not be written. */
-    public void notMarked() {
+    public void clearMarked() {
         marked = false;
     }
 
@@ -349,13 +349,13 @@ public final class EngineDelivery implements Delivery {
     }
 
     /** Returns whether the message has since been delivered again; see {@link SessionDispatcher}. */
-    public boolean isOvertaken() {
-        return session.isOvertaken(this);
+    public boolean isSuperseded() {
+        return session.isSuperseded(this);
     }
 
     /** Whether a replay voided it, and its restored message was then delivered again. Takes no lock otherwise. */
     public boolean isOvertakenAfterReplay() {
-        return voided && isOvertaken();
+        return voided && isSuperseded();
     }
 
     /** Records that the start or end of a replay took its message away. */
@@ -390,7 +390,7 @@ public final class EngineDelivery implements Delivery {
 
     /** Begins to settle the delivery. Returns false if its settlement has already begun. */
     public boolean beginSettling() {
-        return move(Settlement.PRESENTED, Settlement.SETTLING);
+        return transition(Settlement.PRESENTED, Settlement.SETTLING);
     }
 
     /**
@@ -405,7 +405,7 @@ public final class EngineDelivery implements Delivery {
     /** Returns the message without counting an attempt, unless it is already being settled. */
     void release() {
         if (beginReleasing()) {
-            session.dispatch().handOver().release(this);
+            session.dispatch().sessionDispatcher().release(this);
         }
     }
 
@@ -414,20 +414,20 @@ public final class EngineDelivery implements Delivery {
         return end(true);
     }
 
-    private PendingOutcome end(boolean forGood) {
+    private PendingOutcome end(boolean reject) {
         returned = true;
         if (!presented && !wasSent()) {
             release();
-        } else if (move(Settlement.PRESENTED, Settlement.FAILING)) {
-            rejected = forGood;
-            session.returning(this);
+        } else if (transition(Settlement.PRESENTED, Settlement.FAILING)) {
+            rejected = reject;
+            session.markFailed(this);
             reportOutcome();
-            return session.count(this);
-        } else if (move(Settlement.SETTLING, Settlement.SETTLING_ELSE_FAIL)) {
-            session.returning(this);
+            return session.storeFailedAttempt(this);
+        } else if (transition(Settlement.SETTLING, Settlement.SETTLING_ELSE_FAIL)) {
+            session.markFailed(this);
         } else if (NOT_RETURNED.contains(settlement())) {
             // The work unit was rejected between the two transitions above.
-            return end(forGood);
+            return end(reject);
         }
         reportOutcome();
         return PendingOutcome.done();
@@ -445,13 +445,13 @@ public final class EngineDelivery implements Delivery {
      * has released it meanwhile. Thread-safe.
      */
     public void settlingFailed() {
-        if (move(Settlement.SETTLING, Settlement.PRESENTED)) {
+        if (transition(Settlement.SETTLING, Settlement.PRESENTED)) {
             session.presentedAgain(this);
-        } else if (move(Settlement.SETTLING_ELSE_FAIL, Settlement.FAILING)) {
+        } else if (transition(Settlement.SETTLING_ELSE_FAIL, Settlement.FAILING)) {
             // The failing thread may not have marked it yet, and a count returns only a message that is marked as
             // failed.
-            session.returning(this);
-            session.countSoon(this);
+            session.markFailed(this);
+            session.storeFailedAttemptAsync(this);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.access.Revocable;
-import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -27,24 +27,24 @@ import org.jspecify.annotations.Nullable;
 public abstract class EngineFlow implements ConsumerFlow, Revocable {
     private final EndpointDispatch dispatch;
     private final BindRequest request;
-    private final ClientTally client;
+    private final ClientCounters client;
     /** Null if the flow takes all messages. Guarded by the dispatch monitor. */
     private volatile @Nullable SelectorScan scan;
 
     private final List<EngineSession> sessions = new CopyOnWriteArrayList<>();
-    private volatile @Nullable Policy policy;
+    private volatile @Nullable CachedPolicy policy;
     private volatile boolean closed;
     private volatile Optional<FlowEnd> end = Optional.empty();
-    private final AtomicBoolean left = new AtomicBoolean();
+    private final AtomicBoolean unbindCounted = new AtomicBoolean();
     // The following fields are guarded by the dispatch monitor.
     private int inFlight;
     private long id;
-    private Instant bound = Instant.EPOCH;
+    private Instant boundAt = Instant.EPOCH;
     private long presented;
     private long redelivered;
     private long acknowledged;
 
-    protected EngineFlow(EndpointDispatch dispatch, BindRequest request, ClientTally client) {
+    protected EngineFlow(EndpointDispatch dispatch, BindRequest request, ClientCounters client) {
         this.client = client;
         this.dispatch = dispatch;
         this.request = request;
@@ -91,14 +91,14 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
         end = cause;
         closed = true;
         dispatch.unbind(this);
-        if (left.compareAndSet(false, true)) {
+        if (unbindCounted.compareAndSet(false, true)) {
             client.unbound();
         }
         sessions.forEach(EngineSession::signalClosed);
     }
 
     @Override
-    public boolean isOver() {
+    public boolean hasEnded() {
         return closed;
     }
 
@@ -116,12 +116,12 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
      * Makes the flow examine messages one by one, as with a selector, so that it can skip some. Called under the
      * dispatch monitor.
      */
-    void beginScanning(MessagePlaces places) {
+    void beginScanning(MessageStateTable messages) {
         if (scan == null && !closed) {
             SelectorScan all = new SelectorScan(Selector.compile("TRUE"));
             scan = all;
-            places.free().watch(all);
-            places.buffers().giveBackAll();
+            messages.free().addScan(all);
+            messages.buffers().giveBackAll();
         }
     }
 
@@ -133,7 +133,7 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
         return sessions;
     }
 
-    void forget(EngineSession session) {
+    void removeSession(EngineSession session) {
         sessions.remove(session);
     }
 
@@ -148,12 +148,12 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
     /** Returns the consumer's policy for the endpoint's current configuration. */
     DeliveryPolicy policy() {
         EndpointConfig config = dispatch.config();
-        Policy known = policy;
-        if (known == null || known.config() != config) {
-            known = new Policy(config, createPolicy(config));
-            policy = known;
+        CachedPolicy cached = policy;
+        if (cached == null || cached.config() != config) {
+            cached = new CachedPolicy(config, createPolicy(config));
+            policy = cached;
         }
-        return known.policy();
+        return cached.policy();
     }
 
     RedeliveryOverride redeliveryOverride() {
@@ -161,22 +161,22 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
     }
 
     /** The redelivery policy derived from one version of the endpoint's settings. */
-    private record Policy(EndpointConfig config, DeliveryPolicy policy) {}
+    private record CachedPolicy(EndpointConfig config, DeliveryPolicy policy) {}
 
     /** Records that the flow is bound, with its id on the endpoint. */
-    void bound(long number, Instant now) {
-        id = number;
-        bound = now;
+    void onBound(long flowId, Instant now) {
+        id = flowId;
+        boundAt = now;
         client.bound();
     }
 
-    void presented(boolean again) {
+    void countPresented(boolean isRedelivery) {
         presented++;
-        redelivered += again ? 1 : 0;
-        client.presented(again);
+        redelivered += isRedelivery ? 1 : 0;
+        client.presented(isRedelivery);
     }
 
-    void acknowledged() {
+    void countAcknowledged() {
         acknowledged++;
         client.acknowledged();
     }
@@ -187,21 +187,21 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
      * @param buffered returns the number of messages prefetched for a session
      */
     FlowView view(EndpointConfig config, boolean active, ToIntFunction<EngineSession> buffered) {
-        int ahead = 0;
+        int prefetched = 0;
         for (EngineSession session : sessions) {
-            ahead += buffered.applyAsInt(session);
+            prefetched += buffered.applyAsInt(session);
         }
         return new FlowView(
                 id,
                 request.clientName(),
                 client.username(),
                 active,
-                bound,
+                boundAt,
                 request.selector(),
                 sessions.size(),
                 prefetch(config),
                 config.settings().maxDeliveredUnackedMsgsPerFlow(),
-                ahead,
+                prefetched,
                 inFlight,
                 presented,
                 redelivered,
@@ -216,15 +216,15 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
         return inFlight;
     }
 
-    boolean hasRoom(int maxUnacked) {
+    boolean hasCapacity(int maxUnacked) {
         return inFlight < maxUnacked;
     }
 
-    void took() {
+    void incrementInFlight() {
         inFlight++;
     }
 
-    void gaveUp() {
+    void decrementInFlight() {
         inFlight--;
     }
 }

@@ -34,11 +34,11 @@ final class EngineSession implements ConsumerSession {
     private static final long NOTHING = -1;
 
     private final EndpointDispatch dispatch;
-    private final HandOver handOver;
+    private final SessionDispatcher dispatcher;
     private final EngineFlow flow;
 
     private final AtomicReference<@Nullable Runnable> wakeUp = new AtomicReference<>();
-    private volatile @Nullable Thread parked;
+    private volatile @Nullable Thread parkedThread;
     private volatile @Nullable Runnable onClosed;
     private volatile boolean signalled;
     private volatile boolean closed;
@@ -46,7 +46,7 @@ final class EngineSession implements ConsumerSession {
 
     EngineSession(EndpointDispatch dispatch, EngineFlow flow) {
         this.dispatch = dispatch;
-        this.handOver = dispatch.handOver();
+        this.dispatcher = dispatch.sessionDispatcher();
         this.flow = flow;
     }
 
@@ -83,12 +83,12 @@ final class EngineSession implements ConsumerSession {
                         || Thread.currentThread().isInterrupted();
         while (true) {
             Delivery delivery = takeNow(timedOut);
-            if (delivery != null || isOver()) {
+            if (delivery != null || isEnded()) {
                 return delivery;
             }
             signalled = false;
-            if (timedOut.getAsBoolean() || (handOver.waits(this) && !park(deadlineNanos))) {
-                handOver.stopWaiting(this);
+            if (timedOut.getAsBoolean() || (dispatcher.registerWaiting(this) && !park(deadlineNanos))) {
+                dispatcher.stopWaiting(this);
                 return null;
             }
         }
@@ -96,18 +96,18 @@ final class EngineSession implements ConsumerSession {
 
     /** Waits for a signal. Returns false on a timeout or an interrupt. */
     private boolean park(long deadlineNanos) {
-        parked = Thread.currentThread();
+        parkedThread = Thread.currentThread();
         try {
             while (!signalled) {
-                long left = deadlineNanos - System.nanoTime();
-                if (left <= 0 || Thread.currentThread().isInterrupted()) {
+                long remainingNanos = deadlineNanos - System.nanoTime();
+                if (remainingNanos <= 0 || Thread.currentThread().isInterrupted()) {
                     return false;
                 }
-                LockSupport.parkNanos(this, left);
+                LockSupport.parkNanos(this, remainingNanos);
             }
             return true;
         } finally {
-            parked = null;
+            parkedThread = null;
         }
     }
 
@@ -121,12 +121,12 @@ final class EngineSession implements ConsumerSession {
         for (long skipped = 0; ; skipped++) {
             // A blocked key can have a long backlog. The next call continues behind the messages that this one has
             // parked.
-            if (isOver() || (skipped >= SelectiveClaim.MIN_MESSAGES && isPartitioned() && timedOut.getAsBoolean())) {
+            if (isEnded() || (skipped >= SelectiveClaim.MIN_MESSAGES && isPartitioned() && timedOut.getAsBoolean())) {
                 return null;
             }
             long msgId = claim(timedOut);
             if (msgId == NOTHING) {
-                dispatch.replayMayGoOn();
+                dispatch.wakeReplay();
                 return null;
             }
             EngineDelivery delivery = take(msgId);
@@ -138,26 +138,26 @@ final class EngineSession implements ConsumerSession {
 
     @Override
     public boolean present(Delivery taken) {
-        EngineDelivery own = context().tokens().find(taken.token());
-        if (own == null) {
+        EngineDelivery engineDelivery = context().tokens().find(taken.token());
+        if (engineDelivery == null) {
             return false;
         }
-        Announcement mark = own.mark();
+        PendingDeliveryMark mark = engineDelivery.requiredMark();
         if (mark != null) {
-            own.announced();
-            announce(mark, own);
+            engineDelivery.setMarked();
+            storeMark(mark, engineDelivery);
         }
-        return handOver.present(own);
+        return dispatcher.present(engineDelivery);
     }
 
     @Override
     public boolean beginBatch(Delivery taken) {
-        EngineDelivery own = find(taken.token());
-        if (own == null) {
+        EngineDelivery engineDelivery = find(taken.token());
+        if (engineDelivery == null) {
             return false;
         }
-        own.batchRole(own.mustRunAlone() ? BatchRole.RETRY : BatchRole.FIRST);
-        return present(own);
+        engineDelivery.batchRole(engineDelivery.mustRunAlone() ? BatchRole.RETRY : BatchRole.FIRST);
+        return present(engineDelivery);
     }
 
     @Override
@@ -185,7 +185,7 @@ final class EngineSession implements ConsumerSession {
 
     private long claim(BooleanSupplier timedOut) {
         SelectorScan scan = flow.scan();
-        return scan == null ? handOver.claim(this) : new SelectiveClaim(dispatch, this, scan).claim(timedOut);
+        return scan == null ? dispatcher.claim(this) : new SelectiveClaim(dispatch, this, scan).claim(timedOut);
     }
 
     /**
@@ -202,7 +202,7 @@ final class EngineSession implements ConsumerSession {
             return delivery;
         } finally {
             if (!done) {
-                handOver.release(this, msgId);
+                dispatcher.release(this, msgId);
             }
         }
     }
@@ -210,7 +210,7 @@ final class EngineSession implements ConsumerSession {
     /** Reads a claimed message. Returns null if it is corrupt or was removed meanwhile. */
     private @Nullable StoredContent read(long msgId) {
         try {
-            StoredContent stored = handOver.read(msgId);
+            StoredContent stored = dispatcher.read(msgId);
             if (stored == null) {
                 hold(msgId, "message " + msgId + " is on " + dispatch.config().label() + " but not in the log", null);
             }
@@ -236,9 +236,9 @@ final class EngineSession implements ConsumerSession {
      * Holds a corrupt message, so that the others are still delivered [LOG.md L11]. A message removed during the read
      * is not an error.
      */
-    private void hold(long msgId, String what, @Nullable Throwable cause) {
-        if (handOver.hold(this, msgId)) {
-            LOG.log(System.Logger.Level.ERROR, "message held: " + what, cause);
+    private void hold(long msgId, String problem, @Nullable Throwable cause) {
+        if (dispatcher.hold(this, msgId)) {
+            LOG.log(System.Logger.Level.ERROR, "message held: " + problem, cause);
         }
     }
 
@@ -249,33 +249,33 @@ final class EngineSession implements ConsumerSession {
     private @Nullable EngineDelivery take(StoredContent stored, Message message) {
         MessageSlot slot = stored.slot();
         Placement placement = dispatch.placement(slot);
-        Outlook outlook = handOver.outlook(Lanes.priority(placement.lane()), slot.msgId());
-        DeathReason death = death(placement, outlook);
-        if (death != null) {
-            if (dispatch.seizures().seizeClaimed(this, slot.msgId())) {
-                if (death == DeathReason.REDELIVERY) {
-                    flow.policy().exhaustedWhenClaimed(slot.msgId(), outlook.attempts());
+        ClaimInfo claimInfo = dispatcher.claimInfo(Lanes.priority(placement.lane()), slot.msgId());
+        DeathReason deadLetterReason = deadLetterReason(placement, claimInfo);
+        if (deadLetterReason != null) {
+            if (dispatch.reservations().reserveClaimed(this, slot.msgId())) {
+                if (deadLetterReason == DeathReason.REDELIVERY) {
+                    flow.policy().exhaustedWhenClaimed(slot.msgId(), claimInfo.attempts());
                 }
-                dispatch.context().sink().die(dispatch, List.of(slot), death);
+                dispatch.context().sink().deadLetter(dispatch, List.of(slot), deadLetterReason);
             }
             return null;
         }
-        return handOver.keyGate().admits(this, slot.msgId(), message) ? take(slot, placement, outlook, message) : null;
+        return dispatcher.keyGate().admits(this, slot.msgId(), message) ? take(slot, placement, claimInfo, message) : null;
     }
 
     /** Returns why the message must be dead-lettered, or null if it may be presented. */
-    private @Nullable DeathReason death(Placement placement, Outlook outlook) {
+    private @Nullable DeathReason deadLetterReason(Placement placement, ClaimInfo claimInfo) {
         long expirationMillis = placement.expirationMillis();
         if (expirationMillis != 0 && dispatch.context().clock().millis() >= expirationMillis) {
             return DeathReason.TTL;
         }
-        return flow.policy().isExhausted(outlook.attempts()) ? DeathReason.REDELIVERY : null;
+        return flow.policy().isExhausted(claimInfo.attempts()) ? DeathReason.REDELIVERY : null;
     }
 
-    private @Nullable EngineDelivery take(MessageSlot slot, Placement placement, Outlook outlook, Message message) {
+    private @Nullable EngineDelivery take(MessageSlot slot, Placement placement, ClaimInfo claimInfo, Message message) {
         AckRef ref = dispatch.ref(slot.msgId(), slot.sizeBytes());
         int priority = Lanes.priority(placement.lane());
-        int attempt = outlook.attempts() + 1;
+        int attempt = claimInfo.attempts() + 1;
         EngineDelivery delivery = new EngineDelivery(
                 this,
                 ref,
@@ -284,13 +284,13 @@ final class EngineSession implements ConsumerSession {
                 message,
                 slot.spooledTimeMillis(),
                 placement.expirationMillis(),
-                outlook,
-                outlook.mustMark() ? new Announcement(ref, attempt, priority) : null);
-        if (outlook.isBeyond()) {
-            announce(new Announcement(ref, 0, priority), delivery);
+                claimInfo,
+                claimInfo.mustMark() ? new PendingDeliveryMark(ref, attempt, priority) : null);
+        if (claimInfo.isBeyondHorizon()) {
+            storeMark(new PendingDeliveryMark(ref, 0, priority), delivery);
         }
         context().tokens().add(delivery);
-        return handOver.take(priority, delivery) ? delivery : null;
+        return dispatcher.take(priority, delivery) ? delivery : null;
     }
 
     /**
@@ -299,15 +299,15 @@ final class EngineSession implements ConsumerSession {
      * @throws BrokerException if the write is rejected or its outcome is unknown; in the latter case the mark may have
      *     to be withdrawn
      */
-    private static void announce(Announcement announcement, EngineDelivery delivery) {
+    private static void storeMark(PendingDeliveryMark mark, EngineDelivery delivery) {
         CommitOutcome outcome = delivery.session()
                 .dispatch
                 .context()
                 .sink()
-                .announce(announcement)
+                .storeMark(mark)
                 .await();
         if (outcome instanceof CommitOutcome.Rejected) {
-            delivery.notMarked();
+            delivery.clearMarked();
         }
         outcome.orThrow();
     }
@@ -315,8 +315,8 @@ final class EngineSession implements ConsumerSession {
     @Override
     public void whenAvailable(Runnable runnable) {
         wakeUp.set(runnable);
-        if (handOver.waits(this)) {
-            dispatch.replayMayGoOn();
+        if (dispatcher.registerWaiting(this)) {
+            dispatch.wakeReplay();
         } else {
             runWakeUp();
         }
@@ -324,14 +324,14 @@ final class EngineSession implements ConsumerSession {
 
     @Override
     public void cancelWait() {
-        handOver.stopWaiting(this);
+        dispatcher.stopWaiting(this);
         unpark(); // a blocking receive on this session must register again
     }
 
     @Override
     public void whenClosed(Runnable callback) {
         onClosed = callback;
-        if (isOver()) {
+        if (isEnded()) {
             signalClosed();
         }
     }
@@ -352,7 +352,7 @@ final class EngineSession implements ConsumerSession {
 
     private void unpark() {
         signalled = true;
-        LockSupport.unpark(parked);
+        LockSupport.unpark(parkedThread);
     }
 
     private void runWakeUp() {
@@ -369,22 +369,22 @@ final class EngineSession implements ConsumerSession {
             // The server is stopping or has no free thread. Pass the signal to another waiting session, which may have
             // a thread.
             LOG.log(System.Logger.Level.DEBUG, "wake-up refused", e);
-            handOver.stopWaiting(this);
+            dispatcher.stopWaiting(this);
         }
     }
 
     @Override
     public void apply(Delivery delivery, DeliveryAction action) {
-        EngineDelivery own = context().tokens().find(delivery.token());
-        if (own == null) {
+        EngineDelivery engineDelivery = context().tokens().find(delivery.token());
+        if (engineDelivery == null) {
             return;
         }
         switch (action) {
-            case RELEASE -> own.release();
-            case FAIL -> own.fail();
-            case RELEASE_WITH_BACKOFF -> dispatch.remoteReturns().releaseWithBackoff(own);
-            case WITHHOLD -> dispatch.remoteReturns().withhold(own);
-            case SUSPECT -> dispatch.remoteReturns().suspect(own);
+            case RELEASE -> engineDelivery.release();
+            case FAIL -> engineDelivery.fail();
+            case RELEASE_WITH_BACKOFF -> dispatch.remoteReturns().releaseWithBackoff(engineDelivery);
+            case WITHHOLD -> dispatch.remoteReturns().withhold(engineDelivery);
+            case SUSPECT -> dispatch.remoteReturns().markSuspect(engineDelivery);
             case ENLIST, EXEMPT -> throw new IllegalArgumentException(action + " needs a remote session");
         }
     }
@@ -395,24 +395,24 @@ final class EngineSession implements ConsumerSession {
         return found != null && found.session() == this ? found : null;
     }
 
-    void returning(EngineDelivery delivery) {
-        handOver.returning(delivery, DeliveryFact.FAILED);
+    void markFailed(EngineDelivery delivery) {
+        dispatcher.beginReturn(delivery, DeliveryState.FAILED);
     }
 
-    boolean isOvertaken(EngineDelivery delivery) {
-        return handOver.isOvertaken(delivery);
+    boolean isSuperseded(EngineDelivery delivery) {
+        return dispatcher.isSuperseded(delivery);
     }
 
-    PendingOutcome count(EngineDelivery delivery) {
+    PendingOutcome storeFailedAttempt(EngineDelivery delivery) {
         return dispatch.context().sink().fail(delivery);
     }
 
     /**
      * Stores a failed attempt from another thread, because the committer must never add to its own intake [LOG.md L5].
      */
-    void countSoon(EngineDelivery delivery) {
+    void storeFailedAttemptAsync(EngineDelivery delivery) {
         try {
-            dispatch.context().wakeUps().execute(() -> count(delivery));
+            dispatch.context().wakeUps().execute(() -> storeFailedAttempt(delivery));
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "the server is stopping; not counted: " + delivery, e);
             returnUnstored(delivery, true);
@@ -433,9 +433,9 @@ final class EngineSession implements ConsumerSession {
 
     void returnUnstored(EngineDelivery delivery, boolean counts) {
         if (counts) {
-            dispatch.feed().returned(delivery);
+            dispatch.feed().attemptNotStored(delivery);
         } else {
-            handOver.releaseUnmarked(delivery);
+            dispatcher.releaseUnmarked(delivery);
         }
     }
 
@@ -445,14 +445,14 @@ final class EngineSession implements ConsumerSession {
     }
 
     /** Closes the session and passes its unsettled deliveries to {@code unsettledHandler}. */
-    void close(Consumer<EngineDelivery> returning) {
+    void close(Consumer<EngineDelivery> unsettledHandler) {
         if (closed) {
             return;
         }
         closed = true;
-        flow.forget(this);
-        handOver.leave(this);
-        handOver.presentedTo(this).forEach(returning);
+        flow.removeSession(this);
+        dispatcher.sessionClosed(this);
+        dispatcher.presentedTo(this).forEach(unsettledHandler);
         signalClosed();
     }
 
@@ -465,7 +465,7 @@ final class EngineSession implements ConsumerSession {
     }
 
     /** Returns whether the session or its flow is closed. */
-    boolean isOver() {
+    boolean isEnded() {
         return closed || flow.isClosed();
     }
 }

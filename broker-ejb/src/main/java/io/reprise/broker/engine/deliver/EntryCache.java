@@ -24,7 +24,7 @@ final class EntryCache {
     }
 
     /** Returns how much may be read ahead without evicting the entry that is needed first. */
-    long aheadBytes() {
+    long maxReadAheadBytes() {
         return maxBytes / 4;
     }
 
@@ -46,8 +46,8 @@ final class EntryCache {
     }
 
     private synchronized void add(long commitNo, LoadedEntry entry) {
-        LoadedEntry before = entries.put(commitNo, entry);
-        bytes += entry.weightBytes() - (before == null ? 0 : before.weightBytes());
+        LoadedEntry previous = entries.put(commitNo, entry);
+        bytes += entry.weightBytes() - (previous == null ? 0 : previous.weightBytes());
         shrinkTo(maxBytes);
     }
 

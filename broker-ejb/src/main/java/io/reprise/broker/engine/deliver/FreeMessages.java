@@ -66,15 +66,15 @@ final class FreeMessages {
         return free;
     }
 
-    void watch(SelectorScan scan) {
+    void addScan(SelectorScan scan) {
         router.add(scan);
     }
 
-    void unwatch(SelectorScan scan) {
+    void removeScan(SelectorScan scan) {
         router.remove(scan);
     }
 
-    boolean isWatched() {
+    boolean hasScans() {
         return router.isUsed();
     }
 
@@ -83,8 +83,8 @@ final class FreeMessages {
     }
 
     /** Returns the lower of two ids, either of which may be {@link #NONE}. */
-    static long earlier(long one, long other) {
-        return one == NONE || (other != NONE && other < one) ? other : one;
+    static long earlier(long first, long second) {
+        return first == NONE || (second != NONE && second < first) ? second : first;
     }
 
     /** Returns the first free message of a priority in a table of priorities and ids, and removes the rows before it. */
@@ -120,7 +120,7 @@ final class FreeMessages {
             hasPriorities = true;
         }
         ids(lane).addLong(msgId);
-        changed(Lanes.ofPartition(priority, partition));
+        updateLaneIndexes(Lanes.withPartition(priority, partition));
         if (index != null) {
             index.freed(priority, msgId);
         }
@@ -129,9 +129,9 @@ final class FreeMessages {
 
     /** Records the lane of a message that is not free now, but may become free. */
     void addTaken(int lane, long msgId) {
-        int kept = Lanes.ofPartition(Lanes.priority(lane), Lanes.partition(lane));
-        if (kept != Message.DEFAULT_PRIORITY) {
-            lanes.put(msgId, kept);
+        int storedLane = Lanes.withPartition(Lanes.priority(lane), Lanes.partition(lane));
+        if (storedLane != Message.DEFAULT_PRIORITY) {
+            lanes.put(msgId, storedLane);
         }
     }
 
@@ -198,7 +198,7 @@ final class FreeMessages {
         List<Long> found = new ArrayList<>();
         for (Roaring64Bitmap ids : used) {
             LongIterator next = ids.getLongIteratorFrom(msgId + 1);
-            for (int left = Math.max(1, max / used.size()); left > 0 && next.hasNext(); left--) {
+            for (int remaining = Math.max(1, max / used.size()); remaining > 0 && next.hasNext(); remaining--) {
                 found.add(next.next());
             }
         }
@@ -279,13 +279,13 @@ final class FreeMessages {
     /** Returns whether a free message precedes a taken one in delivery order. Only for endpoints without partitions. */
     boolean hasBefore(long takenMsgId) {
         Roaring64Bitmap[] free = partitions.get(0);
-        int own = Lanes.priority(laneOf(takenMsgId));
-        for (int priority = free.length - 1; priority > own; priority--) {
+        int takenPriority = Lanes.priority(laneOf(takenMsgId));
+        for (int priority = free.length - 1; priority > takenPriority; priority--) {
             if (!free[priority].isEmpty()) {
                 return true;
             }
         }
-        return !free[own].isEmpty() && free[own].first() < takenMsgId;
+        return !free[takenPriority].isEmpty() && free[takenPriority].first() < takenMsgId;
     }
 
     /** Takes the oldest message if its id is at most {@code lastMsgId}; otherwise returns {@link #NONE}. */
@@ -305,7 +305,7 @@ final class FreeMessages {
 
     private long take(int lane, long msgId) {
         ids(lane).removeLong(msgId);
-        changed(lane);
+        updateLaneIndexes(lane);
         addTaken(lane, msgId);
         return msgId;
     }
@@ -314,7 +314,7 @@ final class FreeMessages {
         return partitions.get(Lanes.partition(lane))[Lanes.priority(lane)];
     }
 
-    private void changed(int lane) {
+    private void updateLaneIndexes(int lane) {
         if (!owners.areUsed()) {
             return;
         }

@@ -20,14 +20,14 @@ final class HeldDeadMessages {
     private final PackedTable messages = new PackedTable(1);
 
     /** A lower bound for each column. If a message with these values would stay held, all messages do. */
-    private long[] least = unbounded();
+    private long[] minimums = unbounded();
 
     private Object version = new Object();
 
     void add(MessageSlot slot, int attempts) {
         long[] row = {slot.msgId(), slot.sizeBytes(), slot.dmqEligible() ? 1 : 0, attempts};
         messages.put(row);
-        lower(least, row);
+        lower(minimums, row);
     }
 
     boolean remove(long msgId) {
@@ -63,12 +63,12 @@ final class HeldDeadMessages {
      *
      * @return whether any message was released
      */
-    boolean release(DeadLetterRoom room, int maxDeliveries, LongConsumer released) {
+    boolean release(DeadLetterCapacity capacity, int maxDeliveries, LongConsumer released) {
         int before = size();
-        DeadLetterRoom left = room;
+        DeadLetterCapacity left = capacity;
         long[] leastKept = unbounded();
         long[] row = messages.first();
-        while (row != null && canLeave(least, left, maxDeliveries)) {
+        while (row != null && canLeave(minimums, left, maxDeliveries)) {
             if (canLeave(row, left, maxDeliveries)) {
                 left = left.minus(row[SIZE_BYTES]);
                 remove(row[ID]);
@@ -79,13 +79,13 @@ final class HeldDeadMessages {
             row = messages.higher(row);
         }
         if (row == null) {
-            least = leastKept;
+            minimums = leastKept;
         }
         return size() < before;
     }
 
-    private static boolean canLeave(long[] row, DeadLetterRoom room, int maxDeliveries) {
-        return row[ATTEMPTS] < maxDeliveries || room.admits(row[SIZE_BYTES], row[ELIGIBLE] != 0);
+    private static boolean canLeave(long[] row, DeadLetterCapacity capacity, int maxDeliveries) {
+        return row[ATTEMPTS] < maxDeliveries || capacity.admits(row[SIZE_BYTES], row[ELIGIBLE] != 0);
     }
 
     private static long[] unbounded() {

@@ -20,7 +20,7 @@ public final class IdSearch {
     IdSearch(DispatchMonitor monitor, Set<String> ids) {
         this.monitor = monitor;
         this.hashes = IdIndex.hashes(ids);
-        this.original = monitor.places().free().index();
+        this.original = monitor.messages().free().index();
     }
 
     /** Returns the message up to which {@link #hits} is complete for a priority. */
@@ -59,7 +59,7 @@ public final class IdSearch {
         synchronized (monitor) {
             indexedAll = indexedAll
                     && index() == original
-                    && (message == null || monitor.places().index(lane, msgId, message));
+                    && (message == null || monitor.messages().index(lane, msgId, message));
             if (indexedAll) {
                 original.markAllIndexedTo(Lanes.priority(lane), msgId);
             }
@@ -67,6 +67,6 @@ public final class IdSearch {
     }
 
     private IdIndex index() {
-        return monitor.places().free().index();
+        return monitor.messages().free().index();
     }
 }

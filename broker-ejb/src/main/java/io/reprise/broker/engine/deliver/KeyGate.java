@@ -23,12 +23,12 @@ final class KeyGate {
         while (true) {
             long blocking;
             synchronized (monitor) {
-                MessagePlaces places = monitor.places();
-                if (!places.claims().isOf(session, msgId)) {
+                MessageStateTable places = monitor.messages();
+                if (!places.claims().isClaimedBy(session, msgId)) {
                     return false;
                 }
-                blocking = places.keys().nextUnidentified(msgId);
-                if (blocking == FreeMessages.NONE && places.keys().admit(msgId, keyHash)) {
+                blocking = places.blockedKeys().nextUnidentified(msgId);
+                if (blocking == FreeMessages.NONE && places.blockedKeys().admit(msgId, keyHash)) {
                     return true;
                 }
                 if (blocking == FreeMessages.NONE) {
@@ -38,7 +38,7 @@ final class KeyGate {
             }
             Integer blockedHash = blocking == msgId ? keyHash : readKeyHash(blocking);
             synchronized (monitor) {
-                monitor.places().keys().identify(blocking, blockedHash);
+                monitor.messages().blockedKeys().identify(blocking, blockedHash);
             }
         }
         monitor.change(() -> {}); // the partition may have moved to a session that waits for it

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param suspectMsgId copies up to this id may have been presented before a crash
  * @param holdsBack whether newly published messages wait for the replay
  */
-record LiveBacklogs(TreeMap<Long, Integer> ranges, int copies, long suspectMsgId, boolean holdsBack) {
+record LiveBacklogs(TreeMap<Long, Integer> ranges, int replayGeneration, long suspectMsgId, boolean holdsBack) {
     /** The value for a new endpoint. */
     static final LiveBacklogs FIRST = new LiveBacklogs(new TreeMap<>(Map.of(0L, 1)), 0, 0, false);
 
@@ -39,6 +39,6 @@ record LiveBacklogs(TreeMap<Long, Integer> ranges, int copies, long suspectMsgId
 
     /** Returns whether the message is a copy added by a running replay. */
     boolean isCopy(long msgId) {
-        return copies != 0 && generationOf(msgId) == copies;
+        return replayGeneration != 0 && generationOf(msgId) == replayGeneration;
     }
 }

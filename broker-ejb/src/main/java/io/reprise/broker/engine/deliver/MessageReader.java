@@ -29,8 +29,8 @@ public final class MessageReader {
     private final VpnStore store;
     private final EntryIndex index;
     private final EntryCache cache;
-    private final OneLoad<Long, @Nullable LoadedEntry> loads = new OneLoad<>();
-    private final OneLoad<Long, @Nullable LoadedEntry> bodyLoads = new OneLoad<>();
+    private final SingleFlight<Long, @Nullable LoadedEntry> loads = new SingleFlight<>();
+    private final SingleFlight<Long, @Nullable LoadedEntry> bodyLoads = new SingleFlight<>();
     private final UploadBlocks uploads;
     private final ScatteredReader scattered;
 
@@ -91,8 +91,8 @@ public final class MessageReader {
     }
 
     private @Nullable StoredContent read(long msgId, boolean mayReadAhead) {
-        EntryIndex.Location at = index.find(msgId);
-        return read(msgId, at.commitNo(), entryAt(at, mayReadAhead));
+        EntryIndex.Location location = index.find(msgId);
+        return read(msgId, location.commitNo(), entryAt(location, mayReadAhead));
     }
 
     private @Nullable StoredContent read(long msgId, long commitNo, @Nullable LoadedEntry entry) {
@@ -144,14 +144,14 @@ public final class MessageReader {
         return entry == null ? null : entry.slot(msgId);
     }
 
-    private @Nullable LoadedEntry entryAt(EntryIndex.Location at, boolean mayReadAhead) {
-        if (!at.exists()) {
+    private @Nullable LoadedEntry entryAt(EntryIndex.Location location, boolean mayReadAhead) {
+        if (!location.exists()) {
             return null;
         }
-        LoadedEntry entry = cache.get(at.commitNo());
+        LoadedEntry entry = cache.get(location.commitNo());
         if (entry == null) {
             // Load outside the cache's lock, because read-ahead also inserts other entries.
-            entry = loads.load(at.commitNo(), () -> load(at, mayReadAhead));
+            entry = loads.load(location.commitNo(), () -> load(location, mayReadAhead));
         }
         if (entry != null) {
             entry.countReads(1);
@@ -184,10 +184,10 @@ public final class MessageReader {
                 : Arrays.copyOfRange(body, location.offset(), end);
     }
 
-    private @Nullable LoadedEntry load(EntryIndex.Location at, boolean mayReadAhead) {
-        long commitNo = at.commitNo();
+    private @Nullable LoadedEntry load(EntryIndex.Location location, boolean mayReadAhead) {
+        long commitNo = location.commitNo();
         ReadAhead readAhead = mayReadAhead ? ReadAhead.at(commitNo, index, cache) : ReadAhead.NONE;
-        if (readAhead.bytes() > 0 || at.bodyBytes() <= ReadAhead.STATEMENT_BYTES) {
+        if (readAhead.bytes() > 0 || location.bodyBytes() <= ReadAhead.STATEMENT_BYTES) {
             return loadWhole(commitNo, readAhead);
         }
         List<LogEntry> heads = store.readHeads(commitNo, commitNo);
@@ -195,7 +195,7 @@ public final class MessageReader {
             return null;
         }
         LoadedEntry head =
-                new LoadedEntry(directory(heads.get(0)), null, heads.get(0).bodyBytes());
+                new LoadedEntry(decodeSlots(heads.get(0)), null, heads.get(0).bodyBytes());
         cache.put(commitNo, head);
         return head;
     }
@@ -213,27 +213,27 @@ public final class MessageReader {
         if (entries.isEmpty() || entries.get(0).commitNo() != commitNo) {
             return null;
         }
-        LoadedEntry wanted = decode(entries.get(0));
-        long ahead = 0;
+        LoadedEntry requested = decode(entries.get(0));
+        long readAheadBytes = 0;
         for (LogEntry entry : entries.subList(1, entries.size())) {
             if (entry.firstMsgId() != 0 && cache.get(entry.commitNo()) == null) {
                 LoadedEntry next = decode(entry);
-                ahead += next.weightBytes();
-                if (ahead > cache.aheadBytes()) {
+                readAheadBytes += next.weightBytes();
+                if (readAheadBytes > cache.maxReadAheadBytes()) {
                     break;
                 }
                 cache.put(entry.commitNo(), next);
             }
         }
-        cache.put(commitNo, wanted);
-        return wanted;
+        cache.put(commitNo, requested);
+        return requested;
     }
 
     private static LoadedEntry decode(LogEntry entry) {
-        return new LoadedEntry(directory(entry), Objects.requireNonNullElse(entry.body(), NO_BODY));
+        return new LoadedEntry(decodeSlots(entry), Objects.requireNonNullElse(entry.body(), NO_BODY));
     }
 
-    static List<MessageSlot> directory(LogEntry entry) {
+    static List<MessageSlot> decodeSlots(LogEntry entry) {
         if (!EntryCodec.isIntact(entry.head())) {
             LOG.log(
                     System.Logger.Level.ERROR,

@@ -15,17 +15,17 @@ final class OfferTimer {
     void schedule() {
         long dueMillis;
         synchronized (monitor) {
-            dueMillis = monitor.places().delays().timerToSet();
+            dueMillis = monitor.messages().delays().reserveNextTimer();
         }
-        if (dueMillis != Delays.NEVER) {
+        if (dueMillis != DelaySchedule.NEVER) {
             DispatchContext context = monitor.context();
-            context.timer().after(Math.max(0, dueMillis - context.clock().millis()), () -> wentOff(dueMillis));
+            context.timer().schedule(Math.max(0, dueMillis - context.clock().millis()), () -> onTimer(dueMillis));
         }
     }
 
-    private void wentOff(long dueMillis) {
+    private void onTimer(long dueMillis) {
         synchronized (monitor) {
-            monitor.places().delays().timerWentOff(dueMillis);
+            monitor.messages().delays().timerFired(dueMillis);
         }
         offerDue();
         schedule();
@@ -35,10 +35,10 @@ final class OfferTimer {
     void offerDue() {
         boolean due;
         synchronized (monitor) {
-            due = monitor.places().delays().isDue(nowMillis());
+            due = monitor.messages().delays().isDue(nowMillis());
         }
         if (due) {
-            monitor.changeForAll(() -> monitor.places().takeDue(nowMillis()));
+            monitor.changeAndWakeAll(() -> monitor.messages().takeDue(nowMillis()));
         }
     }
 

@@ -16,37 +16,37 @@ import org.jspecify.annotations.Nullable;
  */
 final class Partitions {
     private @Nullable EngineFlow[] owners = {};
-    private Map<EngineFlow, Integer> dealt = Map.of();
-    private final Map<Integer, AtWork> atWork = new HashMap<>();
+    private Map<EngineFlow, Integer> partitionsPerFlow = Map.of();
+    private final Map<Integer, ActiveSession> activeSessions = new HashMap<>();
 
-    private static final class AtWork {
+    private static final class ActiveSession {
         final EngineSession session;
         int messages;
 
-        AtWork(EngineSession session) {
+        ActiveSession(EngineSession session) {
             this.session = session;
         }
     }
 
     /** Assigns the partitions to the flows. The count is 0 for a queue without partitions. */
-    void deal(int count, List<EngineFlow> flows) {
+    void assign(int count, List<EngineFlow> flows) {
         owners = Arrays.copyOf(owners, count);
         Map<EngineFlow, Integer> shares = shares(count, flows);
-        dealt = Map.copyOf(shares);
-        List<Integer> open = new ArrayList<>();
+        partitionsPerFlow = Map.copyOf(shares);
+        List<Integer> unassigned = new ArrayList<>();
         for (int partition = 0; partition < count; partition++) {
             EngineFlow owner = owners[partition];
-            int left = owner == null ? 0 : shares.getOrDefault(owner, 0);
-            if (owner != null && left > 0) {
-                shares.put(owner, left - 1);
+            int remaining = owner == null ? 0 : shares.getOrDefault(owner, 0);
+            if (owner != null && remaining > 0) {
+                shares.put(owner, remaining - 1);
             } else {
                 owners[partition] = null;
-                open.add(partition);
+                unassigned.add(partition);
             }
         }
         for (EngineFlow flow : flows) {
-            for (int left = shares.getOrDefault(flow, 0); left > 0 && !open.isEmpty(); left--) {
-                owners[open.remove(0)] = flow;
+            for (int remaining = shares.getOrDefault(flow, 0); remaining > 0 && !unassigned.isEmpty(); remaining--) {
+                owners[unassigned.remove(0)] = flow;
             }
         }
     }
@@ -54,16 +54,16 @@ final class Partitions {
     /** Returns the number of partitions for each flow. The remainder goes to the flows that already have the most. */
     private Map<EngineFlow, Integer> shares(int count, List<EngineFlow> flows) {
         Map<EngineFlow, Integer> shares = new HashMap<>();
-        List<EngineFlow> byWhatTheyHave = new ArrayList<>(flows);
-        byWhatTheyHave.sort((one, other) -> Integer.compare(held(other), held(one)));
-        for (int i = 0; i < byWhatTheyHave.size(); i++) {
-            shares.put(byWhatTheyHave.get(i), count / flows.size() + (i < count % flows.size() ? 1 : 0));
+        List<EngineFlow> byPartitionCount = new ArrayList<>(flows);
+        byPartitionCount.sort((first, second) -> Integer.compare(assignedCount(second), assignedCount(first)));
+        for (int i = 0; i < byPartitionCount.size(); i++) {
+            shares.put(byPartitionCount.get(i), count / flows.size() + (i < count % flows.size() ? 1 : 0));
         }
         return shares;
     }
 
-    private int held(EngineFlow flow) {
-        return dealt.getOrDefault(flow, 0);
+    private int assignedCount(EngineFlow flow) {
+        return partitionsPerFlow.getOrDefault(flow, 0);
     }
 
     Optional<EngineFlow> owner(int partition) {
@@ -76,11 +76,11 @@ final class Partitions {
     }
 
     boolean hasAny(EngineFlow flow) {
-        return held(flow) > 0;
+        return assignedCount(flow) > 0;
     }
 
     /** Returns the number of flows that have at least one partition. */
-    int flows() {
+    int flowCount() {
         return (int)
                 Arrays.stream(owners).filter(owner -> owner != null).distinct().count();
     }
@@ -89,24 +89,24 @@ final class Partitions {
      * Maps a stored partition number to one of this queue's partitions. The message may come from a queue with more
      * partitions.
      */
-    int of(int partition) {
+    int effectivePartition(int partition) {
         return areUsed() ? partition % owners.length : 0;
     }
 
     boolean mayTakeFrom(int partition, EngineSession session) {
-        AtWork now = atWork.get(partition);
-        return owners[partition] == session.flow() && (now == null || now.session == session);
+        ActiveSession active = activeSessions.get(partition);
+        return owners[partition] == session.flow() && (active == null || active.session == session);
     }
 
-    void took(int partition, EngineSession session) {
-        atWork.computeIfAbsent(partition, none -> new AtWork(session)).messages++;
+    void messageClaimed(int partition, EngineSession session) {
+        activeSessions.computeIfAbsent(partition, key -> new ActiveSession(session)).messages++;
     }
 
     /** Records that a message of the partition was settled or returned. */
-    void gaveUp(int partition) {
-        AtWork now = atWork.get(partition);
-        if (now != null && --now.messages == 0) {
-            atWork.remove(partition);
+    void claimEnded(int partition) {
+        ActiveSession active = activeSessions.get(partition);
+        if (active != null && --active.messages == 0) {
+            activeSessions.remove(partition);
         }
     }
 }

@@ -139,7 +139,7 @@ final class ProbeGate {
             return;
         }
         timerDueMillis = dueMillis;
-        context.timer().after(Math.max(0, dueMillis - context.clock().millis()), () -> {
+        context.timer().schedule(Math.max(0, dueMillis - context.clock().millis()), () -> {
             synchronized (lock) {
                 timerDueMillis = NONE;
                 wakeBlocked();

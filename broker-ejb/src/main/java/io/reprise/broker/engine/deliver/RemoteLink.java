@@ -78,7 +78,7 @@ final class RemoteLink implements RemoteSession {
                     next.release();
                     return null;
                 }
-                if (session.dispatch().handOver().send(next, () -> answered(next))) {
+                if (session.dispatch().sessionDispatcher().send(next, () -> answered(next))) {
                     open.add(next);
                     gate.sent(this, next);
                     drainsEmpty = false;
@@ -187,7 +187,7 @@ final class RemoteLink implements RemoteSession {
     void doubtOpen(boolean blame) {
         boolean strike = blame && session.flow().end().isEmpty();
         for (EngineDelivery delivery : List.copyOf(open)) {
-            returns.doubt(delivery, strike, gate.isProbe(delivery));
+            returns.returnDoubted(delivery, strike, gate.isProbe(delivery));
             answered(delivery);
             strike = false;
         }

@@ -19,17 +19,17 @@ final class RemoteReturns {
      * Returns a delivery that was open when its connection ended. The message is offered again once it is stored as
      * doubted.
      */
-    void doubt(EngineDelivery delivery, boolean strike, boolean probe) {
+    void returnDoubted(EngineDelivery delivery, boolean strike, boolean probe) {
         if (!delivery.isPresented()) {
             return;
         }
         int strikes = delivery.strikes() + (strike ? 1 : 0);
         synchronized (monitor) {
-            if (monitor.places().claims().isOf(delivery)) {
-                monitor.places().remote().doubt(delivery.msgId(), strikes);
+            if (monitor.messages().claims().isClaimedBy(delivery)) {
+                monitor.messages().remoteHistory().markDoubted(delivery.msgId(), strikes);
             }
         }
-        delivery.lost(strikes);
+        delivery.connectionLost(strikes);
         boolean counts = strike
                 && probe
                 && delivery.strikes() > 0
@@ -41,20 +41,20 @@ final class RemoteReturns {
         }
     }
 
-    void suspect(EngineDelivery delivery) {
+    void markSuspect(EngineDelivery delivery) {
         synchronized (monitor) {
-            if (monitor.places().claims().isOf(delivery)) {
-                monitor.places().remote().suspect(delivery.msgId());
+            if (monitor.messages().claims().isClaimedBy(delivery)) {
+                monitor.messages().remoteHistory().markSuspect(delivery.msgId());
             }
         }
     }
 
     /** Releases a delivery. Repeated releases are delayed, because a consumer with credit would otherwise spin. */
     void releaseWithBackoff(EngineDelivery delivery) {
-        release(delivery, places -> {
-            if (places.remote().released(delivery) >= DELAYED_FROM_RELEASE) {
-                places.delay(delivery.msgId(), monitor.context().clock().millis() + RELEASE_DELAY_MILLIS);
-                places.keys().block(delivery.msgId());
+        release(delivery, messages -> {
+            if (messages.remoteHistory().released(delivery) >= DELAYED_FROM_RELEASE) {
+                messages.delay(delivery.msgId(), monitor.context().clock().millis() + RELEASE_DELAY_MILLIS);
+                messages.blockedKeys().block(delivery.msgId());
             }
         });
         timer.schedule();
@@ -67,20 +67,20 @@ final class RemoteReturns {
                 && expirationMillis <= monitor.context().clock().millis()) {
             delivery.release();
         } else if (monitor.config().settings().partitionCount() == 0) {
-            release(delivery, places -> {
-                places.remote().withhold(delivery);
-                delivery.session().flow().beginScanning(places);
+            release(delivery, messages -> {
+                messages.remoteHistory().withhold(delivery);
+                delivery.session().flow().beginScanning(messages);
             });
         }
     }
 
-    private void release(EngineDelivery delivery, Consumer<MessagePlaces> afterwards) {
+    private void release(EngineDelivery delivery, Consumer<MessageStateTable> afterwards) {
         if (delivery.beginReleasing()) {
             monitor.change(() -> {
-                MessagePlaces places = monitor.places();
-                if (places.claims().isOf(delivery)) {
-                    places.giveBack(delivery.session(), delivery.msgId());
-                    afterwards.accept(places);
+                MessageStateTable messages = monitor.messages();
+                if (messages.claims().isClaimedBy(delivery)) {
+                    messages.giveBack(delivery.session(), delivery.msgId());
+                    afterwards.accept(messages);
                 }
             });
         }

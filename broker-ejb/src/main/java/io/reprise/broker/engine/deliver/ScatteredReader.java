@@ -37,7 +37,7 @@ final class ScatteredReader {
     private final VpnStore store;
     private final EntryIndex index;
     private final EntryCache cache;
-    private final OneLoad<Long, Long> loads = new OneLoad<>();
+    private final SingleFlight<Long, Long> loads = new SingleFlight<>();
 
     ScatteredReader(VpnStore store, EntryIndex index, EntryCache cache) {
         this.store = store;
@@ -65,7 +65,7 @@ final class ScatteredReader {
     }
 
     private boolean isMissing(long msgId) {
-        if (cache.aheadBytes() == 0 || cache.get(messageKey(msgId)) != null) {
+        if (cache.maxReadAheadBytes() == 0 || cache.get(messageKey(msgId)) != null) {
             return false;
         }
         EntryIndex.Location at = index.find(msgId);
@@ -81,7 +81,7 @@ final class ScatteredReader {
         upcoming.stream()
                 .filter(this::isMissing)
                 .forEach(next -> commitNos.put(next, index.find(next).commitNo()));
-        long leftBytes = Math.min(MAX_BYTES, cache.aheadBytes());
+        long leftBytes = Math.min(MAX_BYTES, cache.maxReadAheadBytes());
         Map<Long, LoadedEntry> heads =
                 heads(commitNos.values().stream().distinct().toList(), leftBytes);
         Map<ContentRange, MessageSlot> wanted = new LinkedHashMap<>();
@@ -125,7 +125,7 @@ final class ScatteredReader {
             }
         }
         for (LogEntry entry : store.readHeads(missing, maxBytes / HEAD_EXPANSION)) {
-            LoadedEntry head = new LoadedEntry(MessageReader.directory(entry), null, entry.bodyBytes());
+            LoadedEntry head = new LoadedEntry(MessageReader.decodeSlots(entry), null, entry.bodyBytes());
             heads.put(entry.commitNo(), head);
             cache.put(headKey(entry.commitNo()), head);
         }

@@ -41,70 +41,70 @@ final class SelectiveClaim {
      * and the next one continues from there.
      */
     long claim(BooleanSupplier timedOut) {
-        for (long read = 0; !session.isOver() && (read < MIN_MESSAGES || !timedOut.getAsBoolean()); read++) {
-            Step step = dispatch.handOver().peek(session, scan);
+        for (long readCount = 0; !session.isEnded() && (readCount < MIN_MESSAGES || !timedOut.getAsBoolean()); readCount++) {
+            Step step = dispatch.sessionDispatcher().peek(session, scan);
             if (step == null) {
                 break;
             }
-            boolean wanted = step.action() == Action.ROUTE ? route(step) : isWanted(step);
-            if (wanted && step.action() == Action.ROUTE) {
-                read--; // taking it is part of this read
-            } else if (wanted && dispatch.handOver().claimWanted(session, scan, step.msgId())) {
+            boolean matches = step.action() == Action.ROUTE ? route(step) : matchesSelector(step);
+            if (matches && step.action() == Action.ROUTE) {
+                readCount--; // taking it is part of this read
+            } else if (matches && dispatch.sessionDispatcher().claimMatching(session, scan, step.msgId())) {
                 return step.msgId();
             } else if (step.action() == Action.TEST) {
-                dispatch.handOver().passOn();
+                dispatch.sessionDispatcher().forwardSignal();
             }
         }
-        dispatch.handOver().passOn();
+        dispatch.sessionDispatcher().forwardSignal();
         return FreeMessages.NONE;
     }
 
     /** Matches a message against all selectors of the endpoint, and returns whether this one is among the matches. */
     private boolean route(Step step) {
-        Read read = read(step);
-        HandOver.Routing routing = dispatch.handOver().routing(step.msgId());
-        if (read != null && routing.selectors().useIdIndex()) {
-            dispatch.handOver().index(step.msgId(), read.message());
+        SelectorInput input = read(step);
+        SessionDispatcher.MatchInputs inputs = dispatch.sessionDispatcher().matchInputs(step.msgId());
+        if (input != null && inputs.selectors().useIdIndex()) {
+            dispatch.sessionDispatcher().index(step.msgId(), input.message());
         }
-        Collection<SelectorScan> matching = read == null
-                ? routing.selectors().all()
-                : routing.selectors().index().matching(read.message(), routing.attempts() + 1, read.death());
-        dispatch.handOver().route(session, step, routing, matching);
+        Collection<SelectorScan> matching = input == null
+                ? inputs.selectors().all()
+                : inputs.selectors().index().matching(input.message(), inputs.attempts() + 1, input.deadLetter());
+        dispatch.sessionDispatcher().route(session, step, inputs, matching);
         return matching.contains(scan);
     }
 
-    private boolean isWanted(Step step) {
+    private boolean matchesSelector(Step step) {
         int attempts = dispatch.attempts(step.msgId());
         if (step.action() == Action.TAKE && attempts == 0) {
             return true; // only JMSXDeliveryCount can have changed since it was routed
         }
-        Read read = read(step);
-        if (read != null && scan.usesIndex()) {
-            dispatch.handOver().index(step.msgId(), read.message());
+        SelectorInput input = read(step);
+        if (input != null && scan.usesIndex()) {
+            dispatch.sessionDispatcher().index(step.msgId(), input.message());
         }
-        return read == null || scan.selector().matches(read.message(), attempts + 1, read.death());
+        return input == null || scan.selector().matches(input.message(), attempts + 1, input.deadLetter());
     }
 
     /** The data that a selector is evaluated on. */
-    private record Read(Message message, @Nullable DeadLetter death) {}
+    private record SelectorInput(Message message, @Nullable DeadLetter deadLetter) {}
 
     /**
      * Returns null if the message is gone or corrupt. It then counts as a match, so that the session that claims it
      * holds it [LOG.md L11].
      */
-    private @Nullable Read read(Step step) {
+    private @Nullable SelectorInput read(Step step) {
         long msgId = step.msgId();
         try {
-            StoredContent stored = dispatch.handOver().read(msgId);
+            StoredContent stored = dispatch.sessionDispatcher().read(msgId);
             return stored == null
                     ? null
-                    : new Read(
+                    : new SelectorInput(
                             MessageCodec.decode(stored.content()), stored.slot().deadLetter());
         } catch (StoreUnavailableException e) {
             if (step.action() == Action.ROUTE) {
-                dispatch.handOver().passOn();
+                dispatch.sessionDispatcher().forwardSignal();
             } else {
-                dispatch.handOver().lookAgain(scan, msgId);
+                dispatch.sessionDispatcher().rescan(scan, msgId);
             }
             throw new BrokerException(
                     ErrorCode.DATABASE_UNAVAILABLE,

@@ -32,10 +32,10 @@ final class SelectorScan {
     private final long[] hashes;
 
     /** Per priority: the scan's own pass continues after this message. */
-    private final long[] lookedTo = new long[Lanes.PRIORITIES];
+    private final long[] scannedTo = new long[Lanes.PRIORITIES];
 
     /** Per priority: the scan's own pass ends with this message. */
-    private final long[] ownTo = new long[Lanes.PRIORITIES];
+    private final long[] ownPassEnd = new long[Lanes.PRIORITIES];
 
     /** Priority and id of the routed matches. May hold messages that are no longer free. */
     private final PackedTable matches = new PackedTable(2);
@@ -61,7 +61,7 @@ final class SelectorScan {
 
     /** Starts a new own pass, up to the router's position. */
     void restart(long[] routerPosition) {
-        Arrays.fill(lookedTo, NONE);
+        Arrays.fill(scannedTo, NONE);
         undecided.clear();
         dropMatches(routerPosition);
     }
@@ -71,9 +71,9 @@ final class SelectorScan {
         for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
             long[] first = matches.higher(priority, NONE);
             if (first != null && first[0] == priority) {
-                lookedTo[priority] = Math.min(lookedTo[priority], first[1] - 1);
+                scannedTo[priority] = Math.min(scannedTo[priority], first[1] - 1);
             }
-            ownTo[priority] = routerPosition[priority];
+            ownPassEnd[priority] = routerPosition[priority];
         }
         matches.clear();
         exhausted = false;
@@ -95,7 +95,7 @@ final class SelectorScan {
             boolean listed = matches.remove(step.priority(), step.msgId()) != null;
             listed |= undecided.remove(step.priority(), step.msgId()) != null;
             if (!listed) {
-                lookedTo[step.priority()] = step.msgId();
+                scannedTo[step.priority()] = step.msgId();
             }
         }
         return step;
@@ -109,7 +109,7 @@ final class SelectorScan {
      * Schedules a message that the session could not read or claim to be examined again. If it is not free now, it is
      * routed when it returns.
      */
-    void lookAgain(FreeMessages free, long msgId) {
+    void rescan(FreeMessages free, long msgId) {
         for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
             if (free.contains(priority, msgId)) {
                 undecided.put(priority, msgId);
@@ -127,11 +127,11 @@ final class SelectorScan {
             long matched = exhausted ? NONE : free.firstFreeOf(matches, priority);
             long untested = exhausted
                     ? NONE
-                    : FreeMessages.earlier(free.firstFreeOf(undecided, priority), nextOwn(free, priority));
+                    : FreeMessages.earlier(free.firstFreeOf(undecided, priority), nextInOwnPass(free, priority));
             long first = FreeMessages.earlier(unrouted, FreeMessages.earlier(matched, untested));
             if (first != NONE) {
-                Action own = first == matched ? Action.TAKE : Action.TEST;
-                return new Step(first == unrouted ? Action.ROUTE : own, priority, first);
+                Action action = first == matched ? Action.TAKE : Action.TEST;
+                return new Step(first == unrouted ? Action.ROUTE : action, priority, first);
             }
         }
         exhausted = true;
@@ -139,18 +139,18 @@ final class SelectorScan {
     }
 
     /** Returns the next message of the own pass that must be read, skipping those that are not free or that the index excludes. */
-    private long nextOwn(FreeMessages free, int priority) {
-        while (lookedTo[priority] < ownTo[priority]) {
+    private long nextInOwnPass(FreeMessages free, int priority) {
+        while (scannedTo[priority] < ownPassEnd[priority]) {
             long msgId = usesIndex()
-                    ? free.index().nextCandidate(hashes, priority, lookedTo[priority])
-                    : free.after(priority, lookedTo[priority]);
-            if (msgId == NONE || msgId > ownTo[priority]) {
-                lookedTo[priority] = ownTo[priority];
+                    ? free.index().nextCandidate(hashes, priority, scannedTo[priority])
+                    : free.after(priority, scannedTo[priority]);
+            if (msgId == NONE || msgId > ownPassEnd[priority]) {
+                scannedTo[priority] = ownPassEnd[priority];
             } else if (free.contains(priority, msgId)
                     && !(usesIndex() && free.index().excludes(hashes, msgId))) {
                 return msgId;
             } else {
-                lookedTo[priority] = msgId;
+                scannedTo[priority] = msgId;
             }
         }
         return NONE;

@@ -23,13 +23,13 @@ public interface SettlementSink {
     void presented(EngineDelivery delivery);
 
     /** Stores a delivery mark before a message is presented [LOG.md L24]. */
-    PendingOutcome announce(Announcement announced);
+    PendingOutcome storeMark(PendingDeliveryMark mark);
 
     /**
      * Dead-letters messages that are reserved on {@code source}. Each is moved to a dead message queue, deleted or
      * held.
      */
-    PendingOutcome die(EndpointDispatch seizedFrom, List<MessageSlot> messages, DeathReason reason);
+    PendingOutcome deadLetter(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason);
 
     /** Reports the time from a message's arrival to its first presentation. Not called for replayed copies. */
     void delivered(long millis);

@@ -33,7 +33,7 @@ final class SoloAttempts {
         boolean alone = !blocks(delivery.session());
         if (first || alone) {
             long timer = ++latestTimer;
-            monitor.context().timer().after(LIMIT_MILLIS, () -> monitor.changeForAll(() -> timeOut(timer)));
+            monitor.context().timer().schedule(LIMIT_MILLIS, () -> monitor.changeAndWakeAll(() -> timeOut(timer)));
         }
         return alone;
     }
@@ -41,7 +41,7 @@ final class SoloAttempts {
     boolean blocks(EngineSession session) {
         return !pending.isEmpty()
                 && !session.isRemote()
-                && claims.anyOf(other -> other != session && !other.isRemote());
+                && claims.anySessionMatches(other -> other != session && !other.isRemote());
     }
 
     void forget(long msgId) {

@@ -17,7 +17,7 @@ final class UploadBlocks {
     static final int BLOCK_BYTES = 256 << 10;
 
     /** Messages of at least this size bypass the cache, because they would fill most of a block. */
-    private static final int ALONE_BYTES = BLOCK_BYTES / 2;
+    private static final int DIRECT_READ_BYTES = BLOCK_BYTES / 2;
 
     /** This many single reads cost as much as reading the whole block. */
     private static final int SINGLE_READS = BLOCK_BYTES / ReadAhead.STATEMENT_BYTES - 1;
@@ -26,7 +26,7 @@ final class UploadBlocks {
             Caffeine.newBuilder().maximumSize(4_096).executor(Runnable::run).build();
     private final VpnStore store;
     private final Cache<Key, byte[]> cache;
-    private final OneLoad<Key, byte @Nullable []> loads = new OneLoad<>();
+    private final SingleFlight<Key, byte @Nullable []> loads = new SingleFlight<>();
 
     private final CacheCharge charge = new CacheCharge(this::sizeBytes, this::shrinkTo);
 
@@ -46,21 +46,21 @@ final class UploadBlocks {
      * contain them.
      */
     byte @Nullable [] read(UploadRef upload, int offset, int length) {
-        if (length >= ALONE_BYTES || isSparse(new Key(upload, offset / BLOCK_BYTES))) {
+        if (length >= DIRECT_READ_BYTES || isSparse(new Key(upload, offset / BLOCK_BYTES))) {
             return store.readUpload(upload, offset, length);
         }
         byte[] result = new byte[length];
-        int done = 0;
-        while (done < length) {
-            int at = offset + done;
-            byte[] block = block(new Key(upload, at / BLOCK_BYTES));
-            int from = at % BLOCK_BYTES;
+        int copied = 0;
+        while (copied < length) {
+            int position = offset + copied;
+            byte[] block = block(new Key(upload, position / BLOCK_BYTES));
+            int from = position % BLOCK_BYTES;
             if (block == null || block.length <= from) {
                 return null;
             }
-            int count = Math.min(length - done, block.length - from);
-            System.arraycopy(block, from, result, done, count);
-            done += count;
+            int count = Math.min(length - copied, block.length - from);
+            System.arraycopy(block, from, result, copied, count);
+            copied += count;
         }
         return result;
     }
@@ -93,10 +93,10 @@ final class UploadBlocks {
 
     private byte @Nullable [] block(Key key) {
         byte[] cached = cache.getIfPresent(key);
-        return cached != null ? cached : loads.load(key, () -> loaded(key));
+        return cached != null ? cached : loads.load(key, () -> loadBlock(key));
     }
 
-    private byte @Nullable [] loaded(Key key) {
+    private byte @Nullable [] loadBlock(Key key) {
         byte[] block = store.readUpload(key.upload(), key.blockNo() * BLOCK_BYTES, BLOCK_BYTES);
         if (block != null) {
             cache.put(key, block);

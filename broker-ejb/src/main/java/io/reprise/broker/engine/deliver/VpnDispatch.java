@@ -4,9 +4,9 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
-import io.reprise.broker.engine.log.Effect.Counted;
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Delayed;
-import io.reprise.broker.engine.log.Effect.Fed;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.Horizon;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.Removed;
@@ -17,7 +17,7 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.BranchState;
-import io.reprise.broker.engine.state.EndpointFigures;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.traffic.Meter;
@@ -48,15 +48,15 @@ public final class VpnDispatch {
     private final Map<Long, EndpointDispatch> endpoints = new ConcurrentHashMap<>();
 
     /** The endpoints that may hold messages that could not be dead-lettered, by id. */
-    private final Map<Long, Supplier<DeadLetterRoom>> holding = new ConcurrentHashMap<>();
+    private final Map<Long, Supplier<DeadLetterCapacity>> endpointsWithHeld = new ConcurrentHashMap<>();
     /** The summed counters of deleted endpoints. Guarded by its own monitor. */
-    private final DispatchCounters gone = new DispatchCounters();
+    private final DispatchCounters deletedCounters = new DispatchCounters();
     /** Held while an entry is applied. Taken before any {@link DispatchMonitor}, and never held across I/O. */
     private final Object entryLock = new Object();
     /** Notified of endpoints that are over their quota. */
-    private volatile LongConsumer overflow = endpointId -> {};
+    private volatile LongConsumer overflowListener = endpointId -> {};
 
-    private volatile LongConsumer changes = endpointId -> {};
+    private volatile LongConsumer changeListener = endpointId -> {};
 
     private final Traffic traffic = new Traffic();
     private final ArrivalTimes arrivalTimes;
@@ -82,7 +82,7 @@ public final class VpnDispatch {
     /** The deliveries of all endpoints. Deleted ones count in the total only. */
     public Meter.Reading sent(long nowMillis) {
         Meter.Reading deleted;
-        synchronized (gone) {
+        synchronized (deletedCounters) {
             deleted = sentByDeleted;
         }
         return endpoints.values().stream()
@@ -94,22 +94,22 @@ public final class VpnDispatch {
     public void load(EndpointConfig config, @Nullable EndpointState state, VpnState vpn) {
         EndpointDispatch dispatch = put(config);
         if (state != null) {
-            dispatch.durable(EndpointFigures.of(state));
-            dispatch.feed().load(state, undecided(config.id(), vpn), vpn.lastMsgId());
+            dispatch.storedSummary(EndpointSummary.of(state));
+            dispatch.feed().load(state, inDoubtAcks(config.id(), vpn), vpn.lastMsgId());
         }
     }
 
     /** Returns the acknowledgements of prepared branches on an endpoint. */
-    private static Set<AckRef> undecided(long endpointId, VpnState vpn) {
-        Set<AckRef> undecided = new HashSet<>();
+    private static Set<AckRef> inDoubtAcks(long endpointId, VpnState vpn) {
+        Set<AckRef> acks = new HashSet<>();
         for (BranchState branch : vpn.branches()) {
             for (AckRef ack : branch.work().acknowledgements()) {
                 if (ack.endpointId() == endpointId) {
-                    undecided.add(ack);
+                    acks.add(ack);
                 }
             }
         }
-        return undecided;
+        return acks;
     }
 
     /** Adds a new endpoint. The caller must then call {@link #releaseHeld}. */
@@ -125,28 +125,28 @@ public final class VpnDispatch {
 
     /** Holds reserved messages that could not be dead-lettered, until {@link #releaseHeld} finds space for them. */
     public void hold(
-            EndpointDispatch on, List<MessageSlot> messages, DeathReason reason, Supplier<DeadLetterRoom> room) {
+            EndpointDispatch dispatch, List<MessageSlot> messages, DeathReason reason, Supplier<DeadLetterCapacity> capacity) {
         if (!messages.isEmpty()) {
-            on.seizures().hold(messages, reason);
-            holding.put(on.config().id(), room);
+            dispatch.reservations().hold(messages, reason);
+            endpointsWithHeld.put(dispatch.config().id(), capacity);
         }
     }
 
     /** Offers the held messages that can now be dead-lettered or delivered. */
     public void releaseHeld() {
-        holding.forEach((endpointId, room) -> {
-            EndpointDispatch on = endpoints.get(endpointId);
-            if (on != null) {
-                on.seizures().releaseHeld(room.get());
+        endpointsWithHeld.forEach((endpointId, capacity) -> {
+            EndpointDispatch dispatch = endpoints.get(endpointId);
+            if (dispatch != null) {
+                dispatch.reservations().releaseHeld(capacity.get());
             }
-            holding.computeIfPresent(
-                    endpointId, (id, latest) -> on != null && on.seizures().holdsDead() ? latest : null);
+            endpointsWithHeld.computeIfPresent(
+                    endpointId, (id, latest) -> dispatch != null && dispatch.reservations().holdsDead() ? latest : null);
         });
     }
 
     /** Wakes all waiting sessions after a pause in which nothing could be presented. */
     public void resume() {
-        endpoints.values().forEach(dispatch -> dispatch.handOver().wakeAll());
+        endpoints.values().forEach(dispatch -> dispatch.sessionDispatcher().wakeAll());
     }
 
     /** Offers the delayed messages that are due even though no timer has fired, because the clock may have jumped. */
@@ -158,18 +158,18 @@ public final class VpnDispatch {
      * Sets the listener that the committer calls when an endpoint's oldest messages must be discarded. Must be called
      * before clients are served.
      */
-    public void onOverflow(LongConsumer told) {
-        overflow = told;
+    public void onOverflow(LongConsumer listener) {
+        overflowListener = listener;
     }
 
     /** Sets the listener that the committer calls when an endpoint's backlog or settings change, or it is deleted. It must not block. */
     public void onChange(LongConsumer listener) {
-        changes = listener;
+        changeListener = listener;
     }
 
     /** Reports that the last entry took an endpoint over its quota. */
     public void overflowed(long endpointId) {
-        overflow.accept(endpointId);
+        overflowListener.accept(endpointId);
     }
 
     /** Applies an endpoint's changed settings. The caller must then call {@link #releaseHeld}. */
@@ -177,19 +177,19 @@ public final class VpnDispatch {
         EndpointDispatch dispatch = endpoints.get(config.id());
         if (dispatch != null) {
             dispatch.feed().reconfigured(config);
-            changes.accept(config.id());
+            changeListener.accept(config.id());
         }
     }
 
     public void removed(EndpointConfig config) {
         EndpointDispatch dispatch = endpoints.remove(config.id());
         if (dispatch != null) {
-            synchronized (gone) {
-                gone.add(dispatch.figures().counters());
+            synchronized (deletedCounters) {
+                deletedCounters.add(dispatch.metrics().counters());
                 sentByDeleted = sentByDeleted.plus(dispatch.traffic().sent().readTotal());
             }
             arrivalTimes.forget(config.id());
-            changes.accept(config.id());
+            changeListener.accept(config.id());
             dispatch.end(ErrorCode.ENDPOINT_DELETED, config.label() + " was deleted");
         }
     }
@@ -197,18 +197,18 @@ public final class VpnDispatch {
     /** Returns the metrics summed over all endpoints. */
     public DispatchTotals totals() {
         DispatchCounters counters = new DispatchCounters();
-        synchronized (gone) {
-            counters.add(gone);
+        synchronized (deletedCounters) {
+            counters.add(deletedCounters);
         }
         long[] sums = new long[5];
         for (EndpointDispatch endpoint : endpoints.values()) {
-            DispatchFigures figures = endpoint.figures();
-            sums[0] += figures.buffered();
-            sums[1] += figures.inFlight();
-            sums[2] += figures.inDoubt();
-            sums[3] += figures.held();
-            sums[4] += figures.delayed();
-            counters.add(figures.counters());
+            DispatchMetrics metrics = endpoint.metrics();
+            sums[0] += metrics.buffered();
+            sums[1] += metrics.inFlight();
+            sums[2] += metrics.inDoubt();
+            sums[3] += metrics.held();
+            sums[4] += metrics.delayed();
+            counters.add(metrics.counters());
         }
         return new DispatchTotals(sums[0], sums[1], sums[2], sums[3], sums[4], counters);
     }
@@ -248,12 +248,12 @@ public final class VpnDispatch {
      * Updates the summaries of the endpoints that an entry changed, before any consumer or publisher learns of the
      * entry.
      */
-    private void durable(VpnState state) {
-        state.tellChanged((endpointId, figures) -> {
+    private void updateSummaries(VpnState state) {
+        state.reportChanged((endpointId, summary) -> {
             EndpointDispatch dispatch = endpoints.get(endpointId);
             if (dispatch != null) {
-                dispatch.durable(figures);
-                changes.accept(endpointId);
+                dispatch.storedSummary(summary);
+                changeListener.accept(endpointId);
             }
         });
     }
@@ -264,7 +264,7 @@ public final class VpnDispatch {
      */
     public void committed(EntryHead head, VpnState state) {
         synchronized (entryLock) {
-            durable(state);
+            updateSummaries(state);
             feed(head, state);
         }
     }
@@ -277,7 +277,7 @@ public final class VpnDispatch {
     }
 
     private void feed(EntryHead head, VpnState state) {
-        Set<FirstWait> waits = firstWaits(head);
+        Set<InitialDelay> delays = initialDelays(head);
         long nowMillis = head.lastTimeMillis();
         for (MessageSlot slot : head.messages()) {
             if (slot.alias() == null && !slot.direct()) {
@@ -288,45 +288,45 @@ public final class VpnDispatch {
                 if (dispatch != null) {
                     dispatch.traffic().received().add(nowMillis, slot.sizeBytes());
                     dispatch.traffic().raise(Statistic.LAST_SPOOLED_MSG_ID, slot.msgId());
-                    boolean isToWait =
-                            !waits.isEmpty() && waits.contains(new FirstWait(placement.endpointId(), slot.msgId()));
-                    dispatch.feed().placed(placement.lane(), slot.msgId(), isToWait);
+                    boolean isDelayed =
+                            !delays.isEmpty() && delays.contains(new InitialDelay(placement.endpointId(), slot.msgId()));
+                    dispatch.feed().placed(placement.lane(), slot.msgId(), isDelayed);
                 }
             }
         }
         for (Effect effect : head.effects()) {
             committed(effect);
-            replayed(effect, state, waits);
+            applyReplayEffect(effect, state, delays);
         }
     }
 
     /** Applies an effect if it is a step of a replay. */
-    private void replayed(Effect effect, VpnState state, Set<FirstWait> waits) {
+    private void applyReplayEffect(Effect effect, VpnState state, Set<InitialDelay> delays) {
         if (effect instanceof ReplayStarted started) {
             restart(started.endpointId(), state);
-        } else if (effect instanceof Fed fed) {
-            EndpointDispatch dispatch = generation(fed.endpointId(), fed.generation());
+        } else if (effect instanceof ReplayFed fed) {
+            EndpointDispatch dispatch = endpointIfCurrent(fed.endpointId(), fed.generation());
             if (dispatch != null) {
                 dispatch.feed()
-                        .fed(
+                        .replayBatchAdded(
                                 fed.lanes(),
                                 fed.msgIds(),
                                 fed.expirationMillis(),
-                                msgId -> waits.contains(new FirstWait(fed.endpointId(), msgId)));
-                context.replays().step(fed.endpointId());
+                                msgId -> delays.contains(new InitialDelay(fed.endpointId(), msgId)));
+                context.replays().wake(fed.endpointId());
             }
         } else if (effect instanceof ReplayJoined joined) {
             EndpointDispatch dispatch = endpoints.get(joined.endpointId());
-            EndpointState on = state.endpoint(joined.endpointId());
-            if (dispatch != null && on != null) {
-                dispatch.feed().joined(on, undecided(joined.endpointId(), state));
-                context.replays().step(joined.endpointId());
+            EndpointState endpoint = state.endpoint(joined.endpointId());
+            if (dispatch != null && endpoint != null) {
+                dispatch.feed().replayJoined(endpoint, inDoubtAcks(joined.endpointId(), state));
+                context.replays().wake(joined.endpointId());
             }
         } else if (effect instanceof ReplayEnded ended && ended.failure() == ReplayFailure.NONE) {
             EndpointDispatch dispatch = endpoints.get(ended.endpointId());
-            EndpointState on = state.endpoint(ended.endpointId());
-            if (dispatch != null && on != null) {
-                dispatch.feed().completed(on);
+            EndpointState endpoint = state.endpoint(ended.endpointId());
+            if (dispatch != null && endpoint != null) {
+                dispatch.feed().replayCompleted(endpoint);
             }
         } else if (effect instanceof ReplayEnded ended) {
             restart(ended.endpointId(), state);
@@ -335,49 +335,49 @@ public final class VpnDispatch {
 
     private void restart(long endpointId, VpnState state) {
         EndpointDispatch dispatch = endpoints.get(endpointId);
-        EndpointState on = state.endpoint(endpointId);
-        if (dispatch != null && on != null) {
-            dispatch.feed().restart(on, undecided(endpointId, state));
-            context.replays().step(endpointId);
+        EndpointState endpoint = state.endpoint(endpointId);
+        if (dispatch != null && endpoint != null) {
+            dispatch.feed().restart(endpoint, inDoubtAcks(endpointId, state));
+            context.replays().wake(endpointId);
         }
     }
 
     /** A message whose first delivery on an endpoint is delayed. It is not offered before its delivery time is set. */
-    private record FirstWait(long endpointId, long msgId) {}
+    private record InitialDelay(long endpointId, long msgId) {}
 
-    private static Set<FirstWait> firstWaits(EntryHead head) {
-        Set<FirstWait> waits = new HashSet<>(0);
+    private static Set<InitialDelay> initialDelays(EntryHead head) {
+        Set<InitialDelay> delays = new HashSet<>(0);
         for (Effect effect : head.effects()) {
             if (effect instanceof Delayed delayed && delayed.untilMillis() != 0) {
-                waits.add(new FirstWait(delayed.endpointId(), delayed.msgId()));
+                delays.add(new InitialDelay(delayed.endpointId(), delayed.msgId()));
             }
         }
-        return waits;
+        return delays;
     }
 
     private void committed(Effect effect) {
         if (effect instanceof Removed removed) {
             removed(removed);
-        } else if (effect instanceof Counted counted) {
-            EndpointDispatch dispatch = generation(counted.endpointId(), counted.generation());
+        } else if (effect instanceof AttemptsCounted counted) {
+            EndpointDispatch dispatch = endpointIfCurrent(counted.endpointId(), counted.generation());
             if (dispatch != null) {
-                dispatch.feed().counted(counted.msgId(), counted.attempts(), counted.delayedUntilMillis());
-                dispatch.replayMayGoOn();
+                dispatch.feed().attemptsStored(counted.msgId(), counted.attempts(), counted.delayedUntilMillis());
+                dispatch.wakeReplay();
             }
         } else if (effect instanceof Presented presented) {
-            EndpointDispatch dispatch = generation(presented.endpointId(), presented.generation());
+            EndpointDispatch dispatch = endpointIfCurrent(presented.endpointId(), presented.generation());
             if (dispatch != null && presented.attempt() == 0) {
-                dispatch.feed().unseen(presented.msgId());
+                dispatch.feed().markWithdrawn(presented.msgId());
             }
         } else if (effect instanceof Delayed delayed) {
-            EndpointDispatch dispatch = generation(delayed.endpointId(), delayed.generation());
+            EndpointDispatch dispatch = endpointIfCurrent(delayed.endpointId(), delayed.generation());
             if (dispatch != null) {
                 dispatch.feed().delayed(delayed.msgId(), delayed.untilMillis());
             }
         } else if (effect instanceof Horizon horizon) {
             EndpointDispatch dispatch = endpoints.get(horizon.endpointId());
             if (dispatch != null) {
-                dispatch.feed().reserved(horizon.priority(), horizon.msgId());
+                dispatch.feed().horizonStored(horizon.priority(), horizon.msgId());
             }
         } else if (effect instanceof BranchPrepared prepared) {
             prepared(prepared.work().acknowledgements());
@@ -387,7 +387,7 @@ public final class VpnDispatch {
     private void prepared(List<AckRef> acknowledgements) {
         Map<EndpointDispatch, List<Long>> byEndpoint = new IdentityHashMap<>(2);
         for (AckRef ack : acknowledgements) {
-            EndpointDispatch dispatch = generation(ack.endpointId(), ack.generation());
+            EndpointDispatch dispatch = endpointIfCurrent(ack.endpointId(), ack.generation());
             if (dispatch != null) {
                 byEndpoint
                         .computeIfAbsent(dispatch, unused -> new ArrayList<>(1))
@@ -396,12 +396,12 @@ public final class VpnDispatch {
         }
         byEndpoint.forEach((dispatch, msgIds) -> {
             dispatch.feed().prepared(msgIds);
-            dispatch.replayMayGoOn();
+            dispatch.wakeReplay();
         });
     }
 
     private void removed(Removed removed) {
-        EndpointDispatch dispatch = generation(removed.endpointId(), removed.generation());
+        EndpointDispatch dispatch = endpointIfCurrent(removed.endpointId(), removed.generation());
         if (dispatch == null) {
             return;
         }
@@ -413,12 +413,12 @@ public final class VpnDispatch {
             }
             dispatch.feed().removed(msgId, removed.reason());
         }
-        if (dispatch.backlogs().copies() == removed.generation()) {
-            context.replays().step(removed.endpointId());
+        if (dispatch.backlogs().replayGeneration() == removed.generation()) {
+            context.replays().wake(removed.endpointId());
         }
     }
 
-    private @Nullable EndpointDispatch generation(long endpointId, int generation) {
+    private @Nullable EndpointDispatch endpointIfCurrent(long endpointId, int generation) {
         EndpointDispatch dispatch = endpoints.get(endpointId);
         return dispatch != null && dispatch.backlogs().isLive(generation) ? dispatch : null;
     }

@@ -22,7 +22,7 @@ final class WaitingSessions {
     }
 
     /** Clears the signal of a session that is now polling. */
-    void looks(EngineSession session) {
+    void clearSignal(EngineSession session) {
         signalled.remove(session);
     }
 
@@ -42,7 +42,7 @@ final class WaitingSessions {
     }
 
     /** Returns the number of sessions that are waiting or signalled. */
-    int hungry() {
+    int idleCount() {
         return waiting.size() + signalled.size();
     }
 
@@ -51,10 +51,10 @@ final class WaitingSessions {
      * none. The caller must signal it.
      */
     @Nullable
-    EngineSession signalFirst(Predicate<EngineSession> who) {
+    EngineSession signalFirst(Predicate<EngineSession> condition) {
         for (Iterator<EngineSession> sessions = waiting.iterator(); sessions.hasNext(); ) {
             EngineSession session = sessions.next();
-            if (who.test(session)) {
+            if (condition.test(session)) {
                 sessions.remove();
                 signalled.add(session);
                 return session;

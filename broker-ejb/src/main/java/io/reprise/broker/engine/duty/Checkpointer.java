@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.duty;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.state.Checkpointing;
+import io.reprise.broker.engine.state.CheckpointCopier;
 import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.CheckpointBatch;
@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes the state that has changed since the last checkpoint, in batches and oldest first [LOG.md L15]. */
-public final class Checkpointer implements Duty {
-    private static final int MAX_BATCHES_A_RUN = 64;
+public final class Checkpointer implements BackgroundTask {
+    private static final int MAX_BATCHES_PER_RUN = 64;
 
     private final VpnCore core;
     private final String vpn;
@@ -34,18 +34,18 @@ public final class Checkpointer implements Duty {
 
     @Override
     public void runOnce() {
-        HistoryChanges left = unapplied;
-        if (!left.isEmpty()) {
-            core.atBoundary(state -> {
-                new Checkpointing(vpn, state).historyWritten(left);
+        HistoryChanges pending = unapplied;
+        if (!pending.isEmpty()) {
+            core.callOnCommitter(state -> {
+                new CheckpointCopier(vpn, state).historyWritten(pending);
                 return true;
             });
             unapplied = new HistoryChanges();
         }
-        for (int batches = 0; batches < MAX_BATCHES_A_RUN; batches++) {
+        for (int batches = 0; batches < MAX_BATCHES_PER_RUN; batches++) {
             history.addAll(core.takeHistoryChanges());
             boolean required = !written || !history.isEmpty();
-            Optional<CheckpointBatch> batch = core.atBoundary(state -> copy(state, required));
+            Optional<CheckpointBatch> batch = core.callOnCommitter(state -> copy(state, required));
             if (batch.isEmpty() || !write(batch.get())) {
                 return;
             }
@@ -53,9 +53,9 @@ public final class Checkpointer implements Duty {
     }
 
     private Optional<CheckpointBatch> copy(VpnState state, boolean required) {
-        Checkpointing checkpointing = new Checkpointing(vpn, state);
+        CheckpointCopier checkpointing = new CheckpointCopier(vpn, state);
         boolean upToDate =
-                !required && checkpointing.waiting() == 0 && checkpointing.tailFrom() == durableTailFrom.get();
+                !required && checkpointing.pendingRows() == 0 && checkpointing.tailFrom() == durableTailFrom.get();
         return upToDate ? Optional.empty() : Optional.of(checkpointing.copy());
     }
 
@@ -74,13 +74,13 @@ public final class Checkpointer implements Duty {
         } finally {
             boolean success = done;
             HistoryChanges changes = unapplied;
-            core.atBoundary(state -> {
-                Checkpointing checkpointing = new Checkpointing(vpn, state);
+            core.callOnCommitter(state -> {
+                CheckpointCopier checkpointing = new CheckpointCopier(vpn, state);
                 if (success) {
-                    checkpointing.written();
+                    checkpointing.batchWritten();
                     checkpointing.historyWritten(changes);
                 } else {
-                    checkpointing.notWritten();
+                    checkpointing.batchFailed();
                 }
                 return success;
             });
@@ -89,6 +89,6 @@ public final class Checkpointer implements Duty {
         unapplied = new HistoryChanges();
         written = true;
         int rows = batch.upserts().size() + batch.deletes().size();
-        return rows >= Checkpointing.MAX_ROWS;
+        return rows >= CheckpointCopier.MAX_ROWS;
     }
 }

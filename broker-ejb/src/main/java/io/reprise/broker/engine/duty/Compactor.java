@@ -3,7 +3,7 @@ package io.reprise.broker.engine.duty;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
-import io.reprise.broker.engine.state.Checkpointing;
+import io.reprise.broker.engine.state.CheckpointCopier;
 import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.state.EntryUsage;
 import io.reprise.broker.engine.state.VpnState;
@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Measures the entries that may have become wasteful, and rewrites those that have [LOG.md L16]. One run at a time. */
-public final class Compactor implements Duty {
+public final class Compactor implements BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(Compactor.class);
 
     private static final int PAGE_ENTRIES = 256;
@@ -37,7 +37,7 @@ public final class Compactor implements Duty {
     /** While the log grows, new entries are skipped for this many runs, because most are fully consumed by then. */
     private static final int SETTLING_RUNS = 10;
 
-    private static final int LEAST_EMPTIED_BYTES = 4 << 10;
+    private static final int MIN_BYTES_TO_EMPTY = 4 << 10;
 
     private final VpnCore core;
     private final EntryIndex index;
@@ -72,19 +72,19 @@ public final class Compactor implements Duty {
     @Override
     public void runOnce() {
         storeBatch();
-        long before = settledBefore();
+        long beforeCommitNo = compactionLimit();
         for (int pages = 0; pages < MAX_PAGES_PER_RUN; pages++) {
-            List<Long> due = index.due(next, before, PAGE_ENTRIES);
+            List<Long> due = index.dueForCompaction(next, beforeCommitNo, PAGE_ENTRIES);
             if (due.isEmpty()) {
-                endPass(before);
+                endPass(beforeCommitNo);
                 return;
             }
             next = compact(due) + 1;
         }
     }
 
-    private long settledBefore() {
-        long tail = core.keptFrom(durableTailFrom.get());
+    private long compactionLimit() {
+        long tail = core.firstRetainedCommitNo(durableTailFrom.get());
         if (!recentTails.isEmpty() && (tail <= recentTails.getLast() || recentTails.getLast() == 0)) {
             recentTails.clear();
         }
@@ -96,12 +96,12 @@ public final class Compactor implements Duty {
      * Empties the last entry, which cannot be deleted, and measures changed entries to keep the needed-bytes metric
      * accurate.
      */
-    private void endPass(long before) {
-        long last = core.figures().lastCommitNo();
-        if (last < before && !index.isAlive(last) && index.storedBytes(last) > LEAST_EMPTIED_BYTES) {
+    private void endPass(long beforeCommitNo) {
+        long last = core.summary().lastCommitNo();
+        if (last < beforeCommitNo && !index.isAlive(last) && index.storedBytes(last) > MIN_BYTES_TO_EMPTY) {
             compact(List.of(last));
         }
-        List<Long> changed = index.changed(before, PAGE_ENTRIES);
+        List<Long> changed = index.changedSinceMeasured(beforeCommitNo, PAGE_ENTRIES);
         if (!changed.isEmpty()) {
             compact(changed);
         }
@@ -133,7 +133,7 @@ public final class Compactor implements Duty {
         rows.values().stream()
                 .filter(row -> EntryCodec.isIntact(row.head()))
                 .forEach(row -> heads.put(row.commitNo(), EntryCodec.decode(row.head())));
-        List<Examined> examined = core.atBoundary(state -> examine(page, heads, state));
+        List<Examined> examined = core.callOnCommitter(state -> examine(page, heads, state));
 
         List<Measurement> measurements = new ArrayList<>();
         Map<Long, EntryUsage> usages = new HashMap<>();
@@ -145,7 +145,7 @@ public final class Compactor implements Duty {
                 usages.put(entry.commitNo(), measured.usage());
             }
         }
-        core.atBoundary(state -> {
+        core.callOnCommitter(state -> {
             examined.forEach(entry -> checkpointing(state)
                     .entryMeasured(entry.commitNo(), usages.get(entry.commitNo()), entry.releases()));
             return true;
@@ -195,7 +195,7 @@ public final class Compactor implements Duty {
         if (index.isAlive(commitNo)) {
             LOG.log(System.Logger.Level.WARNING, "Cannot compact log entry " + commitNo + ": " + damage.getMessage());
         }
-        core.atBoundary(state -> {
+        core.callOnCommitter(state -> {
             checkpointing(state).entryMeasured(commitNo, null, 0);
             return true;
         });
@@ -207,14 +207,14 @@ public final class Compactor implements Duty {
         }
         List<EntryRewrite> rewrites = List.copyOf(batch);
         core.store().rewriteEntries(rewrites.stream().map(EntryRewrite::row).toList());
-        core.atBoundary(state -> {
+        core.callOnCommitter(state -> {
             rewrites.forEach(rewrite -> rewrite.stored(state));
             return true;
         });
         batch.clear();
     }
 
-    private Checkpointing checkpointing(VpnState state) {
-        return new Checkpointing(core.store().vpn(), state);
+    private CheckpointCopier checkpointing(VpnState state) {
+        return new CheckpointCopier(core.store().vpn(), state);
     }
 }

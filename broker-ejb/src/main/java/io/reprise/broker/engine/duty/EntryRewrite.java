@@ -9,7 +9,7 @@ import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.UploadRef;
-import io.reprise.broker.engine.state.Checkpointing;
+import io.reprise.broker.engine.state.CheckpointCopier;
 import io.reprise.broker.engine.state.EntryUsage;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.store.LogEntry;
@@ -143,7 +143,7 @@ final class EntryRewrite {
         long stored = row.head().length + (long) row.bodyBytes() + uploads;
         EntryUsage usage = EntryUsage.of(
                 head, row.bodyBytes(), stored, Math.min(stored, measured.usage().neededBytes()));
-        new Checkpointing(row.vpn(), state).entryRewritten(row.commitNo(), usage, uploads > 0);
+        new CheckpointCopier(row.vpn(), state).entryRewritten(row.commitNo(), usage, uploads > 0);
 
         state.uploads().discard(measured.replacedUploads());
         if (!state.entries().isAlive(row.commitNo())) {

@@ -43,7 +43,7 @@ final class Measurement {
         long stored = row.head().length + (long) row.bodyBytes() + sum(storedUploadBytes);
         long rest = EntryCodec.encode(needed).length + neededBodyBytes + sum(neededUploadBytes);
         // A repaired entry is an opening entry with a body that a prepared branch may need.
-        boolean opening = head.effects().stream().anyMatch(Effect.Opened.class::isInstance);
+        boolean opening = head.effects().stream().anyMatch(Effect.EpochOpened.class::isInstance);
         this.usage = EntryUsage.of(needed, row.bodyBytes(), stored, opening ? stored : Math.min(stored, rest));
     }
 

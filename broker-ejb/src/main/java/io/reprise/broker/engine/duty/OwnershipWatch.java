@@ -4,19 +4,19 @@ import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.VpnStore;
 
 /** Verifies that this broker still owns the VPN, also while nothing is published [LOG.md L10]. */
-public final class OwnershipWatch implements Duty {
+public final class OwnershipWatch implements BackgroundTask {
     private final VpnStore store;
-    private final Runnable lost;
-    private final Runnable resumed;
+    private final Runnable onLost;
+    private final Runnable onResumed;
 
     /**
      * @param onLost called when another owner has taken over, or the database has lost commits
      * @param onResumed called when delivery was paused and may continue
      */
-    public OwnershipWatch(VpnStore store, Runnable lost, Runnable resumed) {
+    public OwnershipWatch(VpnStore store, Runnable onLost, Runnable onResumed) {
         this.store = store;
-        this.lost = lost;
-        this.resumed = resumed;
+        this.onLost = onLost;
+        this.onResumed = onResumed;
     }
 
     @Override
@@ -28,9 +28,9 @@ public final class OwnershipWatch implements Duty {
             owned = false;
         }
         if (!owned) {
-            lost.run();
+            onLost.run();
         } else if (store.status().endPause()) {
-            resumed.run();
+            onResumed.run();
         }
     }
 }

@@ -6,7 +6,7 @@ import io.reprise.broker.engine.log.Effect;
 import java.util.List;
 
 /** Forgets the least recently used publisher ids of a VPN that has more than its limit. */
-public final class PublisherEvictor implements Duty {
+public final class PublisherEvictor implements BackgroundTask {
     private static final int BATCH = 500;
     private static final int MAX_BATCHES_PER_RUN = 1_000;
 
@@ -24,7 +24,7 @@ public final class PublisherEvictor implements Duty {
     @Override
     public void runOnce() {
         for (int batches = 0; batches < MAX_BATCHES_PER_RUN; batches++) {
-            if (core.count(BATCH * MAX_EFFECT_BYTES, this::evict)
+            if (core.writeAndCount(BATCH * MAX_EFFECT_BYTES, this::evict)
                             .await()
                             .orThrow()
                             .messages()
@@ -39,7 +39,7 @@ public final class PublisherEvictor implements Duty {
         List<String> idle = draft.state().excessPublishers(limit, BATCH).stream()
                 .filter(id -> draft.highestSequence(id) < 0)
                 .toList();
-        idle.forEach(id -> draft.effect(new Effect.PublisherForgotten(id)));
+        idle.forEach(id -> draft.addEffect(new Effect.PublisherForgotten(id)));
         return idle.size();
     }
 }

@@ -7,16 +7,16 @@ import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.UploadRef;
-import io.reprise.broker.engine.state.Checkpointing;
+import io.reprise.broker.engine.state.CheckpointCopier;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Deletes entries that no message, branch or recovery needs, and the uploads that went with them [LOG.md L15]. */
-public final class Reclaimer implements Duty {
+public final class Reclaimer implements BackgroundTask {
     private static final int BATCH = 1_000;
-    private static final int MAX_BATCHES_A_RUN = 100;
+    private static final int MAX_BATCHES_PER_RUN = 100;
 
     private final VpnCore core;
     private final AtomicLong durableTailFrom;
@@ -28,20 +28,20 @@ public final class Reclaimer implements Duty {
 
     @Override
     public void runOnce() {
-        while (core.atBoundary(state -> state.letGoOfDropped(BATCH * 10))) {
+        while (core.callOnCommitter(state -> state.releaseDropped(BATCH * 10))) {
             // Works in batches, so that the committer can write entries in between.
         }
-        for (int batches = 0; batches < MAX_BATCHES_A_RUN; batches++) {
+        for (int batches = 0; batches < MAX_BATCHES_PER_RUN; batches++) {
             // The store keeps the last entry, which the compactor empties.
-            List<Long> dead = core.atBoundary(state ->
-                    state.entries().dead(Math.min(core.keptFrom(durableTailFrom.get()), state.lastCommitNo()), BATCH));
-            if (dead.isEmpty()) {
+            List<Long> unreferenced = core.callOnCommitter(state ->
+                    state.entries().unreferenced(Math.min(core.firstRetainedCommitNo(durableTailFrom.get()), state.lastCommitNo()), BATCH));
+            if (unreferenced.isEmpty()) {
                 return;
             }
-            deleteUploads(dead);
-            core.store().deleteEntries(dead);
-            core.atBoundary(state -> {
-                new Checkpointing(core.store().vpn(), state).entriesDeleted(dead);
+            deleteUploads(unreferenced);
+            core.store().deleteEntries(unreferenced);
+            core.callOnCommitter(state -> {
+                new CheckpointCopier(core.store().vpn(), state).entriesDeleted(unreferenced);
                 return true;
             });
         }
@@ -51,10 +51,10 @@ public final class Reclaimer implements Duty {
      * Uploads are deleted before their entries, so that after a crash in between the entry is found and reclaimed
      * again.
      */
-    private void deleteUploads(List<Long> dead) {
+    private void deleteUploads(List<Long> unreferenced) {
         List<UploadRef> uploads = new ArrayList<>();
-        List<Long> withUploads = core.atBoundary(
-                state -> dead.stream().filter(state.entries()::hasUploads).toList());
+        List<Long> withUploads = core.callOnCommitter(
+                state -> unreferenced.stream().filter(state.entries()::hasUploads).toList());
         for (long commitNo : withUploads) {
             for (LogEntry entry : core.store().readHeads(commitNo, commitNo)) {
                 // The uploads of a damaged entry are left to the sweep after the next start.

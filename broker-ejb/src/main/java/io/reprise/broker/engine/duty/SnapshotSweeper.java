@@ -18,18 +18,18 @@ import java.util.List;
  * snapshot, even before it is deleted. Ids increase with time, so the sweep starts at the lowest id. Runs must not
  * overlap.
  */
-public final class SnapshotSweeper implements Duty {
+public final class SnapshotSweeper implements BackgroundTask {
     private static final int BATCH = 1_000;
 
     /** A subject's sequence number is kept at least this long after its last message. */
-    private static final long LEAST_MEMORY_MILLIS = 600_000;
+    private static final long MIN_SUBJECT_RETENTION_MILLIS = 600_000;
 
     /** Eviction makes the committer scan every subject, so it is not done in every run. */
-    private static final long FORGET_INTERVAL_MILLIS = 60_000;
+    private static final long EVICTION_INTERVAL_MILLIS = 60_000;
 
     private final VpnCore core;
     private final InstantSource clock;
-    private long forgotMillis;
+    private long lastEvictionMillis;
 
     public SnapshotSweeper(VpnCore core, InstantSource clock) {
         this.core = core;
@@ -40,10 +40,10 @@ public final class SnapshotSweeper implements Duty {
     public void runOnce() {
         VpnSettings settings = core.directory().vpn().settings();
         long nowMillis = clock.millis();
-        if (Math.abs(nowMillis - forgotMillis) >= FORGET_INTERVAL_MILLIS) {
-            forgotMillis = nowMillis;
+        if (Math.abs(nowMillis - lastEvictionMillis) >= EVICTION_INTERVAL_MILLIS) {
+            lastEvictionMillis = nowMillis;
             core.forgetSubjectsOlderThan(nowMillis
-                    - Math.max(LEAST_MEMORY_MILLIS, settings.cacheExpireTime().toMillis()));
+                    - Math.max(MIN_SUBJECT_RETENTION_MILLIS, settings.cacheExpireTime().toMillis()));
         }
         boolean more = !settings.snapshotExpireTime().isZero();
         while (more) {
@@ -52,8 +52,8 @@ public final class SnapshotSweeper implements Duty {
     }
 
     /** Deletes one batch of snapshots spooled up to the cutoff, and returns whether there may be more. */
-    private boolean sweep(long takenInUntilMillis) {
-        List<Long> oldest = core.atBoundary(state -> {
+    private boolean sweep(long cutoffMillis) {
+        List<Long> oldest = core.callOnCommitter(state -> {
             List<Long> ids = new ArrayList<>();
             for (int lane : state.snapshots().laneNumbers()) {
                 if (lane != DelayedSlots.LANE) {
@@ -65,7 +65,7 @@ public final class SnapshotSweeper implements Duty {
         List<MessageSlot> expired = new ArrayList<>();
         for (long msgId : oldest) {
             MessageSlot slot = core.reader().slot(msgId);
-            if (slot != null && slot.spooledTimeMillis() > takenInUntilMillis) {
+            if (slot != null && slot.spooledTimeMillis() > cutoffMillis) {
                 break;
             }
             // A snapshot that was removed meanwhile, or whose head is corrupt, must not block the others.
@@ -80,17 +80,17 @@ public final class SnapshotSweeper implements Duty {
     }
 
     private PendingOutcome expireSnapshots(List<MessageSlot> expired) {
-        return core.count(0, draft -> {
-            int gone = 0;
+        return core.writeAndCount(0, draft -> {
+            int removed = 0;
             for (MessageSlot slot : expired) {
                 int generation = draft.state().snapshots().generationOf(slot.msgId());
                 AckRef ref = new AckRef(VpnState.SNAPSHOTS, generation, slot.msgId(), slot.sizeBytes());
-                if (draft.isOn(ref)) {
+                if (draft.isOnEndpoint(ref)) {
                     draft.remove(ref, Removal.EXPIRED);
-                    gone++;
+                    removed++;
                 }
             }
-            return gone;
+            return removed;
         });
     }
 }

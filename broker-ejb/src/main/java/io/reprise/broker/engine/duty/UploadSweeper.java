@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 
 /** Deletes the uploads that no entry refers to: those of this owner in every run, and those of former owners once [LOG.md L4]. */
-public final class UploadSweeper implements Duty {
+public final class UploadSweeper implements BackgroundTask {
     private final VpnCore core;
     private boolean swept;
 
@@ -39,9 +39,9 @@ public final class UploadSweeper implements Duty {
     private void sweepFormerOwners() {
         List<UploadRef> referenced = new ArrayList<>();
         // After a log repair, only the checkpoint may know a branch's uploads.
-        core.atBoundary(state -> List.copyOf(state.branches()))
+        core.callOnCommitter(state -> List.copyOf(state.branches()))
                 .forEach(branch -> Reclaimer.collect(branch.work().messages(), referenced));
-        for (long commitNo : core.atBoundary(state -> state.entries().withUploads())) {
+        for (long commitNo : core.callOnCommitter(state -> state.entries().withUploads())) {
             for (LogEntry entry : core.store().readHeads(commitNo, commitNo)) {
                 if (!EntryCodec.isIntact(entry.head())) {
                     // Any upload could belong to this entry, whose head may yet be restored.

@@ -48,12 +48,12 @@ public record EndpointConfig(
      * Returns whether the endpoint stores direct messages. An MQTT session receives them live, so its own queue does
      * not.
      */
-    public boolean takesDirect() {
+    public boolean acceptsDirect() {
         return !EndpointName.isMqtt(name) || name.startsWith(EndpointName.MQTT_SHARE_PREFIX);
     }
 
     /** Returns the filters that route messages here: the subscriptions and, for a queue, its own queue topic. */
-    public List<TopicFilter> attracts() {
+    public List<TopicFilter> routingFilters() {
         if (kind != EndpointKind.QUEUE) {
             return subscriptions;
         }

@@ -87,7 +87,7 @@ public final class EndpointDirectory {
     }
 
     /** Returns whether a newly published message passes the endpoint's selector. */
-    public boolean keeps(EndpointConfig endpoint, Message message) {
+    public boolean matchesSelector(EndpointConfig endpoint, Message message) {
         Selector selector = selectors.get(endpoint.id());
         return selector == null || selector.matches(message, 1);
     }

@@ -37,17 +37,17 @@ public final class EndpointEntities {
             } else if (entity instanceof ReplayLogFilterEntity filter) {
                 logFilters.add(TopicFilter.of(filter.filter()));
             } else if (entity instanceof VpnObjectEntity object) {
-                directory.objects().put(ObjectRows.object(object));
+                directory.objects().put(ObjectRows.toObject(object));
             } else if (entity instanceof Vpn vpn) {
                 directory.put(VpnConfig.of(vpn));
             }
         }
         for (Object entity : entities) {
             if (entity instanceof EndpointEntity endpoint) {
-                List<TopicFilter> own = filters.getOrDefault(endpoint.endpointId(), List.of());
-                EndpointConfig config = config(endpoint, own.stream().sorted().toList());
+                List<TopicFilter> subscriptions = filters.getOrDefault(endpoint.endpointId(), List.of());
+                EndpointConfig config = toConfig(endpoint, subscriptions.stream().sorted().toList());
                 directory.put(config);
-                route(config, routing);
+                addRoutes(config, routing);
             } else if (entity instanceof ReplayLogEntity log) {
                 directory.putReplayLog(ReplayLogConfig.of(log, logFilters));
             }
@@ -55,7 +55,7 @@ public final class EndpointEntities {
     }
 
     /** Puts an endpoint's subscriptions into the routing table. */
-    public static void route(EndpointConfig endpoint, RoutingTable routing) {
+    public static void addRoutes(EndpointConfig endpoint, RoutingTable routing) {
         if (endpoint.kind() == EndpointKind.QUEUE) {
             routing.addQueue(endpoint.id(), endpoint.name(), endpoint.subscriptions());
         } else {
@@ -63,7 +63,7 @@ public final class EndpointEntities {
         }
     }
 
-    public static EndpointEntity entity(String vpn, EndpointConfig endpoint) {
+    public static EndpointEntity toEntity(String vpn, EndpointConfig endpoint) {
         return new EndpointEntity(
                 vpn,
                 endpoint.id(),
@@ -74,7 +74,7 @@ public final class EndpointEntities {
                 endpoint.createdMillis());
     }
 
-    private static EndpointConfig config(EndpointEntity row, List<TopicFilter> filters) {
+    private static EndpointConfig toConfig(EndpointEntity row, List<TopicFilter> filters) {
         EndpointKind kind = EndpointKind.valueOf(row.kind());
         return new EndpointConfig(
                 row.endpointId(),

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
  * many. Used only by the committer thread.
  */
 public final class LogFilter {
-    private static final long THE_LOG = 1;
+    private static final long LOG_ENDPOINT_ID = 1;
 
-    private @Nullable ReplayLogConfig tableOf;
+    private @Nullable ReplayLogConfig tableConfig;
     private RoutingTable table = new RoutingTable();
 
     /** Returns whether the replay log records a message on this topic, provided that it has room. */
-    public boolean takes(ReplayLogConfig log, TopicName topic) {
+    public boolean accepts(ReplayLogConfig log, TopicName topic) {
         // Any client may send to a temporary destination, which cannot be replayed anyway.
         return log.settings().ingressEnabled()
                 && !topic.isTemporaryDestination()
@@ -25,10 +25,10 @@ public final class LogFilter {
     }
 
     private RoutingTable table(ReplayLogConfig log) {
-        if (log != tableOf) {
+        if (log != tableConfig) {
             table = new RoutingTable();
-            table.addTopicEndpoint(THE_LOG, log.filters().filters());
-            tableOf = log;
+            table.addTopicEndpoint(LOG_ENDPOINT_ID, log.filters().filters());
+            tableConfig = log;
         }
         return table;
     }

@@ -40,11 +40,11 @@ public record ReplayLogConfig(
         return new ReplayLogView(name, settings, version, createdMillis, filters.filters());
     }
 
-    public ReplayLogEntity row(String vpn) {
+    public ReplayLogEntity toEntity(String vpn) {
         return new ReplayLogEntity(vpn, name, SettingsJson.write(settings), version, createdMillis);
     }
 
-    public List<ReplayLogFilterEntity> filterRows(String vpn) {
+    public List<ReplayLogFilterEntity> toFilterEntities(String vpn) {
         return filters.filters().stream()
                 .map(filter -> new ReplayLogFilterEntity(vpn, filter.text()))
                 .toList();

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.feature;
 
 import io.reprise.broker.engine.access.ClientAccess;
 import io.reprise.broker.engine.access.Revocable;
-import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
@@ -15,7 +15,7 @@ import java.util.Collection;
 /** A caller with its VPN and access rules. Every check uses the current ownership epoch and the current rules. Thread-safe. */
 public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAccess access) {
     public VpnEpoch epoch() {
-        return vpn.tenure();
+        return vpn.epoch();
     }
 
     public VpnCore core() {
@@ -32,7 +32,7 @@ public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAcc
     }
 
     /** Returns the statistics of one of the caller's connections. */
-    public ClientTally statistics(String clientName) {
+    public ClientCounters statistics(String clientName) {
         return vpn.clients().client(clientName, username());
     }
 
@@ -40,8 +40,8 @@ public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAcc
      * Returns an endpoint on which the caller has the permission; throws {@code NOT_FOUND} or {@code ACCESS_DENIED}. A topic endpoint
      * or a session's queue is a subscription, so it also needs the right to subscribe to its topics.
      */
-    public EndpointConfig require(EndpointKind kind, String name, Permission wanted) {
-        EndpointConfig endpoint = requireWithoutReading(kind, name, wanted);
+    public EndpointConfig require(EndpointKind kind, String name, Permission required) {
+        EndpointConfig endpoint = requirePermissionOnly(kind, name, required);
         if (kind == EndpointKind.TOPIC_ENDPOINT || endpoint.belongsToSession()) {
             requireSubscribe(endpoint.subscriptions());
         }
@@ -49,10 +49,10 @@ public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAcc
     }
 
     /** Checks only the permission, so that a client can still remove a subscription whose topics it may no longer read. */
-    public EndpointConfig requireWithoutReading(EndpointKind kind, String name, Permission wanted) {
+    public EndpointConfig requirePermissionOnly(EndpointKind kind, String name, Permission required) {
         VpnCore core = core();
         EndpointConfig endpoint = core.endpoint(kind, name);
-        access.requirePermission(core.directory(), endpoint, wanted);
+        access.requirePermission(core.directory(), endpoint, required);
         return endpoint;
     }
 
@@ -63,14 +63,14 @@ public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAcc
     }
 
     /** Revokes a flow or subscription as soon as the check fails, and throws if it fails already. */
-    public void watch(Revocable held, Runnable check) {
+    public void watch(Revocable revocable, Runnable check) {
         try {
             if (caller.client() != null) {
-                epoch().access().watch(held, check);
+                epoch().accessRevoker().watch(revocable, check);
                 check.run();
             }
         } catch (RuntimeException lost) {
-            held.revoke(String.valueOf(lost.getMessage()));
+            revocable.revoke(String.valueOf(lost.getMessage()));
             throw lost;
         }
     }

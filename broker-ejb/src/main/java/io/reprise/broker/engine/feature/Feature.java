@@ -38,19 +38,19 @@ public abstract class Feature<T> {
 
     /** Stops the background work. Calls still succeed. */
     public void stop() {
-        host().retire(type, this);
+        host().unregister(type, this);
     }
 
     /** Runs a business method that the container has intercepted: here on a single server, and at the VPN's owner in a cluster. */
-    protected Object atOwner(Method method, Object[] arguments, Callable<Object> here) throws Exception {
+    protected Object invokeAtOwner(Method method, Object[] arguments, Callable<Object> localCall) throws Exception {
         if (!host().isClustered()) {
-            return here.call();
+            return localCall.call();
         }
         try {
             return type.getMethod(method.getName(), method.getParameterTypes()).invoke(host().router(type), arguments);
         } catch (NoSuchMethodException onlyInThePublicView) {
             // Such a method is an adapter, whose own call of the internal view is routed.
-            return here.call();
+            return localCall.call();
         } catch (InvocationTargetException e) {
             throw e.getCause() instanceof Exception failure ? failure : e;
         }
@@ -63,11 +63,11 @@ public abstract class Feature<T> {
         return Objects.requireNonNull(host, "The singleton has not started");
     }
 
-    void enter(VpnEpoch epoch) {
+    void onEpochStarted(VpnEpoch epoch) {
         stopActions.put(epoch, startWork(epoch));
     }
 
-    void leave(VpnEpoch epoch) {
+    void onEpochEnded(VpnEpoch epoch) {
         Optional.ofNullable(stopActions.remove(epoch)).ifPresent(actions -> actions.forEach(Runnable::run));
     }
 }

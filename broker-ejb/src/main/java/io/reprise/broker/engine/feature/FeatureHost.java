@@ -100,24 +100,24 @@ public final class FeatureHost implements Singletons {
 
     synchronized <T> void add(Class<T> type, Feature<T> feature, T reference) {
         running.add(feature);
-        epochs.forEach(feature::enter);
+        epochs.forEach(feature::onEpochStarted);
         instances.put(type, feature);
         references.put(type, reference);
     }
 
-    synchronized <T> void retire(Class<T> type, Feature<T> feature) {
+    synchronized <T> void unregister(Class<T> type, Feature<T> feature) {
         references.put(type, feature);
         running.remove(feature);
-        epochs.forEach(feature::leave);
+        epochs.forEach(feature::onEpochEnded);
     }
 
     public synchronized void epochStarted(VpnEpoch epoch) {
         epochs.add(epoch);
-        running.forEach(feature -> feature.enter(epoch));
+        running.forEach(feature -> feature.onEpochStarted(epoch));
     }
 
     public synchronized void epochEnded(VpnEpoch epoch) {
         epochs.remove(epoch);
-        running.forEach(feature -> feature.leave(epoch));
+        running.forEach(feature -> feature.onEpochEnded(epoch));
     }
 }

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.feature;
 
-import io.reprise.broker.engine.access.ClientAccesses;
-import io.reprise.broker.engine.client.Clients;
+import io.reprise.broker.engine.access.ClientAccessCache;
+import io.reprise.broker.engine.client.ClientRegistry;
 import io.reprise.broker.engine.commit.CommitCounters;
 import org.jspecify.annotations.Nullable;
 
@@ -10,14 +10,14 @@ public interface LocalVpn {
     String vpn();
 
     /** Returns the current ownership epoch, or throws the reason why the VPN is not served here. */
-    VpnEpoch tenure();
+    VpnEpoch epoch();
 
     @Nullable
-    VpnEpoch tenureOrNull();
+    VpnEpoch epochOrNull();
 
-    Clients clients();
+    ClientRegistry clients();
 
-    ClientAccesses accesses();
+    ClientAccessCache accesses();
 
     CommitCounters counters();
 }

@@ -1,17 +1,17 @@
 package io.reprise.broker.engine.feature;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.duty.Duty;
-import io.reprise.broker.engine.live.LiveSide;
+import io.reprise.broker.engine.duty.BackgroundTask;
+import io.reprise.broker.engine.live.LiveEngine;
 import java.util.concurrent.Executor;
 
 /** One ownership epoch of a VPN. Thread-safe. */
 public interface VpnEpoch {
     VpnCore core();
 
-    LiveSide live();
+    LiveEngine live();
 
-    AccessWatch access();
+    AccessRevoker accessRevoker();
 
     /** Returns the VPN's half of every replication group message id. */
     long originBits();
@@ -23,5 +23,5 @@ public interface VpnEpoch {
     Executor background();
 
     /** Runs a task periodically, until the epoch ends or the returned action is run. */
-    Runnable schedule(String name, Duty task);
+    Runnable schedule(String name, BackgroundTask task);
 }

@@ -60,11 +60,11 @@ public class Lifecycle implements EngineLocator, BrokerLocator {
     @PostConstruct
     void start() {
         Configuration configuration = Configuration.read(System.getProperties());
-        EngineBroker opening = open(configuration);
-        broker = opening.forClients();
+        EngineBroker engine = open(configuration);
+        broker = engine.forClients();
         String definitions = configuration.text(EngineKeys.DEFINITIONS_FILE);
         if (!definitions.isEmpty()) {
-            opening.applyAtBoot(
+            engine.applyAtBoot(
                     Path.of(definitions),
                     OnConflict.valueOf(
                             configuration.text(EngineKeys.DEFINITIONS_CONFLICT).toUpperCase(Locale.ROOT)));
@@ -73,15 +73,15 @@ public class Lifecycle implements EngineLocator, BrokerLocator {
 
     private EngineBroker open(Configuration configuration) {
         EngineSettings settings = EngineSettings.from(configuration, System.getProperty("jboss.node.name", "server"));
-        Supplier<Database> connector = EngineBroker.over(dataSource, DatabaseOptions.from(configuration));
+        Supplier<Database> connector = EngineBroker.databaseConnector(dataSource, DatabaseOptions.from(configuration));
         Optional<ClusterMember> member = ServerCluster.member(settings.node());
         pools = new ThreadPools(threadFactory);
         EngineThreads threads = EngineThreads.start(pools);
         logFilter = LibraryLogFilter.install();
         if (member.isEmpty()) {
-            return EngineBroker.openSoon(connector, threads, settings, InstantSource.system());
+            return EngineBroker.openInBackground(connector, threads, settings, InstantSource.system());
         }
-        return EngineBroker.openSoon(connector, threads, settings, InstantSource.system(), member.get());
+        return EngineBroker.openInBackground(connector, threads, settings, InstantSource.system(), member.get());
     }
 
     /** The adapter has drained and closed the broker by now, unless it failed to start. */

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.live;
 
-import io.reprise.broker.engine.live.Beginning.Chosen;
+import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 
 /**
@@ -12,7 +12,7 @@ final class BufferCharge {
     private static final int BLOCK_MESSAGES = 128;
 
     private static final int BLOCK_BYTES = 8 * BLOCK_MESSAGES;
-    private static final int CHOSEN_BYTES = 64;
+    private static final int INITIAL_MESSAGE_BYTES = 64;
 
     private final MemoryAccount account;
     private int updates;
@@ -39,13 +39,13 @@ final class BufferCharge {
         account.drop(update.content().charge(), taken);
     }
 
-    /** Charges a subscription's snapshots or history, until {@link #remove(Beginning)}. */
-    void add(Beginning initial) {
+    /** Charges a subscription's snapshots or history, until {@link #remove(InitialMessages)}. */
+    void add(InitialMessages initial) {
         initialMessages += initial.messages().size();
         chargeReferences();
-        for (Chosen chosen : initial.messages()) {
-            if (chosen instanceof Beginning.Snapshot snapshot && snapshot.held() != null) {
-                account.hold(snapshot.held().charge());
+        for (InitialMessage chosen : initial.messages()) {
+            if (chosen instanceof InitialMessages.Snapshot snapshot && snapshot.unwrittenContent() != null) {
+                account.hold(snapshot.unwrittenContent().charge());
             }
         }
     }
@@ -55,19 +55,19 @@ final class BufferCharge {
         account.progressed(MemoryAccount.PROGRESS_BYTES);
     }
 
-    void remove(Beginning initial) {
+    void remove(InitialMessages initial) {
         initialMessages -= initial.messages().size();
         chargeReferences();
-        for (Chosen chosen : initial.messages()) {
-            if (chosen instanceof Beginning.Snapshot snapshot && snapshot.held() != null) {
-                account.drop(snapshot.held().charge(), true);
+        for (InitialMessage chosen : initial.messages()) {
+            if (chosen instanceof InitialMessages.Snapshot snapshot && snapshot.unwrittenContent() != null) {
+                account.drop(snapshot.unwrittenContent().charge(), true);
             }
         }
         account.progressed(0);
     }
 
     private void chargeReferences() {
-        account.set((long) (updates / BLOCK_MESSAGES) * BLOCK_BYTES + initialMessages * CHOSEN_BYTES);
+        account.set((long) (updates / BLOCK_MESSAGES) * BLOCK_BYTES + initialMessages * INITIAL_MESSAGE_BYTES);
     }
 
     /** Closes the account. All messages must have been removed first. */

@@ -26,7 +26,7 @@ final class Content {
     private final SharedBytes charge;
     private final boolean guaranteed;
     private final SubjectPosition position;
-    private final long takenInMillis;
+    private final long receivedMillis;
     private final long expirationMillis;
     private final int sizeBytes;
     private volatile long msgId;
@@ -37,7 +37,7 @@ final class Content {
             long msgId,
             boolean guaranteed,
             SubjectPosition position,
-            long takenInMillis,
+            long receivedMillis,
             long expirationMillis,
             int sizeBytes,
             byte @Nullable [] encoded,
@@ -45,7 +45,7 @@ final class Content {
         this.msgId = msgId;
         this.guaranteed = guaranteed;
         this.position = position;
-        this.takenInMillis = takenInMillis;
+        this.receivedMillis = receivedMillis;
         this.expirationMillis = expirationMillis;
         this.sizeBytes = sizeBytes;
         this.encoded = encoded;
@@ -67,13 +67,13 @@ final class Content {
     static Content committed(MessageSlot slot, byte @Nullable [] body) {
         int from = slot.body().offset();
         int to = from + slot.body().length();
-        boolean atHand = body != null && slot.body().upload() == null && to > from && to <= body.length;
-        return stored(slot, atHand ? Arrays.copyOfRange(body, from, to) : null);
+        boolean inEntryBody = body != null && slot.body().upload() == null && to > from && to <= body.length;
+        return stored(slot, inEntryBody ? Arrays.copyOfRange(body, from, to) : null);
     }
 
     /** Creates the content of a direct message, which is not stored yet. */
-    static Content direct(Message message, SubjectPosition position, long takenInMillis, long expirationMillis) {
-        return new Content(0, false, position, takenInMillis, expirationMillis, message.sizeBytes(), null, message);
+    static Content direct(Message message, SubjectPosition position, long receivedMillis, long expirationMillis) {
+        return new Content(0, false, position, receivedMillis, expirationMillis, message.sizeBytes(), null, message);
     }
 
     private static Content stored(MessageSlot slot, byte @Nullable [] encoded) {
@@ -101,8 +101,8 @@ final class Content {
         return position;
     }
 
-    long takenInMillis() {
-        return takenInMillis;
+    long receivedMillis() {
+        return receivedMillis;
     }
 
     /** Returns the expiration time, or 0 if the message never expires. */
@@ -121,7 +121,7 @@ final class Content {
     }
 
     /** Records the id under which the message was stored. Called by the live loop. */
-    void storedAs(long id) {
+    void markStored(long id) {
         msgId = id;
     }
 
@@ -138,11 +138,11 @@ final class Content {
      */
     @Nullable
     Message message(MessageReader reader) {
-        Message known = message;
-        return known != null ? known : decoded(reader);
+        Message cached = message;
+        return cached != null ? cached : readAndDecode(reader);
     }
 
-    private synchronized @Nullable Message decoded(MessageReader reader) {
+    private synchronized @Nullable Message readAndDecode(MessageReader reader) {
         if (message != null) {
             return message;
         }
@@ -159,16 +159,16 @@ final class Content {
         return message;
     }
 
-    LiveMessage asLive(Message read, SubjectPosition head) {
+    LiveMessage toLiveMessage(Message decoded, SubjectPosition head) {
         // The time to live runs from the arrival, which is earlier than receivedMillis after a delay or an XA prepare.
         long arrivalMillis =
-                expirationMillis == 0 ? takenInMillis : Math.min(takenInMillis, expirationMillis - read.ttlMillis());
-        return new LiveMessage(read, guaranteed, position, head, arrivalMillis);
+                expirationMillis == 0 ? receivedMillis : Math.min(receivedMillis, expirationMillis - decoded.ttlMillis());
+        return new LiveMessage(decoded, guaranteed, position, head, arrivalMillis);
     }
 
     /** Returns whether this is a direct message that deletes its subject's snapshot. */
     boolean deletesSnapshot() {
-        Message known = message;
-        return known != null && known.deletesSnapshot();
+        Message cached = message;
+        return cached != null && cached.deletesSnapshot();
     }
 }

@@ -9,26 +9,26 @@ import java.util.function.Supplier;
  */
 final class CurrentLimits implements Supplier<LiveLimits> {
     private final Supplier<VpnSettings> settings;
-    private volatile Known known;
+    private volatile Cached cached;
 
-    private record Known(VpnSettings settings, LiveLimits limits) {
-        static Known of(VpnSettings settings) {
-            return new Known(settings, LiveLimits.of(settings));
+    private record Cached(VpnSettings settings, LiveLimits limits) {
+        static Cached of(VpnSettings settings) {
+            return new Cached(settings, LiveLimits.of(settings));
         }
     }
 
     CurrentLimits(Supplier<VpnSettings> settings) {
         this.settings = settings;
-        this.known = Known.of(settings.get());
+        this.cached = Cached.of(settings.get());
     }
 
     @Override
     public LiveLimits get() {
-        VpnSettings now = settings.get();
-        Known last = known;
-        if (last.settings() != now) {
-            last = Known.of(now);
-            known = last;
+        VpnSettings current = settings.get();
+        Cached last = cached;
+        if (last.settings() != current) {
+            last = Cached.of(current);
+            cached = last;
         }
         return last.limits();
     }

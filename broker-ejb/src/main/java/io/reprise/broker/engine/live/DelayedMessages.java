@@ -26,8 +26,8 @@ final class DelayedMessages {
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final LiveParts parts;
-    private final Consumer<Direct> directDue;
+    private final LiveContext context;
+    private final Consumer<Direct> onDirectDue;
 
     /** Rows of delivery time and id. */
     private final PackedTable stored = new PackedTable(2);
@@ -50,10 +50,10 @@ final class DelayedMessages {
     /**
      * @param onDirectDue receives direct messages in the order of their delivery times; must not block
      */
-    DelayedMessages(LiveParts parts, Consumer<Direct> directDue) {
-        this.parts = parts;
-        this.directDue = directDue;
-        this.release = new SerialWork(parts.executor(), this::releaseNow);
+    DelayedMessages(LiveContext context, Consumer<Direct> onDirectDue) {
+        this.context = context;
+        this.onDirectDue = onDirectDue;
+        this.release = new SerialWork(context.executor(), this::releaseNow);
     }
 
     /** Adds a stored message. The caller follows up with {@link #releaseDue}. */
@@ -73,7 +73,7 @@ final class DelayedMessages {
 
     /** Passes on the messages that are due, and sets a timer for the next. Does not block. */
     void releaseDue() {
-        if (isDue(parts.clock().millis())) {
+        if (isDue(context.clock().millis())) {
             release.signal();
         } else {
             setTimer();
@@ -102,13 +102,13 @@ final class DelayedMessages {
     }
 
     private void releaseNow() {
-        long nowMillis = parts.clock().millis();
+        long nowMillis = context.clock().millis();
         for (Direct due = takeDirect(nowMillis); due != null; due = takeDirect(nowMillis)) {
-            directDue.accept(due);
+            onDirectDue.accept(due);
         }
         List<long[]> rows = beginPublishing(nowMillis);
         if (!rows.isEmpty()) {
-            parts.store()
+            context.store()
                     .publishDelayed(
                             rows.stream().map(row -> row[1]).toList(), count -> published(rows.subList(0, count)));
         }
@@ -147,7 +147,7 @@ final class DelayedMessages {
     }
 
     private void setTimer() {
-        long nowMillis = parts.clock().millis();
+        long nowMillis = context.clock().millis();
         long wakeMillis;
         synchronized (this) {
             long next = nextMillis();
@@ -157,7 +157,7 @@ final class DelayedMessages {
             }
             timerMillis = wakeMillis;
         }
-        parts.timer().after(Math.max(0, wakeMillis - nowMillis), () -> timerFired(wakeMillis));
+        context.timer().schedule(Math.max(0, wakeMillis - nowMillis), () -> timerFired(wakeMillis));
     }
 
     private void timerFired(long wakeMillis) {

@@ -14,28 +14,28 @@ final class History {
     /** The bytes charged per message in addition to its size. */
     static final int OVERHEAD_BYTES = 64;
 
-    private static final int LEAST_CAPACITY = 64;
+    private static final int MIN_CAPACITY = 64;
 
     private final LiveCounters counters;
 
     /** Called when a subject's last message is evicted. */
-    private final Consumer<Subject> emptied;
+    private final Consumer<Subject> onEmptied;
 
     /**
      * A circular buffer of all messages in id order. It may still contain messages that their subjects have evicted.
      */
-    private long[] ids = new long[LEAST_CAPACITY];
+    private long[] ids = new long[MIN_CAPACITY];
 
-    private @Nullable Subject[] subjects = new @Nullable Subject[LEAST_CAPACITY];
+    private @Nullable Subject[] subjects = new @Nullable Subject[MIN_CAPACITY];
     private int first;
     private int size;
     private int count;
     private long bytes;
     private HistoryChanges changes = new HistoryChanges();
 
-    History(LiveCounters counters, Consumer<Subject> emptied) {
+    History(LiveCounters counters, Consumer<Subject> onEmptied) {
         this.counters = counters;
-        this.emptied = emptied;
+        this.onEmptied = onEmptied;
     }
 
     int count() {
@@ -58,52 +58,52 @@ final class History {
     /** Adds a subject's next message if the limits allow it. It must directly follow the subject's existing history. */
     void add(Subject subject, MessageSlot slot, LiveLimits limits, long nowMillis) {
         boolean hasContent = slot.body().length() > 0;
-        if (!hasContent || limits.keepNone() || limits.isTooOldToKeep(slot.spooledTimeMillis(), nowMillis)) {
+        if (!hasContent || limits.isHistoryDisabled() || limits.isTooOldToKeep(slot.spooledTimeMillis(), nowMillis)) {
             skip(subject, slot);
             return;
         }
-        KeptRing ring = subject.kept;
-        if (ring == null) {
-            ring = new KeptRing();
-            subject.kept = ring;
+        HistoryBuffer buffer = subject.history;
+        if (buffer == null) {
+            buffer = new HistoryBuffer();
+            subject.history = buffer;
         }
-        ring.add(slot.msgId(), slot.spooledTimeMillis(), slot.sizeBytes());
-        remember(slot.msgId(), subject);
+        buffer.add(slot.msgId(), slot.spooledTimeMillis(), slot.sizeBytes());
+        append(slot.msgId(), subject);
         changes.add(slot.msgId());
         count++;
         bytes += slot.sizeBytes() + OVERHEAD_BYTES;
-        bound(subject, limits);
-        bound(limits);
+        enforceLimits(subject, limits);
+        enforceLimits(limits);
     }
 
     /** Skips a subject's next message, and clears the subject's history because it would otherwise have a gap. */
     void skip(Subject subject, MessageSlot slot) {
         clear(subject);
-        subject.goneThroughMsgId = slot.msgId();
+        subject.evictedThroughMsgId = slot.msgId();
         changes.raiseFloor(slot.msgId());
     }
 
     /** Evicts messages that are too old, or that exceed limits that have been lowered. */
-    void age(LiveLimits limits, long nowMillis) {
+    void evictExpired(LiveLimits limits, long nowMillis) {
         Subject oldest = oldest();
         while (oldest != null
-                && (limits.keepNone() || limits.isTooOldToKeep(ring(oldest).takenInMillis(0), nowMillis))) {
+                && (limits.isHistoryDisabled() || limits.isTooOldToKeep(bufferOf(oldest).receivedMillis(0), nowMillis))) {
             removeFirst(oldest);
             oldest = oldest();
         }
-        bound(limits);
+        enforceLimits(limits);
     }
 
     /** Enforces the per-subject limit, which may have been lowered. */
-    void bound(Subject subject, LiveLimits limits) {
-        while (subject.keptCount() > limits.maxPerSubject()) {
+    void enforceLimits(Subject subject, LiveLimits limits) {
+        while (subject.historySize() > limits.maxPerSubject()) {
             removeFirst(subject);
             counters.evicted.increment();
         }
-        settle();
+        compact();
     }
 
-    private void bound(LiveLimits limits) {
+    private void enforceLimits(LiveLimits limits) {
         while (bytes > limits.maxCacheBytes()) {
             Subject oldest = oldest();
             if (oldest == null) {
@@ -112,7 +112,7 @@ final class History {
             removeFirst(oldest);
             counters.evicted.increment();
         }
-        settle();
+        compact();
     }
 
     /**
@@ -120,44 +120,44 @@ final class History {
      * still needed.
      */
     void clear(Subject subject) {
-        while (subject.keptCount() > 0) {
+        while (subject.historySize() > 0) {
             dropFirst(subject);
         }
-        settle();
+        compact();
     }
 
     private void removeFirst(Subject subject) {
         dropFirst(subject);
-        if (subject.kept == null) {
-            emptied.accept(subject);
+        if (subject.history == null) {
+            onEmptied.accept(subject);
         }
     }
 
     private void dropFirst(Subject subject) {
-        KeptRing ring = ring(subject);
+        HistoryBuffer buffer = bufferOf(subject);
         count--;
-        bytes -= ring.sizeBytes(0) + OVERHEAD_BYTES;
-        subject.goneThroughMsgId = ring.msgId(0);
-        changes.remove(ring.msgId(0));
-        ring.removeFirst();
-        if (ring.size() == 0) {
-            changes.raiseFloor(subject.goneThroughMsgId);
-            subject.kept = null;
+        bytes -= buffer.sizeBytes(0) + OVERHEAD_BYTES;
+        subject.evictedThroughMsgId = buffer.msgId(0);
+        changes.remove(buffer.msgId(0));
+        buffer.removeFirst();
+        if (buffer.size() == 0) {
+            changes.raiseFloor(subject.evictedThroughMsgId);
+            subject.history = null;
         }
     }
 
-    private static KeptRing ring(Subject subject) {
-        KeptRing ring = subject.kept;
-        if (ring == null) {
+    private static HistoryBuffer bufferOf(Subject subject) {
+        HistoryBuffer buffer = subject.history;
+        if (buffer == null) {
             throw new IllegalStateException("no history for " + subject.topic);
         }
-        return ring;
+        return buffer;
     }
 
-    private void settle() {
+    private void compact() {
         oldest();
-        if (size - count > count + LEAST_CAPACITY) {
-            resize(Math.max(LEAST_CAPACITY, count * 2));
+        if (size - count > count + MIN_CAPACITY) {
+            resize(Math.max(MIN_CAPACITY, count * 2));
         }
     }
 
@@ -176,35 +176,35 @@ final class History {
     }
 
     private static boolean isKept(Subject subject, long msgId) {
-        return subject.kept != null && subject.kept.msgId(0) <= msgId;
+        return subject.history != null && subject.history.msgId(0) <= msgId;
     }
 
-    private void remember(long msgId, Subject subject) {
+    private void append(long msgId, Subject subject) {
         if (size == ids.length) {
             resize(size * 2);
         }
-        int place = (first + size) % ids.length;
-        ids[place] = msgId;
-        subjects[place] = subject;
+        int position = (first + size) % ids.length;
+        ids[position] = msgId;
+        subjects[position] = subject;
         size++;
     }
 
     /** Resizes the circular buffer, and drops the entries of evicted messages. */
     private void resize(int capacity) {
-        long[] freshIds = new long[capacity];
-        @Nullable Subject[] freshSubjects = new @Nullable Subject[capacity];
-        int fresh = 0;
+        long[] newIds = new long[capacity];
+        @Nullable Subject[] newSubjects = new @Nullable Subject[capacity];
+        int newSize = 0;
         for (int i = 0; i < size; i++) {
-            int place = (first + i) % ids.length;
-            Subject subject = subjects[place];
-            if (subject != null && isKept(subject, ids[place])) {
-                freshIds[fresh] = ids[place];
-                freshSubjects[fresh++] = subject;
+            int position = (first + i) % ids.length;
+            Subject subject = subjects[position];
+            if (subject != null && isKept(subject, ids[position])) {
+                newIds[newSize] = ids[position];
+                newSubjects[newSize++] = subject;
             }
         }
-        ids = freshIds;
-        subjects = freshSubjects;
+        ids = newIds;
+        subjects = newSubjects;
         first = 0;
-        size = fresh;
+        size = newSize;
     }
 }

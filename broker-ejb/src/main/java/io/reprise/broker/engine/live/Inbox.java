@@ -24,13 +24,13 @@ final class Inbox {
      * @param farBehindMsgs the number of committed messages above which subscriptions end and must recover
      */
     record Bounds(long bodyBytes, int directMsgs, long directBytes, long farBehindMsgs) {
-        static final Bounds USUAL = new Bounds(32 << 20, 50_000, 32 << 20, 200_000);
+        static final Bounds DEFAULT = new Bounds(32 << 20, 50_000, 32 << 20, 200_000);
     }
 
     private final Bounds bounds;
     private final LiveCounters counters;
-    private List<Heard> waiting = new ArrayList<>();
-    private final Deque<Heard.Direct> directs = new ArrayDeque<>();
+    private List<LoopEvent> waiting = new ArrayList<>();
+    private final Deque<LoopEvent.Direct> directs = new ArrayDeque<>();
     private long directBytes;
     private long messages;
     private long bodyBytes;
@@ -45,39 +45,39 @@ final class Inbox {
         this.counters = counters;
     }
 
-    synchronized void entry(EntryHead head, byte[] body) {
+    synchronized void addEntry(EntryHead head, byte[] body) {
         boolean hasRoom = bodyBytes + body.length <= bounds.bodyBytes();
-        waiting.add(new Heard.Entry(head, hasRoom ? body : null, messages > bounds.farBehindMsgs()));
+        waiting.add(new LoopEvent.Entry(head, hasRoom ? body : null, messages > bounds.farBehindMsgs()));
         bodyBytes += hasRoom ? body.length : 0;
         messages += head.messages().size();
         waitingFromMsgId = Math.min(waitingFromMsgId, firstMsgId(head));
     }
 
-    synchronized void direct(Message message, long takenInMillis) {
-        Heard.Direct direct = new Heard.Direct(message, takenInMillis);
+    synchronized void addDirect(Message message, long receivedMillis) {
+        LoopEvent.Direct direct = new LoopEvent.Direct(message, receivedMillis);
         waiting.add(direct);
         directs.add(direct);
         directBytes += message.sizeBytes();
         while (directs.size() > bounds.directMsgs() || (directBytes > bounds.directBytes() && directs.size() > 1)) {
-            Heard.Direct oldest = directs.remove();
+            LoopEvent.Direct oldest = directs.remove();
             directBytes -= sizeBytes(oldest);
             oldest.drop();
             counters.intakeDiscards.increment();
         }
     }
 
-    synchronized void task(Runnable work) {
-        waiting.add(new Heard.Task(work));
+    synchronized void addTask(Runnable work) {
+        waiting.add(new LoopEvent.Task(work));
     }
 
     /**
      * Removes and returns all queued events. The caller must report each entry to {@link #markProcessed}, and must
      * finish one batch before it takes the next.
      */
-    synchronized List<Heard> take() {
+    synchronized List<LoopEvent> take() {
         // The caller uses the batch without this monitor, so even an empty one must not be the list that producers
         // fill.
-        List<Heard> taken = waiting;
+        List<LoopEvent> taken = waiting;
         waiting = new ArrayList<>();
         directs.clear();
         directBytes = 0;
@@ -95,7 +95,7 @@ final class Inbox {
     }
 
     /** Records that an entry has been processed, so that its messages are in the history if they belong there. */
-    synchronized void done(Heard.Entry entry) {
+    synchronized void markProcessed(LoopEvent.Entry entry) {
         byte[] body = entry.body();
         bodyBytes -= body == null ? 0 : body.length;
         messages -= entry.head().messages().size();
@@ -104,12 +104,12 @@ final class Inbox {
     }
 
     /** Records that the whole batch has been processed. */
-    synchronized void allDone() {
+    synchronized void markBatchProcessed() {
         takenFromMsgId = Long.MAX_VALUE;
     }
 
     /** Returns the id of the first unprocessed message, or {@link Long#MAX_VALUE} if there is none. */
-    synchronized long fromMsgId() {
+    synchronized long firstUnprocessedMsgId() {
         return Math.min(waitingFromMsgId, takenFromMsgId);
     }
 
@@ -118,7 +118,7 @@ final class Inbox {
         return slots.isEmpty() ? Long.MAX_VALUE : slots.get(0).msgId();
     }
 
-    private static int sizeBytes(Heard.Direct direct) {
+    private static int sizeBytes(LoopEvent.Direct direct) {
         @Nullable Message message = direct.message();
         return message == null ? 0 : message.sizeBytes();
     }

@@ -46,7 +46,7 @@ final class LiveCharge {
     /** Safe to call from any thread. */
     private void shrinkSoon() {
         if (shrinking.compareAndSet(false, true)) {
-            loop.put(() -> {
+            loop.submit(() -> {
                 shrinking.set(false);
                 state.subjects().snapshots().dropOlderHalf();
             });

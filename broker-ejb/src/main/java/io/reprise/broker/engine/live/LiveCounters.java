@@ -10,10 +10,10 @@ final class LiveCounters {
     final Meter delivered = new Meter();
     final LongAdder directDiscards = new LongAdder();
     final LongAdder intakeDiscards = new LongAdder();
-    final LongAdder slowEnded = new LongAdder();
+    final LongAdder slowSubscribersEnded = new LongAdder();
     final LongAdder snapshotsServed = new LongAdder();
     final LongAdder historyHits = new LongAdder();
-    final LongAdder inSync = new LongAdder();
-    final LongAdder resynced = new LongAdder();
+    final LongAdder completeRecoveries = new LongAdder();
+    final LongAdder incompleteRecoveries = new LongAdder();
     final LongAdder evicted = new LongAdder();
 }

@@ -10,7 +10,7 @@ public interface LiveFeed {
     /** A feed that ignores everything. */
     LiveFeed NONE = new LiveFeed() {
         @Override
-        public void recovered(MessageSlot slot, boolean snapshot, boolean kept) {}
+        public void recovered(MessageSlot slot, boolean snapshot, boolean inHistory) {}
 
         @Override
         public void recoveredThrough(long lastMsgId) {}
@@ -19,7 +19,7 @@ public interface LiveFeed {
         public void committed(EntryHead head, byte[] body) {}
 
         @Override
-        public long keptFromMsgId() {
+        public long retainFromMsgId() {
             return Long.MAX_VALUE;
         }
     };
@@ -31,7 +31,7 @@ public interface LiveFeed {
      * @param inHistory whether it is recent enough for the history, provided that it has a position on its subject. If
      *     so, the subject's last message is reported too, but others may be missing
      */
-    void recovered(MessageSlot slot, boolean snapshot, boolean kept);
+    void recovered(MessageSlot slot, boolean snapshot, boolean inHistory);
 
     /** Called before {@link #recovered}, with the newest message that the log no longer has. */
     default void recovering(long missingThroughMsgId) {}
@@ -61,7 +61,7 @@ public interface LiveFeed {
      * or {@link Long#MAX_VALUE} if there is none. Its entry and all later ones must be kept intact. Safe to call from
      * any thread.
      */
-    long keptFromMsgId();
+    long retainFromMsgId();
 
     /**
      * Returns how the history changed since the last call, including all entries committed so far. Must not be called

@@ -30,16 +30,16 @@ record LiveLimits(
     }
 
     /** Returns whether a snapshot has expired. It expires in the exact millisecond in which its lifetime ends. */
-    boolean isSnapshotExpired(long takenInMillis, long nowMillis) {
-        return snapshotMillis > 0 && nowMillis - takenInMillis >= snapshotMillis;
+    boolean isSnapshotExpired(long receivedMillis, long nowMillis) {
+        return snapshotMillis > 0 && nowMillis - receivedMillis >= snapshotMillis;
     }
 
     /** Returns whether a message is too old for history and recovery. */
-    boolean isTooOldToKeep(long takenInMillis, long nowMillis) {
-        return nowMillis - takenInMillis >= cacheMillis;
+    boolean isTooOldToKeep(long receivedMillis, long nowMillis) {
+        return nowMillis - receivedMillis >= cacheMillis;
     }
 
-    boolean keepNone() {
+    boolean isHistoryDisabled() {
         return cacheMillis == 0 || maxPerSubject == 0;
     }
 }

@@ -17,21 +17,21 @@ import java.util.function.Supplier;
 final class LiveLoop {
     private static final System.Logger LOG = SafeLogger.of(LiveLoop.class);
 
-    private static final Heard DONE = new Heard.Task(() -> {});
+    private static final LoopEvent DONE = new LoopEvent.Task(() -> {});
 
     /** The number of events to process before signalling subscribers and yielding the thread. */
-    private static final int AT_ONCE = 256;
+    private static final int BATCH_SIZE = 256;
 
     private final Inbox inbox;
-    private final Consumer<Heard> handler;
-    private final Runnable afterwards;
-    private final Runnable relieve;
-    private final Consumer<Error> failed;
-    private final SerialWork woken;
+    private final Consumer<LoopEvent> handler;
+    private final Runnable afterBatch;
+    private final Runnable relieveMemory;
+    private final Consumer<Error> onError;
+    private final SerialWork worker;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** The current batch. Events from index {@link #next} on are not processed yet. */
-    private List<Heard> taken = List.of();
+    private List<LoopEvent> batch = List.of();
 
     private int next;
 
@@ -48,25 +48,25 @@ final class LiveLoop {
     LiveLoop(
             Inbox inbox,
             Executor executor,
-            Consumer<Heard> handler,
-            Runnable afterwards,
-            Runnable relieve,
-            Consumer<Error> failed) {
-        this.relieve = relieve;
-        this.failed = failed;
+            Consumer<LoopEvent> handler,
+            Runnable afterBatch,
+            Runnable relieveMemory,
+            Consumer<Error> onError) {
+        this.relieveMemory = relieveMemory;
+        this.onError = onError;
         this.inbox = inbox;
         this.handler = handler;
-        this.afterwards = afterwards;
-        this.woken = new SerialWork(executor, this::run);
+        this.afterBatch = afterBatch;
+        this.worker = new SerialWork(executor, this::run);
     }
 
     /** Schedules the loop after an event was added to the inbox. Does not block. */
     void wake() {
-        woken.signal();
+        worker.signal();
     }
 
-    void put(Runnable task) {
-        inbox.task(task);
+    void submit(Runnable task) {
+        inbox.addTask(task);
         wake();
     }
 
@@ -76,15 +76,15 @@ final class LiveLoop {
     }
 
     /** Processes all pending events and then runs the action under the loop's lock, all on the calling thread. */
-    <T> T ask(Supplier<T> question) {
+    <T> T call(Supplier<T> action) {
         List<Subscriber> signalled;
-        T answer;
+        T result;
         lock.lock();
         try {
             // The first call finishes the current batch, and the second processes the events queued since it was taken.
             handle(Integer.MAX_VALUE);
             handle(Integer.MAX_VALUE);
-            answer = question.get();
+            result = action.get();
         } catch (Error e) {
             fail(e);
             throw e;
@@ -93,13 +93,13 @@ final class LiveLoop {
             lock.unlock();
         }
         signalled.forEach(Subscriber::signal);
-        return answer;
+        return result;
     }
 
     private void run() {
         try {
             runBatch();
-            relieve.run();
+            relieveMemory.run();
         } catch (Error e) {
             fail(e);
         }
@@ -110,7 +110,7 @@ final class LiveLoop {
         try {
             if (!broken) {
                 broken = true;
-                failed.accept(error);
+                onError.accept(error);
             }
         } finally {
             lock.unlock();
@@ -119,22 +119,22 @@ final class LiveLoop {
 
     private void runBatch() {
         List<Subscriber> signalled;
-        boolean isMore;
+        boolean hasMore;
         lock.lock();
         try {
-            isMore = handle(AT_ONCE) || !inbox.isEmpty();
+            hasMore = handle(BATCH_SIZE) || !inbox.isEmpty();
             signalled = takeSignals();
         } finally {
             lock.unlock();
         }
         signalled.forEach(Subscriber::signal);
-        if (isMore) {
+        if (hasMore) {
             wake();
         }
     }
 
     private List<Subscriber> takeSignals() {
-        afterwards.run();
+        afterBatch.run();
         // The result is iterated after the lock is released, when another thread may already be adding signals.
         List<Subscriber> signalled = toSignal;
         toSignal = new ArrayList<>();
@@ -142,36 +142,36 @@ final class LiveLoop {
     }
 
     /** Processes up to {@code maxEvents} events of one batch, and returns whether the batch has more. */
-    private boolean handle(int atMost) {
-        if (next == taken.size()) {
-            taken = inbox.take();
+    private boolean handle(int maxEvents) {
+        if (next == batch.size()) {
+            batch = inbox.take();
             next = 0;
         }
-        int end = (int) Math.min(taken.size(), (long) next + atMost);
+        int end = (int) Math.min(batch.size(), (long) next + maxEvents);
         while (next < end) {
-            Heard heard = taken.get(next);
-            taken.set(next++, DONE);
-            handle(heard);
+            LoopEvent event = batch.get(next);
+            batch.set(next++, DONE);
+            handle(event);
         }
-        boolean isMore = next < taken.size();
-        if (!isMore) {
-            inbox.allDone();
+        boolean hasMore = next < batch.size();
+        if (!hasMore) {
+            inbox.markBatchProcessed();
         }
-        return isMore;
+        return hasMore;
     }
 
-    private void handle(Heard heard) {
+    private void handle(LoopEvent event) {
         try {
-            if (!broken || heard instanceof Heard.Task) {
-                handler.accept(heard);
+            if (!broken || event instanceof LoopEvent.Task) {
+                handler.accept(event);
             }
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "the live event loop failed to process an event", e);
         } catch (Error e) {
             fail(e);
         } finally {
-            if (heard instanceof Heard.Entry entry) {
-                inbox.done(entry);
+            if (event instanceof LoopEvent.Entry entry) {
+                inbox.markProcessed(entry);
             }
         }
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveState {
     private final LiveCounters counters;
-    private final Supplier<LiveLimits> settings;
+    private final Supplier<LiveLimits> currentLimits;
     private final InstantSource clock;
 
     /** Receives the subscribers that must be signalled. */
@@ -36,20 +36,20 @@ final class LiveState {
 
     private final Subjects subjects;
     private final Subscriptions subscriptions;
-    private final Beginnings beginnings;
+    private final InitialMessageSelector initialSelector;
     private final WriteBehind unwritten = new WriteBehind();
     private long lastMsgId;
     private long lastOrder;
     private @Nullable String endReason;
 
-    LiveState(LiveCounters counters, Supplier<LiveLimits> settings, InstantSource clock, Consumer<Subscriber> signals) {
+    LiveState(LiveCounters counters, Supplier<LiveLimits> currentLimits, InstantSource clock, Consumer<Subscriber> signals) {
         this.counters = counters;
-        this.settings = settings;
+        this.currentLimits = currentLimits;
         this.clock = clock;
         this.signals = signals;
         this.subjects = new Subjects(counters);
         this.subscriptions = new Subscriptions(subjects);
-        this.beginnings = new Beginnings(subjects);
+        this.initialSelector = new InitialMessageSelector(subjects);
     }
 
     Subjects subjects() {
@@ -62,8 +62,8 @@ final class LiveState {
 
     // ---- events from the log ----
 
-    void recovered(MessageSlot slot, boolean isSnapshot, boolean isKept) {
-        subjects.recovered(slot, isSnapshot, isKept, settings.get(), clock.millis());
+    void recovered(MessageSlot slot, boolean isSnapshot, boolean inHistory) {
+        subjects.recovered(slot, isSnapshot, inHistory, currentLimits.get(), clock.millis());
     }
 
     void recoveredThrough(long msgId) {
@@ -71,36 +71,36 @@ final class LiveState {
         subjects.recoveredThrough(msgId);
     }
 
-    void hear(Heard heard) {
-        if (heard instanceof Heard.Entry entry) {
-            committed(entry);
-        } else if (heard instanceof Heard.Direct direct) {
+    void handle(LoopEvent event) {
+        if (event instanceof LoopEvent.Entry entry) {
+            onCommitted(entry);
+        } else if (event instanceof LoopEvent.Direct direct) {
             Message message = direct.message();
             if (message != null) {
-                direct(message, direct.takenInMillis(), direct.takenInMillis());
+                onDirect(message, direct.receivedMillis(), direct.receivedMillis());
             }
-        } else if (heard instanceof Heard.Task task) {
+        } else if (event instanceof LoopEvent.Task task) {
             task.work().run();
         }
     }
 
-    private void committed(Heard.Entry entry) {
+    private void onCommitted(LoopEvent.Entry entry) {
         EntryHead head = entry.head();
         try {
-            LiveLimits limits = settings.get();
+            LiveLimits limits = currentLimits.get();
             long now = clock.millis();
             for (MessageSlot slot : head.messages()) {
-                committed(slot, entry, limits, now);
+                onCommitted(slot, entry, limits, now);
             }
             for (Effect effect : head.effects()) {
-                if (effect instanceof Effect.Removed removed && takesSnapshotsAway(removed)) {
+                if (effect instanceof Effect.Removed removed && removesSnapshots(removed)) {
                     for (long msgId : removed.msgIds()) {
                         subjects.snapshotRemoved(msgId);
                     }
                 }
             }
         } catch (RuntimeException e) {
-            subjects.distrust(head.lastMsgId());
+            subjects.invalidate(head.lastMsgId());
             endAll("the live event loop failed: " + e);
             throw e;
         } finally {
@@ -108,21 +108,21 @@ final class LiveState {
         }
     }
 
-    private void committed(MessageSlot slot, Heard.Entry entry, LiveLimits limits, long now) {
-        if (Subjects.isNumbered(slot)) {
-            published(slot, entry, limits, now);
+    private void onCommitted(MessageSlot slot, LoopEvent.Entry entry, LiveLimits limits, long now) {
+        if (Subjects.isSequenced(slot)) {
+            onPublished(slot, entry, limits, now);
         } else if (slot.direct() && isSnapshot(slot)) {
-            stored(slot, limits);
+            onSnapshotStored(slot, limits);
         }
     }
 
-    private void published(MessageSlot slot, Heard.Entry entry, LiveLimits limits, long now) {
-        Subject known = subjects.known(slot.topic());
-        EndpointIds receivers = receivers(slot.topic(), known);
+    private void onPublished(MessageSlot slot, LoopEvent.Entry entry, LiveLimits limits, long now) {
+        Subject subject = subjects.find(slot.topic());
+        EndpointIds receivers = receivers(slot.topic(), subject);
         boolean isSnapshot = isSnapshot(slot);
         Content content = receivers.isEmpty() && !isSnapshot ? null : Content.committed(slot, entry.body());
-        if (isSnapshot && known != null) {
-            unwritten.forget(known);
+        if (isSnapshot && subject != null) {
+            unwritten.remove(subject);
         }
         Content inMemory = content != null && isSnapshot && content.isInMemory() ? content : null;
         // Any client may send to a temporary topic, so its messages must not evict the history.
@@ -140,20 +140,20 @@ final class LiveState {
             Update update = new Update(++lastOrder, slot.topic(), content, slot.subject(), slot.msgId());
             subscriptions.forEach(
                     receivers,
-                    entry.isFarBehind() ? stream -> offerLate(stream, update) : stream -> offer(stream, update));
+                    entry.isFarBehind() ? stream -> offerWhenBehind(stream, update) : stream -> offer(stream, update));
         }
     }
 
     /** Records that a direct snapshot has been stored, unless a newer snapshot has replaced it. */
-    private void stored(MessageSlot slot, LiveLimits limits) {
-        Subject subject = subjects.known(slot.topic());
-        Content written = subject == null ? null : unwritten.written(subject);
+    private void onSnapshotStored(MessageSlot slot, LiveLimits limits) {
+        Subject subject = subjects.find(slot.topic());
+        Content written = subject == null ? null : unwritten.contentInBatch(subject);
         if (subject != null && written != null && subject.content == written) {
-            subjects.snapshots().stored(subject, written, slot.msgId(), limits);
+            subjects.snapshots().markStored(subject, written, slot.msgId(), limits);
         }
     }
 
-    private static boolean takesSnapshotsAway(Effect.Removed removed) {
+    private static boolean removesSnapshots(Effect.Removed removed) {
         return removed.endpointId() == VpnState.SNAPSHOTS
                 && (removed.reason() == Removal.EXPIRED || removed.reason() == Removal.PURGED);
     }
@@ -168,14 +168,14 @@ final class LiveState {
      * @param arrivalMillis the start of the time to live; earlier than {@code receivedMillis} if the message was
      *     delayed
      */
-    void direct(Message message, long takenInMillis, long arrivalMillis) {
+    void onDirect(Message message, long receivedMillis, long arrivalMillis) {
         String topic = message.topic().text();
-        Subject known = subjects.known(topic);
-        SubjectPosition head = known != null && known.isHeadSure ? known.head : SubjectPosition.NONE;
-        Content content = Content.direct(message, head, takenInMillis, Expiry.of(arrivalMillis, message.ttlMillis()));
-        EndpointIds receivers = receivers(topic, known);
+        Subject existingSubject = subjects.find(topic);
+        SubjectPosition head = existingSubject != null && existingSubject.isHeadKnown ? existingSubject.head : SubjectPosition.NONE;
+        Content content = Content.direct(message, head, receivedMillis, Expiry.of(arrivalMillis, message.ttlMillis()));
+        EndpointIds receivers = receivers(topic, existingSubject);
         if (message.becomesSnapshot()) {
-            Subject subject = subjects.retained(topic, content, settings.get());
+            Subject subject = subjects.putDirectSnapshot(topic, content, currentLimits.get());
             unwritten.add(subject, content, message, lastMsgId);
         }
         if (!receivers.isEmpty()) {
@@ -185,12 +185,12 @@ final class LiveState {
     }
 
     /** Delivers a duplicate publish, without a position, to the subscribers that requested no initial messages. */
-    void retransmitted(Message message, long takenInMillis) {
+    void retransmitted(Message message, long receivedMillis) {
         String topic = message.topic().text();
         Content content = Content.direct(
-                message, SubjectPosition.NONE, takenInMillis, Expiry.of(takenInMillis, message.ttlMillis()));
+                message, SubjectPosition.NONE, receivedMillis, Expiry.of(receivedMillis, message.ttlMillis()));
         Update update = new Update(++lastOrder, topic, content, SubjectPosition.NONE, lastMsgId);
-        subscriptions.forEach(receivers(topic, subjects.known(topic)), stream -> {
+        subscriptions.forEach(receivers(topic, subjects.find(topic)), stream -> {
             if (stream.wantsRetransmissions()) {
                 offer(stream, update);
             }
@@ -203,18 +203,18 @@ final class LiveState {
 
     /** Returns whether a snapshot that was taken for writing is still its subject's current snapshot. */
     boolean isBeingWritten(DirectSnapshot taken) {
-        Subject subject = subjects.known(taken.message().topic().text());
-        Content written = subject == null ? null : unwritten.written(subject);
+        Subject subject = subjects.find(taken.message().topic().text());
+        Content written = subject == null ? null : unwritten.contentInBatch(subject);
         return subject != null && written != null && subject.content == written;
     }
 
-    void settled(boolean isWritten) {
-        unwritten.settled(isWritten);
+    void onFlushCompleted(boolean isWritten) {
+        unwritten.completeBatch(isWritten);
     }
 
     // ---- subscribers ----
 
-    void join(LiveStream stream) {
+    void subscribe(LiveStream stream) {
         if (!stream.isAlive()) {
             return;
         }
@@ -231,27 +231,27 @@ final class LiveState {
     }
 
     private void begin(LiveStream stream) {
-        LiveLimits limits = settings.get();
+        LiveLimits limits = currentLimits.get();
         long now = clock.millis();
-        subjects.age(limits, now);
+        subjects.evictExpired(limits, now);
         subscriptions.add(stream);
-        if (stream.begin(beginnings.choose(stream.filters(), stream.start(), lastMsgId, limits, now))) {
+        if (stream.begin(initialSelector.select(stream.filters(), stream.start(), lastMsgId, limits, now))) {
             signals.accept(stream);
         }
     }
 
     /** Changes a tap's filters and selects snapshots, with no message in between. */
-    Beginning refilter(Tap tap, Runnable setFilters, List<TopicFilter> snapshotsOf) {
+    InitialMessages changeFilters(Tap tap, Runnable setFilters, List<TopicFilter> snapshotFilters) {
         subscriptions.remove(tap);
         setFilters.run();
         subscriptions.add(tap);
         if (endReason != null) {
             end(tap, endReason);
         }
-        return beginnings.choose(snapshotsOf, new LiveStart.Snapshot(), lastMsgId, settings.get(), clock.millis());
+        return initialSelector.select(snapshotFilters, new LiveStart.Snapshot(), lastMsgId, currentLimits.get(), clock.millis());
     }
 
-    void leave(Subscriber stream) {
+    void unsubscribe(Subscriber stream) {
         subscriptions.remove(stream);
     }
 
@@ -283,17 +283,17 @@ final class LiveState {
      * Ends a subscriber because the loop is far behind. A tap drops messages instead of ending, and may not even select
      * this one.
      */
-    private void offerLate(Subscriber stream, Update update) {
+    private void offerWhenBehind(Subscriber stream, Update update) {
         if (stream instanceof Tap) {
             offer(stream, update);
             return;
         }
-        counters.slowEnded.increment();
+        counters.slowSubscribersEnded.increment();
         end(stream, "did not keep up: the shared buffer of live subscribers is full of guaranteed messages");
     }
 
-    private EndpointIds receivers(String topic, @Nullable Subject known) {
-        return subscriptions.count() == 0 ? EndpointIds.none() : subscriptions.match(topic, known);
+    private EndpointIds receivers(String topic, @Nullable Subject subject) {
+        return subscriptions.count() == 0 ? EndpointIds.none() : subscriptions.match(topic, subject);
     }
 
     private void offer(Subscriber stream, Update update) {
@@ -301,7 +301,7 @@ final class LiveState {
             case QUIETLY -> {}
             case SIGNAL -> signals.accept(stream);
             case ENDED -> {
-                counters.slowEnded.increment();
+                counters.slowSubscribersEnded.increment();
                 subscriptions.remove(stream);
                 signals.accept(stream);
             }
@@ -315,13 +315,13 @@ final class LiveState {
      * they are swept.
      */
     List<SnapshotView> snapshots(String afterSubject, int limit) {
-        return subjects.snapshots().after(afterSubject, limit).stream()
+        return subjects.snapshots().pageAfter(afterSubject, limit).stream()
                 .map(LiveState::view)
                 .toList();
     }
 
     Optional<SnapshotView> snapshotView(String topic) {
-        return Optional.ofNullable(subjects.known(topic))
+        return Optional.ofNullable(subjects.find(topic))
                 .filter(Subject::hasVisibleSnapshot)
                 .map(LiveState::view);
     }
@@ -331,10 +331,10 @@ final class LiveState {
     }
 
     /** Returns a subject's snapshot, or null if it has none. */
-    Beginning.@Nullable Snapshot snapshot(String topic) {
-        Subject subject = subjects.known(topic);
-        return subject != null && subject.servesSnapshot(settings.get(), clock.millis())
-                ? Beginning.Snapshot.of(subject, true)
+    InitialMessages.@Nullable Snapshot snapshot(String topic) {
+        Subject subject = subjects.find(topic);
+        return subject != null && subject.servesSnapshot(currentLimits.get(), clock.millis())
+                ? InitialMessages.Snapshot.of(subject, true)
                 : null;
     }
 
@@ -345,16 +345,16 @@ final class LiveState {
      * @return whether the subject had a snapshot, stored or not
      */
     boolean removeUnwritten(String topic) {
-        boolean isThere = snapshot(topic) != null;
-        Subject subject = subjects.known(topic);
+        boolean exists = snapshot(topic) != null;
+        Subject subject = subjects.find(topic);
         if (subject != null && subject.content != null && subject.snapshotMsgId == 0) {
-            unwritten.forget(subject);
+            unwritten.remove(subject);
             subjects.removeSnapshot(subject);
         }
-        return isThere;
+        return exists;
     }
 
-    void age() {
-        subjects.age(settings.get(), clock.millis());
+    void evictExpired() {
+        subjects.evictExpired(currentLimits.get(), clock.millis());
     }
 }

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.live;
 
-import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.Message;
@@ -16,10 +16,10 @@ public interface LiveStore {
      * Prepares retained direct messages, at most one per subject, to be stored as snapshots. Blocks on the database if
      * large ones must be uploaded.
      */
-    Ready ready(List<DirectSnapshot> snapshots);
+    PreparedSnapshots prepare(List<DirectSnapshot> snapshots);
 
     /** Snapshots that are ready to be stored. Can be used only once. */
-    interface Ready {
+    interface PreparedSnapshots {
         /**
          * Submits the snapshots without blocking. A deletion that is submitted later follows them in the log. A
          * snapshot is skipped if its subject has since received a newer guaranteed one. Stored snapshots are reported
@@ -27,7 +27,7 @@ public interface LiveStore {
          *
          * @param isCurrent selects the snapshots that should still be stored
          */
-        PendingOutcome store(Predicate<DirectSnapshot> isWanted);
+        PendingOutcome store(Predicate<DirectSnapshot> isCurrent);
     }
 
     /**
@@ -39,7 +39,7 @@ public interface LiveStore {
      * @param expirationMillis in epoch milliseconds; 0 if it never expires
      */
     record DirectSnapshot(
-            Message message, SubjectPosition position, long afterMsgId, long takenInMillis, long expirationMillis) {}
+            Message message, SubjectPosition position, long afterMsgId, long receivedMillis, long expirationMillis) {}
 
     /** Removes expired snapshots, unless they have been replaced. The outcome has the number removed. */
     PendingOutcome expireSnapshots(Map<String, Long> msgIdsBySubject);
@@ -62,7 +62,7 @@ public interface LiveStore {
      *
      * @param client the publisher's statistics
      */
-    void promote(Message direct, ClientTally client);
+    void promote(Message direct, ClientCounters client);
 
     /**
      * Defers a direct message while a guaranteed message on the same subject is waiting to be committed [LOG.md L28].
@@ -72,7 +72,7 @@ public interface LiveStore {
      * @param onLost called instead if there is no room to wait, or the VPN stops first
      * @return true if the message was deferred or lost; false if the caller must deliver it
      */
-    default boolean follow(Message direct, Runnable then, Runnable lost) {
+    default boolean deferBehindGuaranteed(Message direct, Runnable onReady, Runnable onLost) {
         return false;
     }
 

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.access.Revocable;
-import io.reprise.broker.engine.client.ClientTally;
-import io.reprise.broker.engine.live.Beginning.Chosen;
+import io.reprise.broker.engine.client.ClientCounters;
+import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
@@ -33,23 +33,23 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     }
 
     private final LiveRequest request;
-    private final Runnable ready;
+    private final Runnable onReady;
     private final StreamHost host;
-    private final ClientTally client;
+    private final ClientCounters client;
     private final BufferCharge charge;
     private final StreamBuffer buffer;
     private final boolean isConflated;
 
     private State state = State.ALIVE;
     private String endReason = "";
-    private @Nullable Beginning beginning;
+    private @Nullable InitialMessages initial;
     private int next;
-    private boolean hasNothing = true;
+    private boolean needsSignal = true;
     private boolean isIntervalRunning;
 
-    LiveStream(LiveRequest request, Runnable ready, StreamHost host, ClientTally client, MemoryBudget memory) {
+    LiveStream(LiveRequest request, Runnable onReady, StreamHost host, ClientCounters client, MemoryBudget memory) {
         this.request = request;
-        this.ready = ready;
+        this.onReady = onReady;
         this.host = host;
         this.client = client;
         this.charge = new BufferCharge(memory.open(MemoryUse.LIVE, this));
@@ -83,52 +83,52 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     // ---- called by the live loop ----
 
     /** Sets the initial messages, and returns whether the caller must call {@link #signal}. */
-    synchronized boolean begin(Beginning chosen) {
+    synchronized boolean begin(InitialMessages selected) {
         if (state != State.OVER) {
-            replaceBeginning(chosen);
+            replaceInitial(selected);
         }
-        return state == State.ALIVE && hasSomething();
+        return state == State.ALIVE && claimSignal();
     }
 
-    private void replaceBeginning(@Nullable Beginning replacement) {
-        if (beginning != null) {
-            charge.remove(beginning);
+    private void replaceInitial(@Nullable InitialMessages replacement) {
+        if (initial != null) {
+            charge.remove(initial);
         }
-        beginning = replacement;
+        initial = replacement;
         if (replacement != null) {
             charge.add(replacement);
         }
     }
 
     @Override
-    Taken offer(Update update) {
-        boolean starts;
-        Taken taken;
+    OfferResult offer(Update update) {
+        boolean startsInterval;
+        OfferResult result;
         synchronized (this) {
             if (state != State.ALIVE) {
-                return Taken.QUIETLY;
+                return OfferResult.QUIETLY;
             }
-            long lostBefore = buffer.discarded();
+            long discardedBefore = buffer.discarded();
             boolean hadRoom = isConflated ? buffer.conflate(update) : buffer.add(update);
-            lost(buffer.discarded() - lostBefore);
+            countDiscarded(buffer.discarded() - discardedBefore);
             if (!hadRoom) {
                 end("did not keep up: its buffer of " + request.bufferMessages() + " messages or "
                         + request.bufferBytes() + " B is full of guaranteed messages");
-                return Taken.ENDED;
+                return OfferResult.ENDED;
             }
-            starts = isConflated && !isIntervalRunning;
-            isIntervalRunning |= starts;
-            taken = !buffer.isEmpty() && hasSomething() ? Taken.SIGNAL : Taken.QUIETLY;
+            startsInterval = isConflated && !isIntervalRunning;
+            isIntervalRunning |= startsInterval;
+            result = !buffer.isEmpty() && claimSignal() ? OfferResult.SIGNAL : OfferResult.QUIETLY;
         }
-        if (starts) {
-            host.releaseLater(this, request.conflation().toMillis());
+        if (startsInterval) {
+            host.scheduleConflationEnd(this, request.conflation().toMillis());
         }
-        return taken;
+        return result;
     }
 
-    private void lost(long directMessages) {
+    private void countDiscarded(long directMessages) {
         if (directMessages > 0) {
-            host.lost(directMessages);
+            host.countDiscarded(directMessages);
             client.directDiscarded(directMessages);
         }
     }
@@ -136,7 +136,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     @Override
     public synchronized int dropDirect() {
         int dropped = buffer.dropDirect();
-        lost(dropped);
+        countDiscarded(dropped);
         return dropped;
     }
 
@@ -147,15 +147,15 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
 
     @Override
     public void shed(String reason) {
-        breakOff("did not keep up: " + reason);
+        abort("did not keep up: " + reason);
     }
 
     /** Makes the conflated messages available at the end of a conflation interval. */
-    void release() {
+    void endConflationInterval() {
         boolean isReady;
         synchronized (this) {
             isIntervalRunning = false;
-            isReady = state != State.OVER && buffer.release() && hasSomething();
+            isReady = state != State.OVER && buffer.flushConflated() && claimSignal();
         }
         if (isReady) {
             signal();
@@ -173,7 +173,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         }
         state = State.ENDED;
         endReason = reason;
-        buffer.release();
+        buffer.flushConflated();
         closeChargeIfDrained();
         return true;
     }
@@ -186,7 +186,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     }
 
     @Override
-    public synchronized boolean isOver() {
+    public synchronized boolean hasEnded() {
         return state != State.ALIVE;
     }
 
@@ -201,7 +201,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     @Override
     void signal() {
         try {
-            ready.run();
+            onReady.run();
         } catch (RuntimeException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -210,10 +210,10 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         }
     }
 
-    private boolean hasSomething() {
-        boolean was = hasNothing;
-        hasNothing = false;
-        return was;
+    private boolean claimSignal() {
+        boolean needed = needsSignal;
+        needsSignal = false;
+        return needed;
     }
 
     // ---- called by the subscriber ----
@@ -221,23 +221,23 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     @Override
     public @Nullable LiveEvent poll() {
         try {
-            Object taken = take();
-            while (taken != null) {
-                LiveEvent event = read(taken);
+            Object item = take();
+            while (item != null) {
+                LiveEvent event = read(item);
                 if (event != null) {
                     if (event instanceof LiveEvent.Received received) {
-                        client.handed(received.message().guaranteed());
+                        client.deliveredLive(received.message().guaranteed());
                     }
                     return event;
                 }
-                taken = take();
+                item = take();
             }
         } catch (BrokenStreamException e) {
             LOG.log(e.level(), "closing live subscriber '" + request.clientName() + "'", e);
-            breakOff(String.valueOf(e.getMessage()));
+            abort(String.valueOf(e.getMessage()));
         } catch (Error e) {
             // The message that was being read is gone from the buffer.
-            breakOff("a message could not be read");
+            abort("a message could not be read");
             throw e;
         }
         return null;
@@ -245,51 +245,51 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
 
     /** Returns the next event or unread message, or null if there is none. */
     private synchronized @Nullable Object take() {
-        Object taken = state == State.OVER ? null : takeNext();
-        hasNothing = taken == null;
+        Object item = state == State.OVER ? null : takeNext();
+        needsSignal = item == null;
         closeChargeIfDrained();
-        return taken;
+        return item;
     }
 
     private @Nullable Object takeNext() {
-        Beginning first = beginning;
-        if (first == null) {
+        InitialMessages current = initial;
+        if (current == null) {
             return null;
         }
-        int size = first.messages().size();
+        int size = current.messages().size();
         if (next < size) {
             charge.initialTaken();
-            return first.messages().get(next++);
+            return current.messages().get(next++);
         }
         if (next == size) {
             next++;
-            if (first.recovery() != null) {
-                return new LiveEvent.Recovered(first.recovery());
+            if (current.recoveryComplete() != null) {
+                return new LiveEvent.Recovered(current.recoveryComplete());
             }
         }
         if (next == size + 1) {
             next++;
-            replaceBeginning(new Beginning(List.of(), null, 0));
+            replaceInitial(new InitialMessages(List.of(), null, 0));
             next = 2;
-            return new LiveEvent.Begun(first.covers());
+            return new LiveEvent.Begun(current.throughMsgId());
         }
         return buffer.poll();
     }
 
-    private @Nullable LiveEvent read(Object taken) {
-        if (taken instanceof Chosen chosen) {
-            return host.read(chosen, this::laterFollows);
+    private @Nullable LiveEvent read(Object item) {
+        if (item instanceof InitialMessage selected) {
+            return host.read(selected, this::hasLaterUpdate);
         }
-        if (taken instanceof Update update) {
+        if (item instanceof Update update) {
             return host.isExpired(update) ? null : host.read(update, takeDiscarded());
         }
-        if (taken instanceof LiveEvent.Recovered recovered) {
-            host.recovered(recovered.complete());
+        if (item instanceof LiveEvent.Recovered recovered) {
+            host.countRecovery(recovered.complete());
         }
-        return (LiveEvent) taken;
+        return (LiveEvent) item;
     }
 
-    private synchronized boolean laterFollows(String topic) {
+    private synchronized boolean hasLaterUpdate(String topic) {
         return buffer.hasLater(topic);
     }
 
@@ -298,23 +298,23 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     }
 
     /** Ends the stream at once and discards its buffer, because later messages would follow a gap. */
-    private void breakOff(String reason) {
+    private void abort(String reason) {
         synchronized (this) {
             if (state == State.OVER) {
                 return;
             }
             endReason = reason;
-            over();
+            terminate();
         }
-        host.leaves(this);
+        host.unsubscribe(this);
         signal();
     }
 
     /** Enters the final state and frees the buffer. Must be called only once. */
-    private void over() {
+    private void terminate() {
         client.unsubscribed();
         state = State.OVER;
-        replaceBeginning(null);
+        replaceInitial(null);
         buffer.clear();
         charge.close();
     }
@@ -324,7 +324,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         return state == State.OVER
                 || (state == State.ENDED
                         && buffer.isEmpty()
-                        && (beginning == null || next >= beginning.messages().size() + 2));
+                        && (initial == null || next >= initial.messages().size() + 2));
     }
 
     @Override
@@ -338,8 +338,8 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
             if (state == State.OVER) {
                 return;
             }
-            over();
+            terminate();
         }
-        host.leaves(this);
+        host.unsubscribe(this);
     }
 }

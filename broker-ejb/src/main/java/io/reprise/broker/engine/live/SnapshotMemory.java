@@ -30,10 +30,10 @@ final class SnapshotMemory {
     private @Nullable Subject newest;
 
     /** The oldest snapshot that eviction has not visited yet; null if there is none. */
-    private @Nullable Subject nextToLeave;
+    private @Nullable Subject nextToEvict;
 
     private long count;
-    private long inMemory;
+    private long inMemoryCount;
     private long bytes;
     private long unwrittenBytes;
 
@@ -52,7 +52,7 @@ final class SnapshotMemory {
     }
 
     /** Returns up to {@code limit} subjects with a snapshot whose topics sort after {@code afterTopic}, in order. */
-    List<Subject> after(String afterTopic, int limit) {
+    List<Subject> pageAfter(String afterTopic, int limit) {
         return byTopic.tailMap(afterTopic, false).values().stream()
                 .filter(Subject::hasVisibleSnapshot)
                 .limit(limit)
@@ -78,7 +78,7 @@ final class SnapshotMemory {
     void put(
             Subject subject,
             long msgId,
-            long takenInMillis,
+            long receivedMillis,
             long expirationMillis,
             @Nullable Content content,
             LiveLimits limits) {
@@ -87,14 +87,14 @@ final class SnapshotMemory {
         }
         unlink(subject);
         subject.snapshotMsgId = msgId;
-        subject.snapshotMillis = takenInMillis;
+        subject.snapshotMillis = receivedMillis;
         subject.snapshotExpirationMillis = expirationMillis;
         if (expirationMillis != 0) {
             byExpiration.add(subject);
         }
         if (content != null) {
             subject.content = content;
-            inMemory++;
+            inMemoryCount++;
             bytes += content.sizeBytes();
             unwrittenBytes += msgId == 0 ? content.sizeBytes() : 0;
         }
@@ -102,17 +102,17 @@ final class SnapshotMemory {
             ids.put(msgId, subject);
         }
         link(subject);
-        bound(limits);
+        enforceLimits(limits);
     }
 
     /** Records that a subject's snapshot has been stored. */
-    void stored(Subject subject, Content content, long msgId, LiveLimits limits) {
+    void markStored(Subject subject, Content content, long msgId, LiveLimits limits) {
         unwrittenBytes -= subject.snapshotMsgId == 0 ? content.sizeBytes() : 0;
-        content.storedAs(msgId);
+        content.markStored(msgId);
         subject.snapshotMsgId = msgId;
         ids.put(msgId, subject);
-        if (isOver(limits)) {
-            leave(subject, content);
+        if (exceedsLimits(limits)) {
+            evictContent(subject, content);
         }
     }
 
@@ -126,12 +126,12 @@ final class SnapshotMemory {
      * Removes the snapshots that have exceeded the VPN's snapshot lifetime, and passes each subject to {@code
      * onRemoved}.
      */
-    void expire(LiveLimits limits, long nowMillis, Consumer<Subject> gone) {
+    void expire(LiveLimits limits, long nowMillis, Consumer<Subject> onRemoved) {
         Subject next = oldest;
         while (next != null && limits.isSnapshotExpired(next.snapshotMillis, nowMillis)) {
             Subject newer = next.newerSnapshot;
             remove(next);
-            gone.accept(next);
+            onRemoved.accept(next);
             next = newer;
         }
     }
@@ -150,13 +150,13 @@ final class SnapshotMemory {
         return expired;
     }
 
-    void bound(LiveLimits limits) {
-        while (isOver(limits) && nextToLeave != null) {
-            Content content = nextToLeave.content;
-            if (content != null && nextToLeave.snapshotMsgId != 0) {
-                leave(nextToLeave, content);
+    void enforceLimits(LiveLimits limits) {
+        while (exceedsLimits(limits) && nextToEvict != null) {
+            Content content = nextToEvict.content;
+            if (content != null && nextToEvict.snapshotMsgId != 0) {
+                evictContent(nextToEvict, content);
             }
-            nextToLeave = nextToLeave.newerSnapshot;
+            nextToEvict = nextToEvict.newerSnapshot;
         }
     }
 
@@ -169,18 +169,18 @@ final class SnapshotMemory {
         for (Subject next = oldest; next != null && bytes > targetBytes; next = next.newerSnapshot) {
             Content content = next.content;
             if (content != null && next.snapshotMsgId != 0) {
-                leave(next, content);
+                evictContent(next, content);
             }
         }
     }
 
-    private boolean isOver(LiveLimits limits) {
-        return inMemory > limits.maxSnapshots() || bytes > limits.maxSnapshotBytes();
+    private boolean exceedsLimits(LiveLimits limits) {
+        return inMemoryCount > limits.maxSnapshots() || bytes > limits.maxSnapshotBytes();
     }
 
-    private void leave(Subject subject, Content content) {
+    private void evictContent(Subject subject, Content content) {
         subject.content = null;
-        inMemory--;
+        inMemoryCount--;
         bytes -= content.sizeBytes();
         unwrittenBytes -= subject.snapshotMsgId == 0 ? content.sizeBytes() : 0;
     }
@@ -195,8 +195,8 @@ final class SnapshotMemory {
             newest.newerSnapshot = subject;
         }
         newest = subject;
-        if (nextToLeave == null) {
-            nextToLeave = subject;
+        if (nextToEvict == null) {
+            nextToEvict = subject;
         }
     }
 
@@ -208,8 +208,8 @@ final class SnapshotMemory {
         if (subject.snapshotExpirationMillis != 0) {
             byExpiration.remove(subject);
         }
-        if (nextToLeave == subject) {
-            nextToLeave = subject.newerSnapshot;
+        if (nextToEvict == subject) {
+            nextToEvict = subject.newerSnapshot;
         }
         Subject older = subject.olderSnapshot;
         Subject newer = subject.newerSnapshot;
@@ -227,7 +227,7 @@ final class SnapshotMemory {
         subject.newerSnapshot = null;
         Content content = subject.content;
         if (content != null) {
-            leave(subject, content);
+            evictContent(subject, content);
         }
         if (subject.snapshotMsgId != 0) {
             ids.remove(subject.snapshotMsgId);

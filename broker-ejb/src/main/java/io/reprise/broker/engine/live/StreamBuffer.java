@@ -41,7 +41,7 @@ final class StreamBuffer {
         }
         if (update.isGuaranteed() || fits(update)) {
             (update.isGuaranteed() ? guaranteed : direct).add(update);
-            added(update);
+            onAdded(update);
         }
         return true;
     }
@@ -51,22 +51,22 @@ final class StreamBuffer {
      * subject.
      */
     boolean conflate(Update update) {
-        Update before = conflated.remove(update.topic());
-        if (before != null) {
-            removed(before, false);
+        Update replaced = conflated.remove(update.topic());
+        if (replaced != null) {
+            onRemoved(replaced, false);
         }
         if (!makeRoom(update)) {
             return false;
         }
         if (update.isGuaranteed() || fits(update)) {
             conflated.put(update.topic(), update);
-            added(update);
+            onAdded(update);
         }
         return true;
     }
 
     /** Makes the conflated updates available to {@link #poll}, and returns whether there were any. */
-    boolean release() {
+    boolean flushConflated() {
         boolean any = !conflated.isEmpty();
         for (Update update : conflated.values()) {
             (update.isGuaranteed() ? guaranteed : direct).add(update);
@@ -78,12 +78,12 @@ final class StreamBuffer {
     /** Removes and returns the oldest update, or null if there is none. */
     @Nullable
     Update poll() {
-        Update first = guaranteed.peek();
-        Update other = direct.peek();
-        boolean takesDirect = first == null || (other != null && other.order() < first.order());
+        Update oldestGuaranteed = guaranteed.peek();
+        Update oldestDirect = direct.peek();
+        boolean takesDirect = oldestGuaranteed == null || (oldestDirect != null && oldestDirect.order() < oldestGuaranteed.order());
         Update taken = takesDirect ? direct.poll() : guaranteed.poll();
         if (taken != null) {
-            removed(taken, true);
+            onRemoved(taken, true);
         }
         return taken;
     }
@@ -121,7 +121,7 @@ final class StreamBuffer {
         List<Update> dropped = new ArrayList<>(direct);
         direct.clear();
         conflated.values().removeIf(update -> !update.isGuaranteed() && dropped.add(update));
-        dropped.forEach(update -> removed(update, false));
+        dropped.forEach(update -> onRemoved(update, false));
         discarded += dropped.size();
         everDiscarded |= !dropped.isEmpty();
         return dropped.size();
@@ -130,7 +130,7 @@ final class StreamBuffer {
     void clear() {
         Stream.of(guaranteed, direct, conflated.values())
                 .flatMap(Collection::stream)
-                .forEach(update -> removed(update, false));
+                .forEach(update -> onRemoved(update, false));
         guaranteed.clear();
         direct.clear();
         conflated.clear();
@@ -151,7 +151,7 @@ final class StreamBuffer {
             if (oldest == null) {
                 return true;
             }
-            removed(oldest, false);
+            onRemoved(oldest, false);
         }
         return true;
     }
@@ -177,13 +177,13 @@ final class StreamBuffer {
         return null;
     }
 
-    private void added(Update update) {
+    private void onAdded(Update update) {
         messages++;
         bytes += update.sizeBytes();
         charge.add(update);
     }
 
-    private void removed(Update update, boolean taken) {
+    private void onRemoved(Update update, boolean taken) {
         messages--;
         bytes -= update.sizeBytes();
         charge.remove(update, taken);

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.live;
 
-import io.reprise.broker.engine.live.Beginning.Chosen;
+import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
 import io.reprise.broker.model.live.LiveEvent;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ interface StreamHost {
      * @param hasLaterUpdate tests whether the subscriber will receive a later message on a subject
      * @throws BrokenStreamException if the message is unavailable
      */
-    LiveEvent.@Nullable Received read(Chosen chosen, Predicate<String> laterFollows);
+    LiveEvent.@Nullable Received read(InitialMessage initial, Predicate<String> hasLaterUpdate);
 
     /**
      * Reads a live message.
@@ -25,14 +25,14 @@ interface StreamHost {
     /** Returns whether a live message has expired, and must be skipped. */
     boolean isExpired(Update update);
 
-    void recovered(boolean isComplete);
+    void countRecovery(boolean isComplete);
 
     /** Counts direct messages that were dropped from a stream's buffer. */
-    void lost(long directMessages);
+    void countDiscarded(long directMessages);
 
     /** Removes a stream from the subscriptions. Does not block. */
-    void leaves(LiveStream stream);
+    void unsubscribe(LiveStream stream);
 
     /** Schedules {@link LiveStream#endConflationInterval}. Does not block. */
-    void releaseLater(LiveStream stream, long intervalMillis);
+    void scheduleConflationEnd(LiveStream stream, long intervalMillis);
 }

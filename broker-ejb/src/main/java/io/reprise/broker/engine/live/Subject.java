@@ -16,19 +16,19 @@ final class Subject {
     SubjectPosition head = SubjectPosition.NONE;
 
     /** Whether {@link #head} is certainly the newest position. If not, a recovery is never reported as complete. */
-    boolean isHeadSure;
+    boolean isHeadKnown;
 
     /** Whether it is in the sorted index of subjects that have no snapshot. */
     boolean isIndexed;
 
     /** Messages up to this id are no longer available from the history. */
-    long goneThroughMsgId;
+    long evictedThroughMsgId;
 
     /** The ids of the subscribers with an exact subscription to this subject. */
-    EndpointIds exact = EndpointIds.none();
+    EndpointIds exactSubscribers = EndpointIds.none();
 
     @Nullable
-    KeptRing kept;
+    HistoryBuffer history;
 
     /** The id of the stored snapshot; 0 if none is stored. */
     long snapshotMsgId;
@@ -57,8 +57,8 @@ final class Subject {
 
     /** A direct message that deletes the snapshot takes its place until it is written, but is never served. */
     boolean hasVisibleSnapshot() {
-        Content held = content;
-        return held == null ? snapshotMsgId != 0 : !held.deletesSnapshot();
+        Content current = content;
+        return current == null ? snapshotMsgId != 0 : !current.deletesSnapshot();
     }
 
     boolean servesSnapshot(LiveLimits limits, long nowMillis) {
@@ -67,12 +67,12 @@ final class Subject {
                 && !Expiry.hasPassed(snapshotExpirationMillis, nowMillis);
     }
 
-    int keptCount() {
-        return kept == null ? 0 : kept.size();
+    int historySize() {
+        return history == null ? 0 : history.size();
     }
 
     /** Returns whether the subject has no snapshot, history or exact subscribers, and so can be removed. */
-    boolean isForgettable() {
-        return !hasSnapshot() && keptCount() == 0 && exact.isEmpty();
+    boolean isUnused() {
+        return !hasSnapshot() && historySize() == 0 && exactSubscribers.isEmpty();
     }
 }

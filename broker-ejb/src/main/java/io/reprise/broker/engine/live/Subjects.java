@@ -28,7 +28,7 @@ final class Subjects {
     /** Messages up to this id are unavailable for subjects that have been removed. */
     private long forgottenThroughMsgId;
 
-    private long firstKeptMsgId = Long.MAX_VALUE;
+    private long firstHistoryMsgId = Long.MAX_VALUE;
 
     /** The newest message that recovery did not find in the log. */
     private long missingThroughMsgId;
@@ -36,15 +36,15 @@ final class Subjects {
     private final UnreadContent unread = new UnreadContent();
 
     Subjects(LiveCounters counters) {
-        history = new History(counters, this::forgetUnlessMissed);
+        history = new History(counters, this::removeIfUnused);
     }
 
     @Nullable
-    Subject known(String topic) {
+    Subject find(String topic) {
         return byTopic.get(topic);
     }
 
-    Subject orNew(String topic) {
+    Subject getOrCreate(String topic) {
         return byTopic.computeIfAbsent(topic, Subject::new);
     }
 
@@ -89,28 +89,28 @@ final class Subjects {
     }
 
     /** Adds a stored message during recovery; see {@link LiveFeed#recovered}. */
-    void recovered(MessageSlot slot, boolean isSnapshot, boolean isKept, LiveLimits limits, long nowMillis) {
-        Subject subject = orNew(slot.topic());
+    void recovered(MessageSlot slot, boolean isSnapshot, boolean inHistory, LiveLimits limits, long nowMillis) {
+        Subject subject = getOrCreate(slot.topic());
         if (isSnapshot) {
             snapshots.put(subject, slot.msgId(), slot.spooledTimeMillis(), slot.senderExpirationMillis(), null, limits);
         }
-        if (isKept && isNumbered(slot)) {
-            firstKeptMsgId = Math.min(firstKeptMsgId, slot.msgId());
-            numbered(subject, slot, limits, nowMillis);
-            if (subject.keptCount() == 1 && slot.subject().seq() > 1) {
+        if (inHistory && isSequenced(slot)) {
+            firstHistoryMsgId = Math.min(firstHistoryMsgId, slot.msgId());
+            advance(subject, slot, limits, nowMillis);
+            if (subject.historySize() == 1 && slot.subject().seq() > 1) {
                 // Its predecessor may be among the missing messages.
-                subject.goneThroughMsgId =
-                        Math.max(subject.goneThroughMsgId, Math.min(slot.msgId() - 1, missingThroughMsgId));
+                subject.evictedThroughMsgId =
+                        Math.max(subject.evictedThroughMsgId, Math.min(slot.msgId() - 1, missingThroughMsgId));
             }
-        } else if (!subject.isHeadSure) {
+        } else if (!subject.isHeadKnown) {
             subject.head = slot.subject();
         }
-        forgetUnlessMissed(subject);
+        removeIfUnused(subject);
     }
 
     /** Completes recovery. */
     void recoveredThrough(long lastMsgId) {
-        forget(firstKeptMsgId == Long.MAX_VALUE ? lastMsgId : firstKeptMsgId - 1);
+        forget(firstHistoryMsgId == Long.MAX_VALUE ? lastMsgId : firstHistoryMsgId - 1);
     }
 
     /**
@@ -125,47 +125,47 @@ final class Subjects {
             MessageSlot slot, boolean isSnapshot, @Nullable Content content, LiveLimits limits, long nowMillis) {
         Subject subject = byTopic.get(slot.topic());
         if (subject == null) {
-            if (!isSnapshot && limits.keepNone()) {
+            if (!isSnapshot && limits.isHistoryDisabled()) {
                 forget(slot.msgId());
                 return null;
             }
-            subject = orNew(slot.topic());
+            subject = getOrCreate(slot.topic());
         }
         if (isSnapshot) {
             snapshots.put(
                     subject, slot.msgId(), slot.spooledTimeMillis(), slot.senderExpirationMillis(), content, limits);
         }
-        numbered(subject, slot, limits, nowMillis);
-        forgetUnlessMissed(subject);
+        advance(subject, slot, limits, nowMillis);
+        removeIfUnused(subject);
         return subject;
     }
 
-    private void numbered(Subject subject, MessageSlot slot, LiveLimits limits, long nowMillis) {
-        SubjectPosition before = subject.head;
+    private void advance(Subject subject, MessageSlot slot, LiveLimits limits, long nowMillis) {
+        SubjectPosition previous = subject.head;
         SubjectPosition next = slot.subject();
-        if (next.epoch() != before.epoch() || next.seq() != before.seq() + 1 || !subject.isHeadSure) {
+        if (next.epoch() != previous.epoch() || next.seq() != previous.seq() + 1 || !subject.isHeadKnown) {
             history.clear(subject);
         }
-        if (next.epoch() == before.epoch() && next.seq() != before.seq() + 1) {
-            subject.goneThroughMsgId = slot.msgId() - 1;
+        if (next.epoch() == previous.epoch() && next.seq() != previous.seq() + 1) {
+            subject.evictedThroughMsgId = slot.msgId() - 1;
         }
         subject.head = next;
-        subject.isHeadSure = true;
+        subject.isHeadKnown = true;
         if (isEarly(slot, nowMillis)) {
             history.skip(subject, slot);
             return;
         }
         history.add(subject, slot, limits, nowMillis);
-        if (subject.kept != null) {
-            subject.kept.expireNewestAt(slot.senderExpirationMillis());
+        if (subject.history != null) {
+            subject.history.expireNewestAt(slot.senderExpirationMillis());
         }
     }
 
     /** Makes a retained direct message its subject's snapshot. */
-    Subject retained(String topic, Content content, LiveLimits limits) {
-        Subject subject = orNew(topic);
-        snapshots.put(subject, 0, content.takenInMillis(), content.expirationMillis(), content, limits);
-        index(subject);
+    Subject putDirectSnapshot(String topic, Content content, LiveLimits limits) {
+        Subject subject = getOrCreate(topic);
+        snapshots.put(subject, 0, content.receivedMillis(), content.expirationMillis(), content, limits);
+        updateIndex(subject);
         return subject;
     }
 
@@ -179,32 +179,32 @@ final class Subjects {
 
     void removeSnapshot(Subject subject) {
         snapshots.remove(subject);
-        forgetUnlessMissed(subject);
+        removeIfUnused(subject);
     }
 
     /** Evicts snapshots and history that are too old, or that exceed limits that have been lowered. */
-    void age(LiveLimits limits, long nowMillis) {
-        history.age(limits, nowMillis);
-        unread.age(nowMillis);
-        snapshots.expire(limits, nowMillis, this::forgetUnlessMissed);
-        snapshots.bound(limits);
+    void evictExpired(LiveLimits limits, long nowMillis) {
+        history.evictExpired(limits, nowMillis);
+        unread.evictExpired(nowMillis);
+        snapshots.expire(limits, nowMillis, this::removeIfUnused);
+        snapshots.enforceLimits(limits);
     }
 
-    private void index(Subject subject) {
-        boolean belongs = !subject.hasSnapshot() && !subject.isForgettable();
-        if (belongs && !subject.isIndexed) {
+    private void updateIndex(Subject subject) {
+        boolean shouldIndex = !subject.hasSnapshot() && !subject.isUnused();
+        if (shouldIndex && !subject.isIndexed) {
             withoutSnapshot.put(subject.topic, subject);
-        } else if (!belongs && subject.isIndexed) {
+        } else if (!shouldIndex && subject.isIndexed) {
             withoutSnapshot.remove(subject.topic, subject);
         }
-        subject.isIndexed = belongs;
+        subject.isIndexed = shouldIndex;
     }
 
-    void forgetUnlessMissed(Subject subject) {
-        index(subject);
-        if (subject.isForgettable()) {
+    void removeIfUnused(Subject subject) {
+        updateIndex(subject);
+        if (subject.isUnused()) {
             byTopic.remove(subject.topic, subject);
-            forget(subject.goneThroughMsgId);
+            forget(subject.evictedThroughMsgId);
         }
     }
 
@@ -216,13 +216,13 @@ final class Subjects {
      * Clears all history and marks every subject's position as unknown, after a failure in which any message may have
      * been missed.
      */
-    void distrust(long throughMsgId) {
+    void invalidate(long throughMsgId) {
         forget(throughMsgId);
         for (Subject subject : new ArrayList<>(byTopic.values())) {
-            subject.isHeadSure = false;
+            subject.isHeadKnown = false;
             history.clear(subject);
-            subject.goneThroughMsgId = Math.max(subject.goneThroughMsgId, throughMsgId);
-            forgetUnlessMissed(subject);
+            subject.evictedThroughMsgId = Math.max(subject.evictedThroughMsgId, throughMsgId);
+            removeIfUnused(subject);
         }
     }
 
@@ -238,7 +238,7 @@ final class Subjects {
      * Returns whether a message has a sequence number on its subject: it is guaranteed, was published on a topic, and
      * was not moved.
      */
-    static boolean isNumbered(MessageSlot slot) {
+    static boolean isSequenced(MessageSlot slot) {
         return !slot.direct() && slot.alias() == null && slot.subject().seq() > 0;
     }
 }

@@ -5,13 +5,13 @@ import java.util.List;
 
 /** A receiver of messages from the live loop: a {@link LiveStream} or a {@link Tap}. */
 abstract class Subscriber {
-    static final int NOWHERE = -1;
+    static final int NO_ID = -1;
 
     /** Used only by the loop. */
-    private int id = NOWHERE;
+    private int id = NO_ID;
 
     /** The result of an offer. */
-    enum Taken {
+    enum OfferResult {
         /** There is nothing to do. */
         QUIETLY,
         /** The subscriber must be signalled. */
@@ -24,7 +24,7 @@ abstract class Subscriber {
         return id;
     }
 
-    final void joined(int newId) {
+    final void assignId(int newId) {
         id = newId;
     }
 
@@ -33,7 +33,7 @@ abstract class Subscriber {
     /** Returns whether the subscriber receives a guaranteed message again when the publisher retransmits it. */
     abstract boolean wantsRetransmissions();
 
-    abstract Taken offer(Update update);
+    abstract OfferResult offer(Update update);
 
     /** Ends the subscription. Returns true if it was alive, in which case it must be signalled. */
     abstract boolean end(String reason);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Subscriptions {
     private final Subjects subjects;
     private final List<@Nullable Subscriber> byId = new ArrayList<>();
-    private final Deque<Integer> free = new ArrayDeque<>();
+    private final Deque<Integer> freeIds = new ArrayDeque<>();
     private SubscriptionTrie wildcards = SubscriptionTrie.EMPTY;
     private int count;
 
@@ -30,18 +30,18 @@ final class Subscriptions {
     }
 
     void add(Subscriber stream) {
-        int id = free.isEmpty() ? byId.size() : free.pop();
+        int id = freeIds.isEmpty() ? byId.size() : freeIds.pop();
         if (id == byId.size()) {
             byId.add(stream);
         } else {
             byId.set(id, stream);
         }
-        stream.joined(id);
+        stream.assignId(id);
         count++;
         for (TopicFilter filter : stream.filters()) {
             if (isExact(filter)) {
-                Subject subject = subjects.orNew(filter.pattern());
-                subject.exact = subject.exact.with(id);
+                Subject subject = subjects.getOrCreate(filter.pattern());
+                subject.exactSubscribers = subject.exactSubscribers.with(id);
             } else {
                 wildcards = wildcards.with(id, filter);
             }
@@ -54,15 +54,15 @@ final class Subscriptions {
         if (id < 0) {
             return;
         }
-        stream.joined(Subscriber.NOWHERE);
+        stream.assignId(Subscriber.NO_ID);
         byId.set(id, null);
-        free.push(id);
+        freeIds.push(id);
         count--;
         for (TopicFilter filter : stream.filters()) {
-            Subject subject = isExact(filter) ? subjects.known(filter.pattern()) : null;
+            Subject subject = isExact(filter) ? subjects.find(filter.pattern()) : null;
             if (subject != null) {
-                subject.exact = subject.exact.without(id);
-                subjects.forgetUnlessMissed(subject);
+                subject.exactSubscribers = subject.exactSubscribers.without(id);
+                subjects.removeIfUnused(subject);
             } else {
                 wildcards = wildcards.without(id, filter);
             }
@@ -85,18 +85,18 @@ final class Subscriptions {
      * @param subject the topic's subject, or null if it is not tracked
      */
     EndpointIds match(String topic, @Nullable Subject subject) {
-        EndpointIds exact = subject == null ? EndpointIds.none() : subject.exact;
-        EndpointIds others = wildcards.size() == 0 ? EndpointIds.none() : wildcards.included(topic);
+        EndpointIds exact = subject == null ? EndpointIds.none() : subject.exactSubscribers;
+        EndpointIds wildcardMatches = wildcards.size() == 0 ? EndpointIds.none() : wildcards.matchInclusions(topic);
         if (exact.isEmpty()) {
-            return others;
+            return wildcardMatches;
         }
-        return others.isEmpty() ? exact : union(exact, others);
+        return wildcardMatches.isEmpty() ? exact : union(exact, wildcardMatches);
     }
 
-    private static EndpointIds union(EndpointIds one, EndpointIds other) {
-        long[] both = new long[one.size() + other.size()];
-        one.copyTo(both, 0);
-        other.copyTo(both, one.size());
+    private static EndpointIds union(EndpointIds first, EndpointIds second) {
+        long[] both = new long[first.size() + second.size()];
+        first.copyTo(both, 0);
+        second.copyTo(both, first.size());
         return EndpointIds.of(both);
     }
 

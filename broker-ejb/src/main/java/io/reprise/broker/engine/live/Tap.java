@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.access.Revocable;
-import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveEvent;
@@ -36,14 +36,14 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     private final LiveLoop loop;
     private final LiveState state;
     private final StreamHost host;
-    private final Runnable ready;
-    private final ClientTally client;
+    private final Runnable onReady;
+    private final ClientCounters client;
     private final Consumer<TopicFilter> check;
     private final BufferCharge charge;
     private Deque<Update> buffer = new ArrayDeque<>(2);
 
     /** The snapshots of the cursors that are not finished. */
-    private final Set<Beginning> charged = Collections.newSetFromMap(new IdentityHashMap<>(1));
+    private final Set<InitialMessages> charged = Collections.newSetFromMap(new IdentityHashMap<>(1));
 
     /** Used only by the consumer. */
     private final Deque<Cursor> unread = new ArrayDeque<>(1);
@@ -63,14 +63,14 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
             LiveLoop loop,
             LiveState state,
             StreamHost host,
-            Runnable ready,
-            ClientTally client,
+            Runnable onReady,
+            ClientCounters client,
             Consumer<TopicFilter> check,
             MemoryBudget memory) {
         this.loop = loop;
         this.state = state;
         this.host = host;
-        this.ready = ready;
+        this.onReady = onReady;
         this.client = client;
         this.check = check;
         this.charge = new BufferCharge(memory.open(MemoryUse.LIVE, this));
@@ -90,22 +90,22 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         both.forEach(check);
         snapshots.forEach(check);
         FilterSet selection = directOnly.isEmpty() ? null : new FilterSet(all);
-        Beginning beginning = loop.ask(() -> state.refilter(this, () -> setFilters(both, selection), snapshots));
-        Cursor cursor = new Cursor(beginning, orderAtChange);
+        InitialMessages initial = loop.call(() -> state.changeFilters(this, () -> setFilters(both, selection), snapshots));
+        Cursor cursor = new Cursor(initial, orderAtChange);
         if (!cursor.isFinished()) {
             unread.add(cursor);
-            charge(beginning);
+            charge(initial);
         }
         return cursor;
     }
 
-    private synchronized void charge(Beginning snapshots) {
-        if (!isOver() && charged.add(snapshots)) {
+    private synchronized void charge(InitialMessages snapshots) {
+        if (!hasEnded() && charged.add(snapshots)) {
             charge.add(snapshots);
         }
     }
 
-    private synchronized void advanced(Beginning snapshots, boolean finished) {
+    private synchronized void advanced(InitialMessages snapshots, boolean finished) {
         charge.initialTaken();
         if (finished && charged.remove(snapshots)) {
             charge.remove(snapshots);
@@ -129,12 +129,12 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     }
 
     @Override
-    synchronized Taken offer(Update update) {
-        if (isOver()
+    synchronized OfferResult offer(Update update) {
+        if (hasEnded()
                 || (update.isGuaranteed()
                         && guaranteed != null
-                        && !guaranteed.attracts(TopicName.of(update.topic())))) {
-            return Taken.QUIETLY;
+                        && !guaranteed.matches(TopicName.of(update.topic())))) {
+            return OfferResult.QUIETLY;
         }
         boolean wasEmpty = buffer.isEmpty();
         while (!buffer.isEmpty() && (buffer.size() >= MAX_MESSAGES || bytes + update.sizeBytes() > MAX_BYTES)) {
@@ -145,7 +145,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         charge.add(update);
         bytes += update.sizeBytes();
         lastOrder = update.order();
-        return wasEmpty ? Taken.SIGNAL : Taken.QUIETLY;
+        return wasEmpty ? OfferResult.SIGNAL : OfferResult.QUIETLY;
     }
 
     private Update removeOldest(boolean taken) {
@@ -175,7 +175,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     @Override
     public synchronized int dropDirect() {
         int dropped = clearBuffer();
-        host.lost(dropped);
+        host.countDiscarded(dropped);
         client.directDiscarded(dropped);
         return dropped;
     }
@@ -193,7 +193,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     }
 
     private void countDropped() {
-        host.lost(1);
+        host.countDiscarded(1);
         client.directDiscarded(1);
     }
 
@@ -207,7 +207,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
             }
             try {
                 LiveEvent.Received received = host.read(next, 0);
-                client.handed(next.isGuaranteed());
+                client.deliveredLive(next.isGuaranteed());
                 return received;
             } catch (BrokenStreamException unreadable) {
                 countDropped();
@@ -237,7 +237,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     }
 
     private synchronized boolean end(ErrorCode code, String reason) {
-        if (isOver()) {
+        if (hasEnded()) {
             return false;
         }
         end = new BrokerException(code, reason);
@@ -253,13 +253,13 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     }
 
     @Override
-    public synchronized boolean isOver() {
+    public synchronized boolean hasEnded() {
         return closed || end != null;
     }
 
     @Override
     void signal() {
-        ready.run();
+        onReady.run();
     }
 
     @Override
@@ -272,21 +272,21 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
             releaseMemory();
         }
         client.unsubscribed();
-        loop.put(() -> state.leave(this));
+        loop.submit(() -> state.unsubscribe(this));
     }
 
     private final class Cursor implements Snapshots {
-        private final Deque<Beginning.Snapshot> remaining;
-        private final Beginning beginning;
+        private final Deque<InitialMessages.Snapshot> remaining;
+        private final InitialMessages initial;
         private final long throughMsgId;
         private final long order;
 
-        Cursor(Beginning beginning, long order) {
-            this.throughMsgId = beginning.covers();
-            this.beginning = beginning;
+        Cursor(InitialMessages initial, long order) {
+            this.throughMsgId = initial.throughMsgId();
+            this.initial = initial;
             this.order = order;
-            this.remaining = beginning.messages().stream()
-                    .map(Beginning.Snapshot.class::cast)
+            this.remaining = initial.messages().stream()
+                    .map(InitialMessages.Snapshot.class::cast)
                     .sorted(Comparator.comparing(snapshot -> snapshot.subject().topic))
                     .collect(Collectors.toCollection(ArrayDeque::new));
         }
@@ -308,7 +308,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
                 while (!remaining.isEmpty()) {
                     LiveEvent.Received received = host.read(remaining.remove(), topic -> true);
                     if (received != null) {
-                        client.handed(received.message().guaranteed());
+                        client.deliveredLive(received.message().guaranteed());
                         return received.message();
                     }
                 }
@@ -316,14 +316,14 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
             } catch (BrokenStreamException e) {
                 throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, String.valueOf(e.getMessage()), e);
             } finally {
-                advanced(beginning, isFinished());
+                advanced(initial, isFinished());
             }
         }
 
         @Override
         public void discard() {
             remaining.clear();
-            advanced(beginning, true);
+            advanced(initial, true);
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.Deque;
  * history holds them. It records one id per second. Used only by the live loop, except for {@link #fromMsgId}.
  */
 final class UnreadContent {
-    private static final long KEPT_MILLIS = 15_000;
+    private static final long RETENTION_MILLIS = 15_000;
     private static final long STEP_MILLIS = 1_000;
 
     private record Mark(long msgId, long millis) {}
@@ -19,12 +19,12 @@ final class UnreadContent {
     void add(long msgId, long nowMillis) {
         if (marks.isEmpty() || Math.abs(nowMillis - marks.getLast().millis()) >= STEP_MILLIS) {
             marks.addLast(new Mark(msgId, nowMillis));
-            age(nowMillis);
+            evictExpired(nowMillis);
         }
     }
 
-    void age(long nowMillis) {
-        marks.removeIf(mark -> Math.abs(nowMillis - mark.millis()) >= KEPT_MILLIS);
+    void evictExpired(long nowMillis) {
+        marks.removeIf(mark -> Math.abs(nowMillis - mark.millis()) >= RETENTION_MILLIS);
         fromMsgId = marks.isEmpty() ? Long.MAX_VALUE : marks.getFirst().msgId();
     }
 

@@ -10,7 +10,7 @@ import io.reprise.broker.model.live.SubjectPosition;
  * @param head the position of the subject's newest guaranteed message, including this one
  * @param throughMsgId the message id up to which a stream is complete once this update is delivered
  */
-record Update(long order, String topic, Content content, SubjectPosition head, long covers) {
+record Update(long order, String topic, Content content, SubjectPosition head, long throughMsgId) {
     boolean isGuaranteed() {
         return content.isGuaranteed();
     }

@@ -38,7 +38,7 @@ final class WildcardSearch {
                 break;
             }
             examined++;
-            if (!matcher.included(topic).isEmpty()) {
+            if (!matcher.matchInclusions(topic).isEmpty()) {
                 action.accept(next.getValue());
                 misses = 0;
             } else if (++misses == MISSES_BEFORE_SEEK) {

@@ -28,12 +28,12 @@ final class WriteBehind {
                                 message,
                                 content.position(),
                                 afterMsgId,
-                                content.takenInMillis(),
+                                content.receivedMillis(),
                                 content.expirationMillis())));
     }
 
     /** Removes a subject's queued snapshot, because it was replaced or deleted. */
-    void forget(Subject subject) {
+    void remove(Subject subject) {
         waiting.remove(subject);
     }
 
@@ -55,13 +55,13 @@ final class WriteBehind {
 
     /** Returns the subject's content in the batch that is being written, or null. */
     @Nullable
-    Content written(Subject subject) {
+    Content contentInBatch(Subject subject) {
         Unwritten written = beingWritten.get(subject);
         return written == null ? null : written.content();
     }
 
     /** Completes the batch. If the write failed, the snapshots that are still current are queued again. */
-    void settled(boolean isWritten) {
+    void completeBatch(boolean isWritten) {
         if (!isWritten) {
             beingWritten.forEach((subject, unwritten) -> {
                 if (subject.content == unwritten.content()) {

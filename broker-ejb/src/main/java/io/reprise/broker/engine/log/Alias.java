@@ -21,38 +21,38 @@ import org.jspecify.annotations.Nullable;
 public record Alias(
         long rootMsgId,
         boolean dead,
-        long home,
-        String homeName,
-        @Nullable Death first,
+        long sourceId,
+        String sourceName,
+        @Nullable DeadLetterEvent firstDeath,
         @Nullable DeliveryFailure failure,
-        List<Long> earlierHomes) {
+        List<Long> earlierSourceIds) {
 
-    public Alias(long rootMsgId, boolean dead, long home, String homeName, @Nullable Death first) {
-        this(rootMsgId, dead, home, homeName, first, null);
+    public Alias(long rootMsgId, boolean dead, long sourceId, String sourceName, @Nullable DeadLetterEvent firstDeath) {
+        this(rootMsgId, dead, sourceId, sourceName, firstDeath, null);
     }
 
     public Alias(
             long rootMsgId,
             boolean dead,
-            long home,
-            String homeName,
-            @Nullable Death first,
+            long sourceId,
+            String sourceName,
+            @Nullable DeadLetterEvent firstDeath,
             @Nullable DeliveryFailure failure) {
-        this(rootMsgId, dead, home, homeName, first, failure, List.of());
+        this(rootMsgId, dead, sourceId, sourceName, firstDeath, failure, List.of());
     }
 
     /**
      * Returns whether the source endpoint is itself a dead message queue of this message. Earlier releases did not
      * store the endpoints before it.
      */
-    public boolean hasEarlierHome() {
-        return first != null && (!earlierHomes.isEmpty() || !homeName.equals(first.endpointName()));
+    public boolean hasEarlierSource() {
+        return firstDeath != null && (!earlierSourceIds.isEmpty() || !sourceName.equals(firstDeath.endpointName()));
     }
 
     /** Returns the dead-letter details that consumers see, or null once the message is back on its original source. */
     public @Nullable DeadLetter deadLetter() {
-        return first != null && (dead || hasEarlierHome())
-                ? new DeadLetter(first.reason(), first.endpointName(), first.timeMillis(), first.deliveries())
+        return firstDeath != null && (dead || hasEarlierSource())
+                ? new DeadLetter(firstDeath.reason(), firstDeath.endpointName(), firstDeath.timeMillis(), firstDeath.deliveries())
                 : null;
     }
 }

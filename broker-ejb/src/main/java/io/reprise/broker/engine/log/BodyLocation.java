@@ -12,5 +12,5 @@ import org.jspecify.annotations.Nullable;
  */
 public record BodyLocation(@Nullable UploadRef upload, int offset, int length, int crc32c) {
     /** The location of a body that is not stored, because no endpoint or replay log needs it. */
-    public static final BodyLocation NOWHERE = new BodyLocation(null, 0, 0, 0);
+    public static final BodyLocation NOT_STORED = new BodyLocation(null, 0, 0, 0);
 }

@@ -8,12 +8,12 @@ public final class CommitBlock {
     private CommitBlock() {}
 
     /** Returns the first commit number of the block that contains {@code commitNo}. */
-    public static long firstWith(long commitNo) {
+    public static long blockStart(long commitNo) {
         return commitNo & -ENTRIES;
     }
 
     /** Returns the last commit number of the block that contains {@code commitNo}. */
-    public static long lastWith(long commitNo) {
-        return firstWith(commitNo) + ENTRIES - 1;
+    public static long blockEnd(long commitNo) {
+        return blockStart(commitNo) + ENTRIES - 1;
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 public sealed interface Effect {
 
     /** A new ownership epoch starts with this entry [LOG.md L7]. */
-    record Opened(long epoch) implements Effect {}
+    record EpochOpened(long epoch) implements Effect {}
 
     /**
      * Messages were removed from an endpoint's backlog.
@@ -29,10 +29,10 @@ public sealed interface Effect {
      *
      * @param delayedUntilMillis the earliest time of redelivery, in epoch milliseconds; 0 means immediately
      */
-    record Counted(long endpointId, int generation, long msgId, int attempts, long delayedUntilMillis)
+    record AttemptsCounted(long endpointId, int generation, long msgId, int attempts, long delayedUntilMillis)
             implements Effect {
         /** Creates an effect without a redelivery delay. */
-        public Counted(long endpointId, int generation, long msgId, int attempts) {
+        public AttemptsCounted(long endpointId, int generation, long msgId, int attempts) {
             this(endpointId, generation, msgId, attempts, 0);
         }
     }
@@ -96,7 +96,7 @@ public sealed interface Effect {
     record SessionChanged(SessionChange change) implements Effect {}
 
     /** A log repair corrected the byte count of a backlog by this signed amount. */
-    record Recounted(long endpointId, int generation, long addedBytes) implements Effect {}
+    record BytesCorrected(long endpointId, int generation, long addedBytes) implements Effect {}
 
     /** An endpoint was created. */
     record EndpointCreated(long endpointId) implements Effect {}
@@ -150,7 +150,7 @@ public sealed interface Effect {
      * @param expirationMillis the expiration time of each copy, in epoch milliseconds; 0 means never
      * @param sizeBytes their total size in the endpoint's quota
      */
-    record Fed(
+    record ReplayFed(
             long endpointId,
             int generation,
             long cursorMsgId,

@@ -4,18 +4,18 @@ import io.reprise.broker.engine.log.Effect.BranchDecided;
 import io.reprise.broker.engine.log.Effect.BranchForgotten;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.BranchResolved;
-import io.reprise.broker.engine.log.Effect.Counted;
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Delayed;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
-import io.reprise.broker.engine.log.Effect.Fed;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.Horizon;
-import io.reprise.broker.engine.log.Effect.Opened;
+import io.reprise.broker.engine.log.Effect.EpochOpened;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Quiesced;
-import io.reprise.broker.engine.log.Effect.Recounted;
+import io.reprise.broker.engine.log.Effect.BytesCorrected;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
@@ -78,7 +78,7 @@ public final class EntryCodec {
      * in effect.
      */
     public static byte[] openingHead(long epoch) {
-        return encode(new EntryHead(0, 0, 0, 0, List.of(), List.of(new Opened(epoch))));
+        return encode(new EntryHead(0, 0, 0, 0, List.of(), List.of(new EpochOpened(epoch))));
     }
 
     /** Returns the head of an empty entry, which only occupies a commit number [LOG.md L2]. */
@@ -164,7 +164,7 @@ public final class EntryCodec {
             out.writeByte(REMOVED).writeVarLong(removed.endpointId()).writeVarInt(removed.generation());
             out.writeByte(removed.reason().ordinal()).writeVarLong(removed.sizeBytes());
             writeIds(out, removed.msgIds());
-        } else if (effect instanceof Counted counted) {
+        } else if (effect instanceof AttemptsCounted counted) {
             writeCounted(out, counted);
         } else if (effect instanceof Presented presented) {
             out.writeByte(PRESENTED).writeVarLong(presented.endpointId()).writeVarInt(presented.generation());
@@ -193,7 +193,7 @@ public final class EntryCodec {
             out.writeByte(BRANCH_RESOLVED).writeBytes(HeuristicCodec.encode(resolved.outcome()));
         } else if (effect instanceof BranchForgotten forgotten) {
             writeBranch(out.writeByte(BRANCH_FORGOTTEN), forgotten.branch());
-        } else if (effect instanceof Recounted recounted) {
+        } else if (effect instanceof BytesCorrected recounted) {
             out.writeByte(RECOUNTED).writeVarLong(recounted.endpointId()).writeVarInt(recounted.generation());
             out.writeSigned(recounted.addedBytes());
         } else if (effect instanceof EndpointCreated created) {
@@ -207,7 +207,7 @@ public final class EntryCodec {
             out.writeVarLong(trimmed.trimmedCount()).writeVarLong(trimmed.trimmedBytes());
         } else if (effect instanceof ReplayStarted started) {
             ReplayCodec.write(out.writeByte(REPLAY_STARTED), started);
-        } else if (effect instanceof Fed fed) {
+        } else if (effect instanceof ReplayFed fed) {
             ReplayCodec.write(out.writeByte(FED), fed);
         } else if (effect instanceof ReplaySkipped skipped) {
             ReplayCodec.write(out.writeByte(REPLAY_SKIPPED), skipped);
@@ -215,7 +215,7 @@ public final class EntryCodec {
             ReplayCodec.write(out.writeByte(REPLAY_JOINED), joined);
         } else if (effect instanceof ReplayEnded ended) {
             ReplayCodec.write(out.writeByte(REPLAY_ENDED), ended);
-        } else if (effect instanceof Opened opened) {
+        } else if (effect instanceof EpochOpened opened) {
             out.writeByte(OPENED).writeVarLong(opened.epoch());
         } else {
             throw new AssertionError(effect);
@@ -225,11 +225,11 @@ public final class EntryCodec {
     private static Effect readEffect(WireReader in) {
         int tag = in.readByte();
         return switch (tag) {
-            case OPENED -> new Opened(in.readVarLong());
+            case OPENED -> new EpochOpened(in.readVarLong());
             case REMOVED -> readRemoved(in);
-            case COUNTED -> new Counted(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt());
+            case COUNTED -> new AttemptsCounted(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt());
             case COUNTED_AND_DELAYED ->
-                new Counted(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt(), in.readVarLong());
+                new AttemptsCounted(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt(), in.readVarLong());
             case PRESENTED -> new Presented(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt());
             case HORIZON -> readHorizon(in);
             case DELAYED -> new Delayed(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarLong());
@@ -241,7 +241,7 @@ public final class EntryCodec {
             case BRANCH_DECIDED -> new BranchDecided(readBranch(in), readBoolean(in));
             case BRANCH_RESOLVED -> new BranchResolved(HeuristicCodec.decode(in.readBytes()));
             case BRANCH_FORGOTTEN -> new BranchForgotten(readBranch(in));
-            case RECOUNTED -> new Recounted(in.readVarLong(), in.readVarInt(), in.readSigned());
+            case RECOUNTED -> new BytesCorrected(in.readVarLong(), in.readVarInt(), in.readSigned());
             case ENDPOINT_CREATED -> new EndpointCreated(in.readVarLong());
             case SESSION_CHANGED -> new Effect.SessionChanged(readSessionChange(in));
             case ENDPOINT_DELETED -> new EndpointDeleted(in.readVarLong());
@@ -255,7 +255,7 @@ public final class EntryCodec {
         };
     }
 
-    private static void writeCounted(WireWriter out, Counted counted) {
+    private static void writeCounted(WireWriter out, AttemptsCounted counted) {
         boolean delayed = counted.delayedUntilMillis() != 0;
         out.writeByte(delayed ? COUNTED_AND_DELAYED : COUNTED);
         out.writeVarLong(counted.endpointId()).writeVarInt(counted.generation());
@@ -363,10 +363,10 @@ public final class EntryCodec {
         return new BranchId((int) in.readSigned(), in.readBytes(), in.readBytes());
     }
 
-    static void writeIds(WireWriter out, long[] risingIds) {
-        out.writeVarInt(risingIds.length);
+    static void writeIds(WireWriter out, long[] ascendingIds) {
+        out.writeVarInt(ascendingIds.length);
         long previous = 0;
-        for (long id : risingIds) {
+        for (long id : ascendingIds) {
             out.writeVarLong(id - previous);
             previous = id;
         }

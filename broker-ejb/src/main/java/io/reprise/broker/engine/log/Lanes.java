@@ -33,7 +33,7 @@ public final class Lanes {
     }
 
     /** Returns the lane with its partition replaced. */
-    public static int ofPartition(int lane, int partition) {
+    public static int withPartition(int lane, int partition) {
         return lane & (1 << PARTITION_SHIFT) - 1 | partition << PARTITION_SHIFT;
     }
 

@@ -53,12 +53,12 @@ public record MessageSlot(
     }
 
     /** Returns a copy with the id that its entry assigns. */
-    public MessageSlot accepted(long id) {
+    public MessageSlot withMsgId(long id) {
         return with(id, subject, placements, body);
     }
 
     /** Returns a copy with a position on its subject. */
-    public MessageSlot onSubject(SubjectPosition position) {
+    public MessageSlot withPosition(SubjectPosition position) {
         return with(msgId, position, placements, body);
     }
 
@@ -87,7 +87,7 @@ public record MessageSlot(
      *
      * @param senderExpiration the publisher's expiration time on the target, in epoch milliseconds; 0 means never
      */
-    public MessageSlot moved(Placement target, long senderExpiration, Alias as) {
+    public MessageSlot movedTo(Placement target, long senderExpiration, Alias newAlias) {
         return new MessageSlot(
                 0,
                 topic,
@@ -99,11 +99,11 @@ public record MessageSlot(
                 senderExpiration,
                 subject,
                 List.of(target),
-                BodyLocation.NOWHERE,
+                BodyLocation.NOT_STORED,
                 dmqEligible,
                 deliveryTimeMillis,
                 direct,
-                as);
+                newAlias);
     }
 
     /** Returns the time to live set by the publisher, in milliseconds; 0 means unlimited. */

@@ -8,20 +8,20 @@ import io.reprise.broker.model.access.ClientIdentity;
  */
 public final class PublisherName {
     /** The prefix of every name that is not a plain publisher id. */
-    private static final String OF_A_USER = "\0";
+    private static final String USER_PREFIX = "\0";
 
     /** Cannot collide with a user-scoped name, whose second character is a digit. */
-    private static final String OF_A_CHANNEL = OF_A_USER + "x";
+    private static final String CHANNEL_PREFIX = USER_PREFIX + "x";
 
     private PublisherName() {}
 
     /** Returns the name under which a channel of one-phase commits is stored [LOG.md L25]. */
     public static String ofChannel(long channel) {
-        return OF_A_CHANNEL + Long.toHexString(channel);
+        return CHANNEL_PREFIX + Long.toHexString(channel);
     }
 
     public static boolean isChannel(String name) {
-        return name.startsWith(OF_A_CHANNEL);
+        return name.startsWith(CHANNEL_PREFIX);
     }
 
     /**
@@ -33,9 +33,9 @@ public final class PublisherName {
      * @return at most 300 characters
      */
     public static String of(String username, String publisherId) {
-        if (username.equals(ClientIdentity.DEFAULT_USERNAME) && !publisherId.startsWith(OF_A_USER)) {
+        if (username.equals(ClientIdentity.DEFAULT_USERNAME) && !publisherId.startsWith(USER_PREFIX)) {
             return publisherId;
         }
-        return OF_A_USER + username.length() + ":" + username + publisherId;
+        return USER_PREFIX + username.length() + ":" + username + publisherId;
     }
 }

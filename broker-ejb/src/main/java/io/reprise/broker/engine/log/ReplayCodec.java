@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.log;
 
-import io.reprise.broker.engine.log.Effect.Fed;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplaySkipped;
@@ -64,7 +64,7 @@ final class ReplayCodec {
                 in.readVarLong());
     }
 
-    static void write(WireWriter out, Fed fed) {
+    static void write(WireWriter out, ReplayFed fed) {
         int[] lanes = fed.lanes();
         boolean sameLane = lanes.length > 0 && Arrays.stream(lanes).allMatch(lane -> lane == lanes[0]);
         boolean expiring = Arrays.stream(fed.expirationMillis()).anyMatch(millis -> millis != 0);
@@ -86,7 +86,7 @@ final class ReplayCodec {
         }
     }
 
-    static Fed readFed(WireReader in) {
+    static ReplayFed readFed(WireReader in) {
         long endpointId = in.readVarLong();
         int generation = in.readVarInt();
         long cursorMsgId = in.readVarLong();
@@ -109,7 +109,7 @@ final class ReplayCodec {
         for (int i = 0; (flags & EXPIRING) != 0 && i < lanes.length; i++) {
             expirationMillis[i] = in.readVarLong();
         }
-        return new Fed(endpointId, generation, cursorMsgId, msgIds, lanes, expirationMillis, sizeBytes, timeMillis);
+        return new ReplayFed(endpointId, generation, cursorMsgId, msgIds, lanes, expirationMillis, sizeBytes, timeMillis);
     }
 
     static void write(WireWriter out, ReplayJoined joined) {

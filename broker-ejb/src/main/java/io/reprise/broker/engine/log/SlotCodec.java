@@ -20,7 +20,7 @@ final class SlotCodec {
     private static final int DELIVERY_TIME = 1 << 5;
     private static final int EPOCH = 1 << 6;
     private static final int DIRECT = 1 << 7;
-    private static final int KNOWN =
+    private static final int KNOWN_FLAGS =
             PERSISTENT | LOGGED | UPLOADED | NOT_ELIGIBLE | ALIAS | DELIVERY_TIME | EPOCH | DIRECT;
 
     /** The kinds of alias. */
@@ -31,7 +31,7 @@ final class SlotCodec {
     private static final int DEAD_WITH_FAILURE = 3;
 
     /** Added to the kind if the ids of earlier endpoints follow. */
-    private static final int EARLIER_HOMES = 1 << 2;
+    private static final int HAS_EARLIER_SOURCES = 1 << 2;
 
     private SlotCodec() {}
 
@@ -75,7 +75,7 @@ final class SlotCodec {
                 | (slot.subject().epoch() != 0 ? EPOCH : 0)
                 | (slot.direct() ? DIRECT : 0));
         out.writeString(slot.topic()).writeVarInt(slot.sizeBytes()).writeByte(slot.priority());
-        writeMoment(out, slot.senderExpirationMillis(), slot.spooledTimeMillis());
+        writeTime(out, slot.senderExpirationMillis(), slot.spooledTimeMillis());
         out.writeVarLong(slot.subject().seq());
         if (slot.subject().epoch() != 0) {
             out.writeSigned(slot.msgId() - slot.subject().epoch());
@@ -83,11 +83,11 @@ final class SlotCodec {
         out.writeVarInt(slot.placements().size());
         for (Placement placement : slot.placements()) {
             out.writeVarLong(placement.endpointId()).writeVarInt(placement.lane());
-            writeMoment(out, placement.expirationMillis(), slot.spooledTimeMillis());
+            writeTime(out, placement.expirationMillis(), slot.spooledTimeMillis());
         }
         writeBody(out, slot.body(), upload);
         if (slot.deliveryTimeMillis() != 0) {
-            writeMoment(out, slot.deliveryTimeMillis(), slot.spooledTimeMillis());
+            writeTime(out, slot.deliveryTimeMillis(), slot.spooledTimeMillis());
         }
         if (alias != null) {
             write(out, alias);
@@ -96,19 +96,19 @@ final class SlotCodec {
 
     private static MessageSlot read(WireReader in, long msgId, long spooledTimeMillis) {
         int flags = in.readByte();
-        if ((flags & ~KNOWN) != 0) {
+        if ((flags & ~KNOWN_FLAGS) != 0) {
             throw new MalformedWireException("message flags " + flags + " are unknown: written by a newer broker");
         }
         String topic = in.readString();
         int sizeBytes = in.readVarInt();
         int priority = in.readByte();
-        long senderExpirationMillis = readMoment(in, spooledTimeMillis);
+        long senderExpirationMillis = readTime(in, spooledTimeMillis);
         long subjectSeq = in.readVarLong();
         SubjectPosition subject = subject((flags & EPOCH) != 0 ? msgId - in.readSigned() : 0, subjectSeq);
         int count = in.readCount();
         List<Placement> placements = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            placements.add(new Placement(in.readVarLong(), in.readVarInt(), readMoment(in, spooledTimeMillis)));
+            placements.add(new Placement(in.readVarLong(), in.readVarInt(), readTime(in, spooledTimeMillis)));
         }
         return new MessageSlot(
                 msgId,
@@ -123,7 +123,7 @@ final class SlotCodec {
                 placements,
                 readBody(in, (flags & UPLOADED) != 0),
                 (flags & NOT_ELIGIBLE) == 0,
-                (flags & DELIVERY_TIME) != 0 ? readMoment(in, spooledTimeMillis) : 0,
+                (flags & DELIVERY_TIME) != 0 ? readTime(in, spooledTimeMillis) : 0,
                 (flags & DIRECT) != 0,
                 (flags & ALIAS) != 0 ? readAlias(in) : null);
     }
@@ -136,22 +136,22 @@ final class SlotCodec {
     }
 
     private static void write(WireWriter out, Alias alias) {
-        Death first = alias.first();
+        DeadLetterEvent firstDeath = alias.firstDeath();
         DeliveryFailure failure = alias.dead() ? alias.failure() : null;
-        int dead = failure == null ? DEAD : DEAD_WITH_FAILURE;
-        int kind = first == null ? COPY : alias.dead() ? dead : RETRIED;
-        List<Long> earlier = alias.earlierHomes();
-        out.writeVarLong(alias.rootMsgId()).writeByte(kind | (earlier.isEmpty() ? 0 : EARLIER_HOMES));
-        if (!earlier.isEmpty()) {
-            out.writeVarInt(earlier.size());
-            earlier.forEach(out::writeVarLong);
+        int deadKind = failure == null ? DEAD : DEAD_WITH_FAILURE;
+        int kind = firstDeath == null ? COPY : alias.dead() ? deadKind : RETRIED;
+        List<Long> earlierSourceIds = alias.earlierSourceIds();
+        out.writeVarLong(alias.rootMsgId()).writeByte(kind | (earlierSourceIds.isEmpty() ? 0 : HAS_EARLIER_SOURCES));
+        if (!earlierSourceIds.isEmpty()) {
+            out.writeVarInt(earlierSourceIds.size());
+            earlierSourceIds.forEach(out::writeVarLong);
         }
-        out.writeVarLong(alias.home()).writeString(alias.homeName());
-        if (first == null) {
+        out.writeVarLong(alias.sourceId()).writeString(alias.sourceName());
+        if (firstDeath == null) {
             return;
         }
-        out.writeByte(first.reason().ordinal()).writeString(first.endpointName());
-        out.writeVarLong(first.timeMillis()).writeVarInt(first.deliveries());
+        out.writeByte(firstDeath.reason().ordinal()).writeString(firstDeath.endpointName());
+        out.writeVarLong(firstDeath.timeMillis()).writeVarInt(firstDeath.deliveries());
         if (failure != null) {
             out.writeString(failure.exceptionClass()).writeString(failure.message());
         }
@@ -160,26 +160,26 @@ final class SlotCodec {
     private static Alias readAlias(WireReader in) {
         long rootMsgId = in.readVarLong();
         int flags = in.readByte();
-        int kind = flags & ~EARLIER_HOMES;
-        List<Long> earlier = new ArrayList<>(0);
+        int kind = flags & ~HAS_EARLIER_SOURCES;
+        List<Long> earlierSourceIds = new ArrayList<>(0);
         for (int left = kind == flags ? 0 : in.readCount(); left > 0; left--) {
-            earlier.add(in.readVarLong());
+            earlierSourceIds.add(in.readVarLong());
         }
-        long home = in.readVarLong();
-        String homeName = in.readString();
+        long sourceId = in.readVarLong();
+        String sourceName = in.readString();
         if (kind == COPY) {
-            return new Alias(rootMsgId, false, home, homeName, null);
+            return new Alias(rootMsgId, false, sourceId, sourceName, null);
         }
         int reason = in.readByte();
         DeathReason[] reasons = DeathReason.values();
         if (reason >= reasons.length) {
             throw new MalformedWireException("death reason " + reason + ", allowed 0-" + (reasons.length - 1));
         }
-        Death first = new Death(reasons[reason], in.readString(), in.readVarLong(), in.readVarInt());
+        DeadLetterEvent firstDeath = new DeadLetterEvent(reasons[reason], in.readString(), in.readVarLong(), in.readVarInt());
         DeliveryFailure failure =
                 kind == DEAD_WITH_FAILURE ? new DeliveryFailure(in.readString(), in.readString()) : null;
         return new Alias(
-                rootMsgId, kind == DEAD || failure != null, home, homeName, first, failure, List.copyOf(earlier));
+                rootMsgId, kind == DEAD || failure != null, sourceId, sourceName, firstDeath, failure, List.copyOf(earlierSourceIds));
     }
 
     private static void writeBody(WireWriter out, BodyLocation body, @Nullable UploadRef upload) {
@@ -198,16 +198,16 @@ final class SlotCodec {
      * Writes a time relative to a base. 0 means never; any other time is the zigzag-encoded difference plus one, so
      * that it cannot be 0.
      */
-    private static void writeMoment(WireWriter out, long momentMillis, long baseMillis) {
-        if (momentMillis == 0) {
+    private static void writeTime(WireWriter out, long instantMillis, long baseMillis) {
+        if (instantMillis == 0) {
             out.writeVarLong(0);
             return;
         }
-        long distance = momentMillis - baseMillis;
+        long distance = instantMillis - baseMillis;
         out.writeVarLong(((distance << 1) ^ (distance >> 63)) + 1);
     }
 
-    private static long readMoment(WireReader in, long baseMillis) {
+    private static long readTime(WireReader in, long baseMillis) {
         long raw = in.readVarLong();
         if (raw == 0) {
             return 0;

@@ -7,26 +7,26 @@ import java.util.function.LongConsumer;
  * An immutable set of endpoint ids in ascending order. A change returns a new set, or the same instance if nothing
  * changed.
  */
-public sealed interface EndpointIds permits FewIds, ManyIds {
+public sealed interface EndpointIds permits ArrayIds, ChunkedIds {
     /**
      * Returns the empty set. This is not a constant, because the interface and its implementation could then deadlock
      * during class initialisation.
      */
     static EndpointIds none() {
-        return FewIds.NONE;
+        return ArrayIds.NONE;
     }
 
     /** Returns the set of these ids, which may be unsorted and contain duplicates. */
     static EndpointIds of(long... ids) {
         long[] sorted = ids.clone();
-        return ofDistinct(sorted, FewIds.sortDistinct(sorted, sorted.length));
+        return ofDistinct(sorted, ArrayIds.sortDistinct(sorted, sorted.length));
     }
 
     /** Returns the set of the first {@code size} ids, which must be strictly ascending. */
     static EndpointIds ofDistinct(long[] ascending, int size) {
         return size == 0
-                ? FewIds.NONE
-                : new FewIds(size == ascending.length ? ascending : Arrays.copyOf(ascending, size));
+                ? ArrayIds.NONE
+                : new ArrayIds(size == ascending.length ? ascending : Arrays.copyOf(ascending, size));
     }
 
     int size();

@@ -16,10 +16,10 @@ sealed interface FilterLevel {
     record Any() implements FilterLevel {}
 
     /** Matches one or more levels, written {@code >} as the last level. */
-    record Further() implements FilterLevel {}
+    record MultiLevel() implements FilterLevel {}
 
     FilterLevel ANY = new Any();
-    FilterLevel FURTHER = new Further();
+    FilterLevel MULTI_LEVEL = new MultiLevel();
 
     /** Parses a filter into levels. Only the last can be a {@link MultiLevel}. */
     static List<FilterLevel> of(TopicFilter filter) {
@@ -27,15 +27,15 @@ sealed interface FilterLevel {
         List<FilterLevel> levels = new ArrayList<>();
         int from = 0;
         for (int to = pattern.indexOf('/'); to >= 0; to = pattern.indexOf('/', from)) {
-            levels.add(inner(pattern.substring(from, to)));
+            levels.add(parseLevel(pattern.substring(from, to)));
             from = to + 1;
         }
         String last = pattern.substring(from);
-        levels.add(last.equals(">") ? FURTHER : inner(last));
+        levels.add(last.equals(">") ? MULTI_LEVEL : parseLevel(last));
         return levels;
     }
 
-    private static FilterLevel inner(String level) {
+    private static FilterLevel parseLevel(String level) {
         if (level.equals("*")) {
             return ANY;
         }

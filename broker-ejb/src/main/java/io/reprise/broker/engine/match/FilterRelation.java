@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.match;
 
 import io.reprise.broker.engine.match.FilterLevel.Any;
-import io.reprise.broker.engine.match.FilterLevel.Further;
+import io.reprise.broker.engine.match.FilterLevel.MultiLevel;
 import io.reprise.broker.engine.match.FilterLevel.Literal;
 import io.reprise.broker.engine.match.FilterLevel.Prefix;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -19,14 +19,14 @@ public final class FilterRelation {
     public static boolean covers(TopicFilter whole, TopicFilter part) {
         List<FilterLevel> wide = FilterLevel.of(whole);
         List<FilterLevel> narrow = FilterLevel.of(part);
-        if (isBarred(wide, narrow)) {
+        if (excludesReservedPrefix(wide, narrow)) {
             return false;
         }
         for (int level = 0; level < wide.size(); level++) {
             if (level == narrow.size()) {
                 return false;
             }
-            if (wide.get(level) instanceof Further) {
+            if (wide.get(level) instanceof MultiLevel) {
                 return true;
             }
             if (!covers(wide.get(level), narrow.get(level))) {
@@ -37,7 +37,7 @@ public final class FilterRelation {
     }
 
     private static boolean covers(FilterLevel wide, FilterLevel narrow) {
-        if (narrow instanceof Further) {
+        if (narrow instanceof MultiLevel) {
             return false;
         }
         if (wide instanceof Prefix prefix) {
@@ -48,14 +48,14 @@ public final class FilterRelation {
     }
 
     /** Returns whether at least one topic matches both filters. */
-    public static boolean meet(TopicFilter one, TopicFilter other) {
-        List<FilterLevel> a = FilterLevel.of(one);
-        List<FilterLevel> b = FilterLevel.of(other);
-        if (isBarred(a, b) || isBarred(b, a)) {
+    public static boolean overlap(TopicFilter left, TopicFilter right) {
+        List<FilterLevel> a = FilterLevel.of(left);
+        List<FilterLevel> b = FilterLevel.of(right);
+        if (excludesReservedPrefix(a, b) || excludesReservedPrefix(b, a)) {
             return false;
         }
         for (int level = 0; level < a.size() && level < b.size(); level++) {
-            if (a.get(level) instanceof Further || b.get(level) instanceof Further) {
+            if (a.get(level) instanceof MultiLevel || b.get(level) instanceof MultiLevel) {
                 return true;
             }
             if (!covers(a.get(level), b.get(level)) && !covers(b.get(level), a.get(level))) {
@@ -69,12 +69,12 @@ public final class FilterRelation {
      * Returns whether {@code wild} starts with a wildcard that cannot match the reserved prefix with which {@code
      * named} starts.
      */
-    private static boolean isBarred(List<FilterLevel> wild, List<FilterLevel> named) {
+    private static boolean excludesReservedPrefix(List<FilterLevel> wild, List<FilterLevel> named) {
         FilterLevel first = wild.get(0);
         FilterLevel other = named.get(0);
         String text =
                 other instanceof Literal literal ? literal.text() : other instanceof Prefix prefix ? prefix.text() : "";
-        boolean any = first instanceof Any || first instanceof Further;
+        boolean any = first instanceof Any || first instanceof MultiLevel;
         boolean wildcard = any || first instanceof Prefix;
         return wildcard && text.startsWith(TopicName.RESERVED_PREFIX) || any && text.startsWith("$");
     }

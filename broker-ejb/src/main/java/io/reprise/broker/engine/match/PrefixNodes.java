@@ -56,10 +56,10 @@ final class PrefixNodes {
         }
         int index = Arrays.binarySearch(lengths, node.key.length());
         if (index >= 0) {
-            return new PrefixNodes(grown, lengths, counted(index, 1));
+            return new PrefixNodes(grown, lengths, adjustedCounts(index, 1));
         }
-        int place = -index - 1;
-        return new PrefixNodes(grown, inserted(lengths, place, node.key.length()), inserted(counts, place, 1));
+        int insertAt = -index - 1;
+        return new PrefixNodes(grown, inserted(lengths, insertAt, node.key.length()), inserted(counts, insertAt, 1));
     }
 
     /** Returns a copy without the child for this prefix, which must exist. */
@@ -67,12 +67,12 @@ final class PrefixNodes {
         TextMap<TrieNode> shrunk = byText.without(prefix);
         int index = Arrays.binarySearch(lengths, prefix.length());
         if (counts[index] > 1) {
-            return new PrefixNodes(shrunk, lengths, counted(index, -1));
+            return new PrefixNodes(shrunk, lengths, adjustedCounts(index, -1));
         }
         return lengths.length == 1 ? NONE : new PrefixNodes(shrunk, removed(lengths, index), removed(counts, index));
     }
 
-    private int[] counted(int index, int difference) {
+    private int[] adjustedCounts(int index, int difference) {
         int[] copy = counts.clone();
         copy[index] += difference;
         return copy;

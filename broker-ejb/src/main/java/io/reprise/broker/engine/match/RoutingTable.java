@@ -127,12 +127,12 @@ public final class RoutingTable {
      * @throws BrokerException {@code SUBSCRIPTION_LIMIT}
      */
     public void requireRoomFor(int moreSubscriptions) {
-        long wanted = (long) subscriptionCount() + moreSubscriptions;
-        if (wanted > maxSubscriptions) {
+        long total = (long) subscriptionCount() + moreSubscriptions;
+        if (total > maxSubscriptions) {
             throw BrokerException.refused(
                     ErrorCode.SUBSCRIPTION_LIMIT,
                     "subscriptions of the VPN",
-                    wanted + " with the " + moreSubscriptions + " to be added",
+                    total + " with the " + moreSubscriptions + " to be added",
                     "at most " + maxSubscriptions);
         }
     }

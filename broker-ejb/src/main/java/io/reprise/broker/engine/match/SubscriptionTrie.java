@@ -33,18 +33,18 @@ public final class SubscriptionTrie {
 
     /** Returns a trie with the subscription added, or this trie if it already exists. */
     public SubscriptionTrie with(long endpointId, TopicFilter filter) {
-        return changed(filter, ids -> ids.with(endpointId), 1);
+        return update(filter, ids -> ids.with(endpointId), 1);
     }
 
     /** Returns a trie with the subscription removed, or this trie if it does not exist. */
     public SubscriptionTrie without(long endpointId, TopicFilter filter) {
-        return changed(filter, ids -> ids.without(endpointId), -1);
+        return update(filter, ids -> ids.without(endpointId), -1);
     }
 
-    private SubscriptionTrie changed(TopicFilter filter, UnaryOperator<EndpointIds> change, int difference) {
+    private SubscriptionTrie update(TopicFilter filter, UnaryOperator<EndpointIds> change, int difference) {
         List<FilterLevel> levels = FilterLevel.of(filter);
         TrieNode before = filter.isException() ? exceptions : inclusions;
-        TrieNode after = before.changed(levels, 0, change);
+        TrieNode after = before.update(levels, 0, change);
         if (after == before) {
             return this;
         }
@@ -55,20 +55,20 @@ public final class SubscriptionTrie {
 
     /** Returns the endpoints whose subscriptions match the topic, without duplicates. */
     public EndpointIds match(TopicName topic) {
-        EndpointIds included = new TrieWalk(topic.text()).from(inclusions);
+        EndpointIds included = new TrieWalk(topic.text()).search(inclusions);
         if (included.isEmpty() || exceptions.isEmpty()) {
             return included;
         }
-        return without(included, new TrieWalk(topic.text()).from(exceptions));
+        return without(included, new TrieWalk(topic.text()).search(exceptions));
     }
 
     /** Matches an already validated topic against the inclusions only, for subscribers that have no exceptions. */
-    public EndpointIds included(String topic) {
-        return new TrieWalk(topic).from(inclusions);
+    public EndpointIds matchInclusions(String topic) {
+        return new TrieWalk(topic).search(inclusions);
     }
 
     /** Returns whether both trees are free of nodes. */
-    boolean holdsNothing() {
+    boolean hasNoNodes() {
         return inclusions.isEmpty() && exceptions.isEmpty();
     }
 

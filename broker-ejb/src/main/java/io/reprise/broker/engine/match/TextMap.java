@@ -41,7 +41,7 @@ final class TextMap<E extends TextMap.Entry> {
         int bits = LevelHash.spread(hash);
         Slot slot = root;
         while (slot instanceof Branch branch) {
-            slot = branch.at(bits);
+            slot = branch.child(bits);
             bits >>>= BITS_PER_BRANCH;
         }
         Entry entry = slot instanceof Collision collision ? collision.find(text, from, to) : (Entry) slot;
@@ -65,7 +65,7 @@ final class TextMap<E extends TextMap.Entry> {
 
     private static Slot with(Slot slot, Entry entry, int bits, int depth) {
         if (slot instanceof Branch branch) {
-            Slot child = branch.at(bits >>> depth);
+            Slot child = branch.child(bits >>> depth);
             return branch.put(
                     bits >>> depth, child == null ? entry : with(child, entry, bits, depth + BITS_PER_BRANCH));
         }
@@ -73,21 +73,21 @@ final class TextMap<E extends TextMap.Entry> {
             return collision.with(entry);
         }
         Entry present = (Entry) slot;
-        return present.key.equals(entry.key) ? entry : apart(present, entry, bits, depth);
+        return present.key.equals(entry.key) ? entry : split(present, entry, bits, depth);
     }
 
     /** Creates branches down to the level where two entries' hashes differ, or a collision node if they are equal. */
-    private static Slot apart(Entry one, Entry other, int bits, int depth) {
+    private static Slot split(Entry first, Entry second, int bits, int depth) {
         if (depth >= HASH_BITS) {
-            return new Collision(new Entry[] {one, other});
+            return new Collision(new Entry[] {first, second});
         }
-        Branch branch = new Branch(0, new Slot[0]).put(one.bits() >>> depth, one);
-        return with(branch, other, bits, depth);
+        Branch branch = new Branch(0, new Slot[0]).put(first.bits() >>> depth, first);
+        return with(branch, second, bits, depth);
     }
 
     private static @Nullable Slot without(Slot slot, String key, int bits, int depth) {
         if (slot instanceof Branch branch) {
-            Slot child = branch.at(bits >>> depth);
+            Slot child = branch.child(bits >>> depth);
             return child == null
                     ? slot
                     : branch.replace(bits >>> depth, child, without(child, key, bits, depth + BITS_PER_BRANCH));
@@ -120,33 +120,33 @@ final class TextMap<E extends TextMap.Entry> {
 
     /** Up to 32 children, selected by five bits of the hash. Only the children that exist take space. */
     private static final class Branch implements Slot {
-        private final int used;
+        private final int bitmap;
         private final Slot[] slots;
 
-        Branch(int used, Slot[] slots) {
-            this.used = used;
+        Branch(int bitmap, Slot[] slots) {
+            this.bitmap = bitmap;
             this.slots = slots;
         }
 
         @Nullable
-        Slot at(int bits) {
+        Slot child(int bits) {
             int bit = bit(bits);
-            return (used & bit) == 0 ? null : slots[index(bit)];
+            return (bitmap & bit) == 0 ? null : slots[index(bit)];
         }
 
         Branch put(int bits, Slot slot) {
             int bit = bit(bits);
             int index = index(bit);
-            if ((used & bit) != 0) {
+            if ((bitmap & bit) != 0) {
                 Slot[] copy = slots.clone();
                 copy[index] = slot;
-                return new Branch(used, copy);
+                return new Branch(bitmap, copy);
             }
             Slot[] copy = new Slot[slots.length + 1];
             System.arraycopy(slots, 0, copy, 0, index);
             copy[index] = slot;
             System.arraycopy(slots, index, copy, index + 1, slots.length - index);
-            return new Branch(used | bit, copy);
+            return new Branch(bitmap | bit, copy);
         }
 
         /**
@@ -175,11 +175,11 @@ final class TextMap<E extends TextMap.Entry> {
             Slot[] copy = new Slot[slots.length - 1];
             System.arraycopy(slots, 0, copy, 0, index);
             System.arraycopy(slots, index + 1, copy, index, copy.length - index);
-            return new Branch(used & ~bit, copy);
+            return new Branch(bitmap & ~bit, copy);
         }
 
         private int index(int bit) {
-            return Integer.bitCount(used & (bit - 1));
+            return Integer.bitCount(bitmap & (bit - 1));
         }
 
         private static int bit(int bits) {

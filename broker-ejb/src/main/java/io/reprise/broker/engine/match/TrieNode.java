@@ -16,24 +16,24 @@ final class TrieNode extends TextMap.Entry {
     final @Nullable TrieNode any;
 
     /** The endpoints whose filters end at this node. */
-    final EndpointIds here;
+    final EndpointIds exactIds;
 
     /** The endpoints whose filters end with {@code />} after this node. */
-    final EndpointIds further;
+    final EndpointIds multiLevelIds;
 
     private TrieNode(
             String key,
             TextMap<TrieNode> literals,
             PrefixNodes prefixes,
             @Nullable TrieNode any,
-            EndpointIds here,
-            EndpointIds further) {
+            EndpointIds exactIds,
+            EndpointIds multiLevelIds) {
         super(key);
         this.literals = literals;
         this.prefixes = prefixes;
         this.any = any;
-        this.here = here;
-        this.further = further;
+        this.exactIds = exactIds;
+        this.multiLevelIds = multiLevelIds;
     }
 
     static TrieNode empty(String key) {
@@ -41,7 +41,7 @@ final class TrieNode extends TextMap.Entry {
     }
 
     boolean isEmpty() {
-        return here.isEmpty() && further.isEmpty() && any == null && literals.isEmpty() && prefixes.isEmpty();
+        return exactIds.isEmpty() && multiLevelIds.isEmpty() && any == null && literals.isEmpty() && prefixes.isEmpty();
     }
 
     /**
@@ -51,54 +51,54 @@ final class TrieNode extends TextMap.Entry {
      * @param levels the filter's levels
      * @param depth the number of levels that lead to this node
      */
-    TrieNode changed(List<FilterLevel> levels, int depth, UnaryOperator<EndpointIds> change) {
+    TrieNode update(List<FilterLevel> levels, int depth, UnaryOperator<EndpointIds> change) {
         if (depth == levels.size()) {
-            EndpointIds ids = change.apply(here);
-            return ids == here ? this : new TrieNode(key, literals, prefixes, any, ids, further);
+            EndpointIds ids = change.apply(exactIds);
+            return ids == exactIds ? this : new TrieNode(key, literals, prefixes, any, ids, multiLevelIds);
         }
         FilterLevel level = levels.get(depth);
         if (level instanceof FilterLevel.Literal literal) {
-            return changedLiteral(literal.text(), levels, depth, change);
+            return updateLiteral(literal.text(), levels, depth, change);
         }
         if (level instanceof FilterLevel.Prefix prefix) {
-            return changedPrefix(prefix.text(), levels, depth, change);
+            return updatePrefix(prefix.text(), levels, depth, change);
         }
         if (level instanceof FilterLevel.Any) {
-            return changedAny(levels, depth, change);
+            return updateAny(levels, depth, change);
         }
-        EndpointIds ids = change.apply(further);
-        return ids == further ? this : new TrieNode(key, literals, prefixes, any, here, ids);
+        EndpointIds ids = change.apply(multiLevelIds);
+        return ids == multiLevelIds ? this : new TrieNode(key, literals, prefixes, any, exactIds, ids);
     }
 
-    private TrieNode changedLiteral(
+    private TrieNode updateLiteral(
             String text, List<FilterLevel> levels, int depth, UnaryOperator<EndpointIds> change) {
         TrieNode child = orEmpty(literals.find(text, 0, text.length()), text);
-        TrieNode changed = child.changed(levels, depth + 1, change);
+        TrieNode changed = child.update(levels, depth + 1, change);
         if (changed == child) {
             return this;
         }
         TextMap<TrieNode> children = changed.isEmpty() ? literals.without(text) : literals.with(changed);
-        return new TrieNode(key, children, prefixes, any, here, further);
+        return new TrieNode(key, children, prefixes, any, exactIds, multiLevelIds);
     }
 
-    private TrieNode changedPrefix(
+    private TrieNode updatePrefix(
             String text, List<FilterLevel> levels, int depth, UnaryOperator<EndpointIds> change) {
         TrieNode child = orEmpty(prefixes.get(text), text);
-        TrieNode changed = child.changed(levels, depth + 1, change);
+        TrieNode changed = child.update(levels, depth + 1, change);
         if (changed == child) {
             return this;
         }
         PrefixNodes children = changed.isEmpty() ? prefixes.without(text) : prefixes.with(changed);
-        return new TrieNode(key, literals, children, any, here, further);
+        return new TrieNode(key, literals, children, any, exactIds, multiLevelIds);
     }
 
-    private TrieNode changedAny(List<FilterLevel> levels, int depth, UnaryOperator<EndpointIds> change) {
+    private TrieNode updateAny(List<FilterLevel> levels, int depth, UnaryOperator<EndpointIds> change) {
         TrieNode child = orEmpty(any, "*");
-        TrieNode changed = child.changed(levels, depth + 1, change);
+        TrieNode changed = child.update(levels, depth + 1, change);
         if (changed == child) {
             return this;
         }
-        return new TrieNode(key, literals, prefixes, changed.isEmpty() ? null : changed, here, further);
+        return new TrieNode(key, literals, prefixes, changed.isEmpty() ? null : changed, exactIds, multiLevelIds);
     }
 
     private static TrieNode orEmpty(@Nullable TrieNode node, String key) {

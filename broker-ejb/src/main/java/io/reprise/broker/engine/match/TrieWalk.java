@@ -14,7 +14,7 @@ final class TrieWalk {
     }
 
     /** Returns the ids whose filters match, without duplicates. */
-    EndpointIds from(TrieNode root) {
+    EndpointIds search(TrieNode root) {
         enterFirstLevel(root);
         return switch (size) {
             case 0 -> EndpointIds.none();
@@ -25,14 +25,14 @@ final class TrieWalk {
 
     /** Wildcards in the first level have special rules for topics that start with {@code #P2P} or {@code $}. */
     private void enterFirstLevel(TrieNode root) {
-        boolean wildcards = !topic.startsWith("#P2P");
-        boolean alone = wildcards && !topic.startsWith("$");
+        boolean allowsPrefixWildcard = !topic.startsWith("#P2P");
+        boolean allowsBareWildcard = allowsPrefixWildcard && !topic.startsWith("$");
         int to = levelEnd(0);
-        if (alone) {
-            gather(root.further);
+        if (allowsBareWildcard) {
+            gather(root.multiLevelIds);
             step(root.any, to);
         }
-        if (wildcards) {
+        if (allowsPrefixWildcard) {
             stepPrefixes(root.prefixes, 0, to);
         }
         step(root.literals.find(topic, 0, to), to);
@@ -40,7 +40,7 @@ final class TrieWalk {
 
     private void enter(TrieNode node, int from) {
         int to = levelEnd(from);
-        gather(node.further);
+        gather(node.multiLevelIds);
         step(node.any, to);
         stepPrefixes(node.prefixes, from, to);
         step(node.literals.find(topic, from, to), to);
@@ -52,7 +52,7 @@ final class TrieWalk {
             return;
         }
         if (to == topic.length()) {
-            gather(child.here);
+            gather(child.exactIds);
         } else {
             enter(child, to + 1);
         }
@@ -60,16 +60,16 @@ final class TrieWalk {
 
     private void stepPrefixes(PrefixNodes prefixes, int from, int to) {
         int hash = LevelHash.EMPTY;
-        int at = from;
+        int position = from;
         for (int i = 0; i < prefixes.lengthCount(); i++) {
             int length = prefixes.length(i);
             if (length > to - from) {
                 return;
             }
-            while (at < from + length) {
-                hash = LevelHash.next(hash, topic.charAt(at++));
+            while (position < from + length) {
+                hash = LevelHash.next(hash, topic.charAt(position++));
             }
-            step(prefixes.find(topic, from, at, hash), to);
+            step(prefixes.find(topic, from, position, hash), to);
         }
     }
 
@@ -94,11 +94,11 @@ final class TrieWalk {
             total += found[i].size();
         }
         long[] ids = new long[total];
-        int at = 0;
+        int position = 0;
         for (int i = 0; i < size; i++) {
-            found[i].copyTo(ids, at);
-            at += found[i].size();
+            found[i].copyTo(ids, position);
+            position += found[i].size();
         }
-        return EndpointIds.ofDistinct(ids, FewIds.sortDistinct(ids, total));
+        return EndpointIds.ofDistinct(ids, ArrayIds.sortDistinct(ids, total));
     }
 }

@@ -6,7 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.VpnEpoch;
-import io.reprise.broker.engine.state.EndpointFigures;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.Statistic;
 import java.util.ArrayList;
@@ -29,18 +29,18 @@ public record EndpointSeries(List<Sample> samples, int omitted) {
             int consumers,
             long deadLettered) {}
 
-    private record Candidate(EndpointConfig config, EndpointDispatch dispatch, EndpointFigures figures) {}
+    private record Candidate(EndpointConfig config, EndpointDispatch dispatch, EndpointSummary stats) {}
 
     public static EndpointSeries of(VpnEpoch epoch) {
         List<Candidate> candidates = new ArrayList<>();
         for (EndpointConfig config : epoch.core().directory().all()) {
             EndpointDispatch dispatch = epoch.core().dispatch().endpoint(config.id());
             if (dispatch != null && !config.isTemporary()) {
-                candidates.add(new Candidate(config, dispatch, dispatch.durable()));
+                candidates.add(new Candidate(config, dispatch, dispatch.storedSummary()));
             }
         }
         List<Sample> samples = candidates.stream()
-                .sorted(Comparator.<Candidate>comparingLong(each -> -each.figures.messages())
+                .sorted(Comparator.<Candidate>comparingLong(each -> -each.stats.messages())
                         .thenComparingLong(each -> each.config.id()))
                 .limit(MAX_ENDPOINTS)
                 .map(each -> sample(each, epoch))
@@ -58,10 +58,10 @@ public record EndpointSeries(List<Sample> samples, int omitted) {
         return new Sample(
                 endpoint.config.kind(),
                 endpoint.config.name(),
-                endpoint.figures.messages(),
-                endpoint.figures.sizeBytes(),
+                endpoint.stats.messages(),
+                endpoint.stats.sizeBytes(),
                 ageSeconds,
-                endpoint.dispatch.figures().flows(),
+                endpoint.dispatch.metrics().flows(),
                 endpoint.dispatch.traffic().get(Statistic.DEAD_LETTERED_MSGS));
     }
 

@@ -6,7 +6,7 @@ import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.reprise.broker.engine.commit.CommitListener;
-import io.reprise.broker.engine.state.StorageFigures;
+import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.management.AlarmCode;
@@ -39,27 +39,27 @@ import java.util.function.ToLongFunction;
 public final class EngineMetrics {
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final VpnHistograms histograms = new VpnHistograms(registry);
-    private final List<OneLook<?>> looks = new CopyOnWriteArrayList<>();
-    private final Object scraping = new Object();
+    private final List<ScrapeCache<?>> caches = new CopyOnWriteArrayList<>();
+    private final Object scrapeLock = new Object();
 
     /** Supplies a value for each VPN during a scrape. */
     public interface Source<T> {
-        void forEach(BiConsumer<String, T> each);
+        void forEach(BiConsumer<String, T> action);
     }
 
-    private <T> Source<T> once(Source<T> source) {
-        OneLook<T> look = new OneLook<>(source);
-        looks.add(look);
-        return look;
+    private <T> Source<T> cachePerScrape(Source<T> source) {
+        ScrapeCache<T> cached = new ScrapeCache<>(source);
+        caches.add(cached);
+        return cached;
     }
 
     /** Registers the metrics that come from each VPN's statistics. */
-    public void readFrom(Source<VpnStatistics> source) {
-        ServedFigures.register(this, once(source));
+    public void registerVpnStatistics(Source<VpnStatistics> source) {
+        VpnMetrics.register(this, cachePerScrape(source));
     }
 
     /** Registers the counter of rejected publishes by reason. */
-    public void rejectionsFrom(Source<Map<ErrorCode, Long>> source) {
+    public void registerRejections(Source<Map<ErrorCode, Long>> source) {
         CounterWithCallback.builder()
                 .name("reprise_messages_rejected_by_reason_total")
                 .help("Rejected sends by error code; see docs/errors.md. A code appears once it has occurred.")
@@ -70,23 +70,23 @@ public final class EngineMetrics {
     }
 
     /** Registers the per-endpoint metrics. */
-    public void endpointsFrom(Source<EndpointSeries> source) {
-        Source<EndpointSeries> look = once(source);
-        EndpointSeries.register(registry, look);
+    public void registerEndpoints(Source<EndpointSeries> source) {
+        Source<EndpointSeries> cached = cachePerScrape(source);
+        EndpointSeries.register(registry, cached);
         gauge(
-                look,
+                cached,
                 "reprise_endpoints_omitted",
                 "Durable endpoints beyond the limit of per-endpoint series.",
                 EndpointSeries::omitted);
     }
 
     /** Registers the metrics of the memory budget and of failed threads. */
-    public void memoryFrom(MemoryBudget budget, ThreadFailures failures) {
+    public void registerMemory(MemoryBudget budget, ThreadFailures failures) {
         new MemoryMetrics(registry, budget).register(failures);
     }
 
     /** Registers InnoDB's history list length, which shows how far its purge is behind. */
-    public void databaseHistory(LongSupplier length) {
+    public void registerDatabaseHistory(LongSupplier length) {
         GaugeWithCallback.builder()
                 .name("reprise_database_history_records")
                 .help("InnoDB's history list length at the last check.")
@@ -95,28 +95,28 @@ public final class EngineMetrics {
     }
 
     /** Registers the replay log metrics. */
-    public void replayLogsFrom(Source<ReplayLogFigures> source) {
-        ReplayLogFigures.register(this, once(source));
+    public void registerReplayLogs(Source<ReplayLogMetrics> source) {
+        ReplayLogMetrics.register(this, cachePerScrape(source));
     }
 
     /** Registers the bytes that each served VPN stores and needs. */
-    public void storageFrom(Source<StorageFigures> source) {
-        Source<StorageFigures> look = once(source);
+    public void registerStorage(Source<StorageUsage> source) {
+        Source<StorageUsage> cached = cachePerScrape(source);
         gauge(
-                look,
+                cached,
                 "reprise_storage_stored_bytes",
                 "Log entries and large bodies in the database.",
-                StorageFigures::storedBytes);
+                StorageUsage::storedBytes);
         gauge(
-                look,
+                cached,
                 "reprise_storage_needed_bytes",
                 "The part of the stored bytes that is still needed, as last measured.",
-                StorageFigures::neededBytes);
+                StorageUsage::neededBytes);
     }
 
     /** Registers the metrics of live delivery. */
-    public void liveFrom(Source<LiveStatistics> source) {
-        LiveFigures.register(this, once(source));
+    public void registerLive(Source<LiveStatistics> source) {
+        LiveMetrics.register(this, cachePerScrape(source));
     }
 
     /**
@@ -124,7 +124,7 @@ public final class EngineMetrics {
      *
      * @param vpns supplies the names of all VPNs at each scrape
      */
-    public void alarmsAndEvents(Supplier<? extends Collection<String>> vpns, Alarms alarms, Events events) {
+    public void registerAlarmsAndEvents(Supplier<? extends Collection<String>> vpns, Alarms alarms, Events events) {
         GaugeWithCallback.builder()
                 .name("reprise_alarms")
                 .help("Active alarms by name; see docs/events.md.")
@@ -132,7 +132,7 @@ public final class EngineMetrics {
                 .callback(callback -> {
                     for (String vpn : vpns.get()) {
                         for (AlarmCode code : AlarmCode.values()) {
-                            callback.call(alarms.holding(code, vpn), vpn, code.slug());
+                            callback.call(alarms.activeCount(code, vpn), vpn, code.slug());
                         }
                     }
                 })
@@ -152,12 +152,12 @@ public final class EngineMetrics {
     }
 
     /** Registers the metrics of the AMQP and MQTT listeners. */
-    public void listenersFrom(WireRegistry wire) {
+    public void registerListeners(WireRegistry wire) {
         new WireMetrics(registry, wire).register();
     }
 
     /** Registers the size of the cluster. */
-    public void clusterFrom(Supplier<List<NodeView>> nodes) {
+    public void registerCluster(Supplier<List<NodeView>> nodes) {
         GaugeWithCallback.builder()
                 .name("reprise_cluster_nodes")
                 .help(
@@ -174,7 +174,7 @@ public final class EngineMetrics {
     }
 
     /** Registers the metrics of REST delivery points. */
-    public void pushesFrom(Source<List<PushStatistics>> source) {
+    public void registerPushes(Source<List<PushStatistics>> source) {
         CounterWithCallback.builder()
                 .name("reprise_pushed_messages_total")
                 .help("Webhook messages by outcome: acknowledged, failed, or unreached (the target was "
@@ -193,21 +193,21 @@ public final class EngineMetrics {
                 points -> sum(points, PushStatistics::inFlightMsgs));
     }
 
-    private static long sum(List<PushStatistics> points, ToLongFunction<PushStatistics> figure) {
-        return points.stream().mapToLong(figure).sum();
+    private static long sum(List<PushStatistics> points, ToLongFunction<PushStatistics> metric) {
+        return points.stream().mapToLong(metric).sum();
     }
 
     /** Registers the gauge that shows whether the broker is ignoring a jump of the system clock [LOG.md L20]. */
-    public void clockRefused(Source<Boolean> refused) {
+    public void registerClockRefused(Source<Boolean> refused) {
         gauge(
                 refused,
                 "reprise_clock_refused",
                 "1 while the broker ignores a clock jump that the database does not confirm.",
-                holds -> holds ? 1 : 0);
+                ignored -> ignored ? 1 : 0);
     }
 
     /** Registers the number of operations that wait for the committer. */
-    public void waitingOperations(Source<Integer> operations) {
+    public void registerWaitingOperations(Source<Integer> operations) {
         gauge(
                 operations,
                 "reprise_waiting_operations",
@@ -221,7 +221,7 @@ public final class EngineMetrics {
                 .help(help)
                 .labelNames("vpn")
                 .callback(
-                        callback -> source.forEach((vpn, figures) -> callback.call(value.applyAsDouble(figures), vpn)))
+                        callback -> source.forEach((vpn, stats) -> callback.call(value.applyAsDouble(stats), vpn)))
                 .register(registry);
     }
 
@@ -231,7 +231,7 @@ public final class EngineMetrics {
                 .help(help)
                 .labelNames("vpn")
                 .callback(
-                        callback -> source.forEach((vpn, figures) -> callback.call(value.applyAsDouble(figures), vpn)))
+                        callback -> source.forEach((vpn, stats) -> callback.call(value.applyAsDouble(stats), vpn)))
                 .register(registry);
     }
 
@@ -241,17 +241,17 @@ public final class EngineMetrics {
     }
 
     /** Removes the histograms of a deleted VPN. */
-    public void forget(String vpn) {
-        histograms.forget(vpn);
+    public void removeVpn(String vpn) {
+        histograms.removeVpn(vpn);
     }
 
     /** Writes all metrics in the Prometheus text format. */
     public void write(OutputStream out) throws IOException {
         MetricSnapshots snapshots;
-        synchronized (scraping) {
-            looks.forEach(OneLook::forget);
+        synchronized (scrapeLock) {
+            caches.forEach(ScrapeCache::clear);
             snapshots = registry.scrape();
-            looks.forEach(OneLook::forget);
+            caches.forEach(ScrapeCache::clear);
         }
         new PrometheusTextFormatWriter(true).write(out, snapshots);
     }

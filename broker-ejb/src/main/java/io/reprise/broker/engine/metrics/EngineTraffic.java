@@ -1,11 +1,11 @@
 package io.reprise.broker.engine.metrics;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.DispatchFigures;
+import io.reprise.broker.engine.deliver.DispatchMetrics;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.VpnEpoch;
-import io.reprise.broker.engine.state.EndpointFigures;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.traffic.Meter;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -54,7 +54,7 @@ public final class EngineTraffic implements VpnTraffic {
 
     /** Returns the arrival time of the endpoint's first message; 0 if it has none. */
     OptionalLong oldestMillis(EndpointConfig endpoint, EndpointDispatch dispatch) {
-        long msgId = dispatch.durable().oldestMsgId();
+        long msgId = dispatch.storedSummary().oldestMsgId();
         return msgId == 0
                 ? OptionalLong.of(0)
                 : core.dispatch().arrivalTimes().millis(endpoint.id(), msgId, epoch.background());
@@ -74,8 +74,8 @@ public final class EngineTraffic implements VpnTraffic {
         values.put(Statistic.DATA_TX_BYTE_COUNT, sent.total().bytes());
         values.put(Statistic.DISCARDED_RX_MSG_COUNT, core.counters().rejected() + live.intakeDiscards());
         values.put(Statistic.DISCARDED_TX_MSG_COUNT, live.directDiscards());
-        values.put(Statistic.MSG_SPOOL_USAGE, core.figures().spooledBytes());
-        values.put(Statistic.MSG_SPOOL_MSG_COUNT, core.figures().spooledMessages());
+        values.put(Statistic.MSG_SPOOL_USAGE, core.summary().spooledBytes());
+        values.put(Statistic.MSG_SPOOL_MSG_COUNT, core.summary().spooledMessages());
         values.put(Statistic.MSG_SPOOL_RX_MSG_COUNT, stored.total().events());
         values.put(Statistic.MSG_SPOOL_TX_MSG_COUNT, delivered.total().events());
         values.put(
@@ -88,8 +88,8 @@ public final class EngineTraffic implements VpnTraffic {
         Traffic traffic = dispatch.traffic();
         Meter.Reading received = traffic.received().read(nowMillis);
         Meter.Reading binds = traffic.binds().read(nowMillis);
-        DispatchFigures figures = dispatch.figures();
-        EndpointFigures durable = dispatch.durable();
+        DispatchMetrics figures = dispatch.metrics();
+        EndpointSummary durable = dispatch.storedSummary();
         Map<Statistic, Long> values = throughput(received, traffic.sent().read(nowMillis));
         values.put(Statistic.SPOOLED_BYTE_COUNT, received.total().bytes());
         values.put(Statistic.MSG_SPOOL_USAGE, durable.sizeBytes());

@@ -11,8 +11,8 @@ import io.reprise.broker.engine.commit.CommitListener;
  * about 50 ns each. The scraping thread reads them.
  */
 final class VpnHistograms {
-    private static final double NANOS = 1e9;
-    private static final double MILLIS = 1e3;
+    private static final double NANOS_PER_SECOND = 1e9;
+    private static final double MILLIS_PER_SECOND = 1e3;
 
     private final Histogram commitSeconds;
     private final Histogram commitOperations;
@@ -25,13 +25,13 @@ final class VpnHistograms {
         commitSeconds = seconds("reprise_commit_duration_seconds", "Time to write one log entry to the database.")
                 .classicUpperBounds(.0002, .0005, .001, .002, .005, .01, .02, .05, .1, .2, .5, 1, 5)
                 .register(registry);
-        commitOperations = of("reprise_commit_operations", "Operations per log entry.")
+        commitOperations = histogram("reprise_commit_operations", "Operations per log entry.")
                 .classicUpperBounds(1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 10000)
                 .register(registry);
-        commitMessages = of("reprise_commit_messages", "Messages per log entry.")
+        commitMessages = histogram("reprise_commit_messages", "Messages per log entry.")
                 .classicUpperBounds(0, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000)
                 .register(registry);
-        commitBytes = of("reprise_commit_size_bytes", "Size of a log entry.")
+        commitBytes = histogram("reprise_commit_size_bytes", "Size of a log entry.")
                 .unit(Unit.BYTES)
                 .classicUpperBounds(256, 1024, 4096, 16384, 65536, 262144, 1048576)
                 .register(registry);
@@ -48,11 +48,11 @@ final class VpnHistograms {
     }
 
     private static Histogram.Builder seconds(String name, String help) {
-        return of(name, help).unit(Unit.SECONDS);
+        return histogram(name, help).unit(Unit.SECONDS);
     }
 
     /** Exemplars would start a thread that never ends and keeps the class loader alive after an undeployment. */
-    private static Histogram.Builder of(String name, String help) {
+    private static Histogram.Builder histogram(String name, String help) {
         return Histogram.builder()
                 .name(name)
                 .help(help)
@@ -73,7 +73,7 @@ final class VpnHistograms {
     }
 
     /** Removes the series of a deleted VPN. */
-    void forget(String vpn) {
+    void removeVpn(String vpn) {
         commitSeconds.remove(vpn);
         commitOperations.remove(vpn);
         commitMessages.remove(vpn);
@@ -92,20 +92,20 @@ final class VpnHistograms {
             implements CommitListener {
         @Override
         public void committed(long nanos, int operations, int messages, int bytes) {
-            seconds.observe(nanos / NANOS);
+            seconds.observe(nanos / NANOS_PER_SECOND);
             operationCount.observe(operations);
             messageCount.observe(messages);
             sizeBytes.observe(bytes);
         }
 
         @Override
-        public void answered(long nanos) {
-            publish.observe(nanos / NANOS);
+        public void publishConfirmed(long nanos) {
+            publish.observe(nanos / NANOS_PER_SECOND);
         }
 
         @Override
         public void delivered(long millis) {
-            delivery.observe(Math.max(0, millis) / MILLIS);
+            delivery.observe(Math.max(0, millis) / MILLIS_PER_SECOND);
         }
     }
 }

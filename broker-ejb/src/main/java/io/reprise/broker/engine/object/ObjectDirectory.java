@@ -42,20 +42,20 @@ public final class ObjectDirectory implements ObjectLookup {
      * Applies changes to several objects, atomically with respect to {@link #readConsistently}. Called by the committer
      * thread.
      */
-    public void change(Runnable puts) {
+    public void updateAtomically(Runnable changes) {
         lock.writeLock().lock();
         try {
-            puts.run();
+            changes.run();
         } finally {
             lock.writeLock().unlock();
         }
     }
 
     /** Runs a reader against a consistent state of the objects. It must be short, because it blocks the next change. */
-    public <T> T whole(Supplier<T> worker) {
+    public <T> T readConsistently(Supplier<T> reader) {
         lock.readLock().lock();
         try {
-            return worker.get();
+            return reader.get();
         } finally {
             lock.readLock().unlock();
         }
@@ -67,7 +67,7 @@ public final class ObjectDirectory implements ObjectLookup {
     }
 
     @Override
-    public Collection<ObjectView> of(ObjectKind kind, String parent) {
+    public Collection<ObjectView> list(ObjectKind kind, String parent) {
         return after(kind, parent, "").values();
     }
 

@@ -12,5 +12,5 @@ public interface ObjectLookup {
     ObjectView find(ObjectName name);
 
     /** Returns all objects of a kind and parent, sorted by name. */
-    Collection<ObjectView> of(ObjectKind kind, String parent);
+    Collection<ObjectView> list(ObjectKind kind, String parent);
 }

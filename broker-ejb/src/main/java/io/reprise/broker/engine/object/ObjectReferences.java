@@ -17,7 +17,7 @@ import java.util.Set;
 /** Enforces referential integrity among a VPN's configuration objects. Stateless. */
 public final class ObjectReferences {
     /** The built-in objects of every VPN. They apply to applications in the server that have no credentials. */
-    private static final Set<ObjectName> PERMANENT = Set.of(
+    private static final Set<ObjectName> BUILT_IN = Set.of(
             ObjectName.of(ObjectKind.ACL_PROFILE, ClientIdentity.DEFAULT_USERNAME),
             ObjectName.of(ObjectKind.CLIENT_USERNAME, ClientIdentity.DEFAULT_USERNAME));
 
@@ -27,14 +27,14 @@ public final class ObjectReferences {
      * Returns the built-in objects with their initial settings, which let applications in the server publish and
      * consume everywhere.
      */
-    public static List<ObjectView> permanent(long createdMillis) {
-        AttributeValues everything = ObjectKind.ACL_PROFILE
+    public static List<ObjectView> builtInObjects(long createdMillis) {
+        AttributeValues allowAll = ObjectKind.ACL_PROFILE
                 .attributes()
                 .defaults()
                 .with(AclProfileAttributes.CONNECT, DefaultAction.ALLOW)
                 .with(AclProfileAttributes.PUBLISH, DefaultAction.ALLOW)
                 .with(AclProfileAttributes.SUBSCRIBE, DefaultAction.ALLOW);
-        AttributeValues anyone = ObjectKind.CLIENT_USERNAME
+        AttributeValues defaultUser = ObjectKind.CLIENT_USERNAME
                 .attributes()
                 .defaults()
                 .with(ClientUsernameAttributes.ENABLED, true)
@@ -42,23 +42,23 @@ public final class ObjectReferences {
         return List.of(
                 new ObjectView(
                         ObjectName.of(ObjectKind.ACL_PROFILE, ClientIdentity.DEFAULT_USERNAME),
-                        everything,
+                        allowAll,
                         FirstVersion.next(),
                         createdMillis),
                 new ObjectView(
                         ObjectName.of(ObjectKind.CLIENT_USERNAME, ClientIdentity.DEFAULT_USERNAME),
-                        anyone,
+                        defaultUser,
                         FirstVersion.next(),
                         createdMillis));
     }
 
     /** Returns whether the object is built in. */
-    public static boolean isPermanent(ObjectName name) {
-        return PERMANENT.contains(name);
+    public static boolean isBuiltIn(ObjectName name) {
+        return BUILT_IN.contains(name);
     }
 
     /** Throws if a new or changed object refers to an object that does not exist. */
-    public static void requireNamed(ObjectLookup objects, ObjectName name, AttributeValues values) {
+    public static void requireReferencesExist(ObjectLookup objects, ObjectName name, AttributeValues values) {
         if (name.kind() == ObjectKind.CLIENT_USERNAME) {
             String profile = values.get(ClientUsernameAttributes.ACL_PROFILE);
             if (objects.find(ObjectName.of(ObjectKind.ACL_PROFILE, profile)) == null) {
@@ -72,13 +72,13 @@ public final class ObjectReferences {
     }
 
     /** Throws if the object is built in, or if another object refers to it. */
-    public static void requireUnnamed(ObjectLookup objects, ObjectName name) {
-        if (PERMANENT.contains(name)) {
+    public static void requireDeletable(ObjectLookup objects, ObjectName name) {
+        if (BUILT_IN.contains(name)) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED, "deleting " + name.label(), "it is built in", "changing it");
         }
         if (name.kind() == ObjectKind.ACL_PROFILE) {
-            objects.of(ObjectKind.CLIENT_USERNAME, "").stream()
+            objects.list(ObjectKind.CLIENT_USERNAME, "").stream()
                     .filter(user -> user.values()
                             .get(ClientUsernameAttributes.ACL_PROFILE)
                             .equals(name.name()))

@@ -10,7 +10,7 @@ import io.reprise.broker.model.store.VpnObjectEntity;
 public final class ObjectRows {
     private ObjectRows() {}
 
-    public static VpnObjectEntity row(String vpn, ObjectView object) {
+    public static VpnObjectEntity toEntity(String vpn, ObjectView object) {
         ObjectName name = object.name();
         return new VpnObjectEntity(
                 vpn,
@@ -22,7 +22,7 @@ public final class ObjectRows {
                 object.createdMillis());
     }
 
-    public static ObjectView object(VpnObjectEntity row) {
+    public static ObjectView toObject(VpnObjectEntity row) {
         ObjectKind kind = ObjectKind.valueOf(row.kind());
         return new ObjectView(
                 new ObjectName(kind, row.parent(), row.name()),

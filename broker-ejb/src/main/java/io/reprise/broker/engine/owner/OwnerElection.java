@@ -19,7 +19,7 @@ public final class OwnerElection {
     private final OwnerTable table;
     private final OwnerDirectory directory;
     private final Membership membership;
-    private final Observations observations;
+    private final OwnerObservations observations;
     private final InstantSource clock;
     private final String node;
 
@@ -28,7 +28,7 @@ public final class OwnerElection {
 
     private long applied;
 
-    private record Alone(String address) implements Membership {
+    private record StandaloneMembership(String address) implements Membership {
         @Override
         public Set<String> members() {
             return Set.of(address);
@@ -47,8 +47,8 @@ public final class OwnerElection {
         this.clock = clock;
         membership = directory
                 .membership()
-                .orElseGet(() -> new Alone(UUID.randomUUID().toString()));
-        observations = new Observations(table.ownerSilence(), directory::successor);
+                .orElseGet(() -> new StandaloneMembership(UUID.randomUUID().toString()));
+        observations = new OwnerObservations(table.ownerSilence(), directory::successor);
     }
 
     /** Returns how often {@link #read} must be called. */
@@ -81,14 +81,14 @@ public final class OwnerElection {
     }
 
     /** Returns the VPNs that this node should take over now. */
-    public synchronized List<String> due() {
+    public synchronized List<String> dueForTakeover() {
         if (!membership.mayOwn()) {
             return List.of();
         }
         Set<String> members = membership.members();
         // Without a cluster view, only missing heartbeats show that an owner has failed.
-        return observations.due(
-                membership.address(), members, owner -> membership instanceof Alone || members.contains(owner));
+        return observations.dueForTakeover(
+                membership.address(), members, owner -> membership instanceof StandaloneMembership || members.contains(owner));
     }
 
     /**
@@ -141,7 +141,7 @@ public final class OwnerElection {
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.LIVE_OWNER_EXISTS, "The owner of VPN '" + vpn + "' is not known yet"));
         boolean handedOver = directory.successor(row).isPresent();
-        if ((isOwn(row) && !handedOver) || observations.isLocked(vpn) || due().contains(vpn)) {
+        if ((isOwn(row) && !handedOver) || observations.isLocked(vpn) || dueForTakeover().contains(vpn)) {
             return row;
         }
         throw row.refusal();
@@ -152,10 +152,10 @@ public final class OwnerElection {
     }
 
     /** Waits until the VPN's owner is known to be alive or gone, or for twice the permitted silence. */
-    public void awaitVerdict(String vpn) {
+    public void awaitOwnerStatus(String vpn) {
         long deadlineNanos = System.nanoTime() + 2 * table.ownerSilence().toNanos();
         while (read().contains(vpn)
-                && !due().contains(vpn)
+                && !dueForTakeover().contains(vpn)
                 && directory.owner(vpn).filter(Owner::heartbeatSeen).isEmpty()
                 && System.nanoTime() - deadlineNanos < 0
                 && !Thread.currentThread().isInterrupted()) {

@@ -51,7 +51,7 @@ final class ClientFlow extends EngineFlow {
     }
 
     @Override
-    public Optional<ReplayRange> startReplay(String replayId, ReplayRequest wanted) {
+    public Optional<ReplayRange> startReplay(String replayId, ReplayRequest replayRequest) {
         EndpointConfig endpoint = authorize(scope, request);
         Replay replay = scope.host().reference(Replay.class);
         if (endpoint.settings().accessType() != AccessType.EXCLUSIVE) {
@@ -62,7 +62,7 @@ final class ClientFlow extends EngineFlow {
                     "accessType=exclusive");
         }
         if (isActive()) {
-            return replay.startOnce(scope.caller(), endpoint.kind(), endpoint.name(), replayId, wanted);
+            return replay.startOnce(scope.caller(), endpoint.kind(), endpoint.name(), replayId, replayRequest);
         }
         if (replay.wasStarted(scope.caller(), endpoint.kind(), endpoint.name(), replayId)) {
             return Optional.empty();

@@ -60,7 +60,7 @@ public final class ConsumerPolicy implements DeliveryPolicy {
     @Override
     public void exhaustedWhenClaimed(long msgId, int deliveries) {
         if (deliveries > limit) {
-            listener.limitWasLowered(endpoint, msgId, deliveries, limit);
+            listener.deliveryLimitLowered(endpoint, msgId, deliveries, limit);
         }
     }
 

@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.redelivery;
 
-import io.reprise.broker.engine.commit.Admission;
+import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.Draft;
-import io.reprise.broker.engine.commit.LastValue;
-import io.reprise.broker.engine.commit.Overflow;
+import io.reprise.broker.engine.commit.MessagePlacer;
+import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.commit.PartitionKey;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.DeadLetterRoom;
+import io.reprise.broker.engine.deliver.DeadLetterCapacity;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.RecentFailures;
 import io.reprise.broker.engine.deliver.VpnDispatch;
@@ -14,7 +14,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Alias;
-import io.reprise.broker.engine.log.Death;
+import io.reprise.broker.engine.log.DeadLetterEvent;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class DeadLetters {
 
     private final EndpointDirectory directory;
-    private final Overflow overflow;
+    private final OverflowControl overflow;
     private final VpnDispatch dispatch;
 
     DeadLetters(VpnCore core) {
@@ -54,47 +54,47 @@ final class DeadLetters {
      *
      * @return false if the message could be neither moved nor deleted; it then stays on its endpoint
      */
-    boolean die(
+    boolean deadLetter(
             AckRef ref, MessageSlot slot, DeathReason reason, int deliveries, RecentFailures failures, Draft draft) {
-        EndpointConfig on = directory.byId(ref.endpointId());
-        if (on == null) {
+        EndpointConfig source = directory.byId(ref.endpointId());
+        if (source == null) {
             return false;
         }
-        EndpointConfig target = target(on);
+        EndpointConfig target = deadMessageQueueOf(source);
         // An expired copy for an MQTT subscriber is deleted [MQTT-3.3.2-5].
-        if (isDeleted(on, target, slot.dmqEligible())
-                || (reason == DeathReason.TTL && EndpointName.isMqtt(on.name()))) {
+        if (shouldDelete(source, target, slot.dmqEligible())
+                || (reason == DeathReason.TTL && EndpointName.isMqtt(source.name()))) {
             if (reason == DeathReason.ADMIN) {
                 return false;
             }
-            count(on, reason, Traffic.Disposal.DELETED);
-            draft.remove(ref, removal(reason));
+            recordDisposal(source, reason, Traffic.Disposal.DELETED);
+            draft.remove(ref, toRemoval(reason));
             return true;
         }
-        if (target == null || target.id() == on.id() || refusal(target, slot, draft) != null) {
-            count(on, reason, Traffic.Disposal.MOVE_FAILED);
+        if (target == null || target.id() == source.id() || tryAdmit(target, slot, draft) != null) {
+            recordDisposal(source, reason, Traffic.Disposal.MOVE_FAILED);
             return false;
         }
-        count(on, reason, Traffic.Disposal.MOVED);
-        Death before = slot.alias() == null ? null : slot.alias().first();
-        Death first = before == null ? new Death(reason, on.name(), draft.nowMillis(), deliveries) : before;
+        recordDisposal(source, reason, Traffic.Disposal.MOVED);
+        DeadLetterEvent earlierDeath = slot.alias() == null ? null : slot.alias().firstDeath();
+        DeadLetterEvent firstDeath = earlierDeath == null ? new DeadLetterEvent(reason, source.name(), draft.nowMillis(), deliveries) : earlierDeath;
         Alias alias = new Alias(
                 slot.rootMsgId(),
                 true,
-                on.id(),
-                on.name(),
-                first,
+                source.id(),
+                source.name(),
+                firstDeath,
                 failures.of(slot, deliveries),
                 ReturnPath.of(slot.alias(), directory).endpointIds());
         // The expiration times from the publisher and the source endpoint do not apply on the dead message queue.
         place(
-                slot.moved(
-                        Admission.placement(
-                                target, PartitionKey.of(slot, on.id()), slot.priority(), 0, draft.nowMillis()),
+                slot.movedTo(
+                        AdmissionCheck.placement(
+                                target, PartitionKey.of(slot, source.id()), slot.priority(), 0, draft.nowMillis()),
                         slot.senderExpirationMillis(),
                         alias),
                 draft);
-        draft.remove(ref, removal(reason));
+        draft.remove(ref, toRemoval(reason));
         return true;
     }
 
@@ -105,89 +105,89 @@ final class DeadLetters {
      * @return null if the message was moved, otherwise the reason why it was not
      */
     @Nullable
-    Obstruction retry(AckRef ref, DeadMessage message, Draft draft) {
+    RetryBlocker retry(AckRef ref, DeadMessage message, Draft draft) {
         MessageSlot slot = message.slot();
         Alias alias = slot.alias();
-        DeadLetter letter = slot.deadLetter();
-        if (alias == null || letter == null) {
-            return new Obstruction(RetryObstacle.NOT_DEAD, "it was published to this queue, not dead-lettered");
+        DeadLetter deadLetter = slot.deadLetter();
+        if (alias == null || deadLetter == null) {
+            return new RetryBlocker(RetryObstacle.NOT_DEAD, "it was published to this queue, not dead-lettered");
         }
         ReturnPath path = ReturnPath.of(alias, directory);
-        EndpointConfig home = path.next(directory);
-        if (home == null) {
-            return new Obstruction(RetryObstacle.ORIGIN_DELETED, "'" + letter.endpointName() + "' was deleted");
+        EndpointConfig destination = path.next(directory);
+        if (destination == null) {
+            return new RetryBlocker(RetryObstacle.ORIGIN_DELETED, "'" + deadLetter.endpointName() + "' was deleted");
         }
-        if (home.id() == ref.endpointId()) {
-            return new Obstruction(RetryObstacle.NO_ROOM, home.label() + " is both its source and its current queue");
+        if (destination.id() == ref.endpointId()) {
+            return new RetryBlocker(RetryObstacle.NO_ROOM, destination.label() + " is both its source and its current queue");
         }
-        String refusal = refusal(home, slot, draft);
+        String refusal = tryAdmit(destination, slot, draft);
         if (refusal != null) {
-            return new Obstruction(RetryObstacle.NO_ROOM, refusal);
+            return new RetryBlocker(RetryObstacle.NO_ROOM, refusal);
         }
-        if (hasNewerValue(home, draft)) {
-            return new Obstruction(
-                    RetryObstacle.REPLACED, home.label() + " is a last-value queue with a newer message");
+        if (hasNewerValue(destination, draft)) {
+            return new RetryBlocker(
+                    RetryObstacle.REPLACED, destination.label() + " is a last-value queue with a newer message");
         }
-        List<Long> rest = path.before(home);
-        long expirationMillis = rest.isEmpty() ? Admission.deadline(draft.nowMillis(), message.ttlMillis()) : 0;
+        List<Long> remainingPath = path.before(destination);
+        long expirationMillis = remainingPath.isEmpty() ? AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis()) : 0;
         place(
-                slot.moved(
-                        Admission.placement(
-                                home,
+                slot.movedTo(
+                        AdmissionCheck.placement(
+                                destination,
                                 PartitionKey.of(slot, ref.endpointId()),
                                 slot.priority(),
                                 expirationMillis,
                                 draft.nowMillis()),
-                        rest.isEmpty() ? expirationMillis : slot.senderExpirationMillis(),
-                        new Alias(alias.rootMsgId(), false, home.id(), home.name(), alias.first(), null, rest)),
+                        remainingPath.isEmpty() ? expirationMillis : slot.senderExpirationMillis(),
+                        new Alias(alias.rootMsgId(), false, destination.id(), destination.name(), alias.firstDeath(), null, remainingPath)),
                 draft);
         draft.remove(ref, Removal.RETRIED);
         return null;
     }
 
     /** Holds reserved messages for which {@link #deadLetter} returned false. */
-    void hold(EndpointDispatch on, List<MessageSlot> messages, DeathReason reason) {
-        dispatch.hold(on, messages, reason, () -> room(on.config()));
+    void hold(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason) {
+        dispatch.hold(source, messages, reason, () -> estimateCapacity(source.config()));
     }
 
     /** Estimates what {@link #deadLetter} would accept. Safe to call from any thread. */
-    DeadLetterRoom room(EndpointConfig on) {
-        EndpointConfig target = target(on);
-        if (isDeleted(on, target, true)) {
-            return new DeadLetterRoom(Long.MAX_VALUE, Long.MAX_VALUE, true);
+    DeadLetterCapacity estimateCapacity(EndpointConfig source) {
+        EndpointConfig target = deadMessageQueueOf(source);
+        if (shouldDelete(source, target, true)) {
+            return new DeadLetterCapacity(Long.MAX_VALUE, Long.MAX_VALUE, true);
         }
-        boolean deletesIneligible = isDeleted(on, target, false);
-        return target == null || target.id() == on.id()
-                ? new DeadLetterRoom(-1, 0, deletesIneligible)
-                : new DeadLetterRoom(freeBytes(target), target.settings().maxMsgSizeBytes(), deletesIneligible);
+        boolean deletesIneligible = shouldDelete(source, target, false);
+        return target == null || target.id() == source.id()
+                ? new DeadLetterCapacity(-1, 0, deletesIneligible)
+                : new DeadLetterCapacity(freeBytes(target), target.settings().maxMsgSizeBytes(), deletesIneligible);
     }
 
     private long freeBytes(EndpointConfig target) {
-        EndpointDispatch there = dispatch.endpoint(target.id());
+        EndpointDispatch targetDispatch = dispatch.endpoint(target.id());
         EndpointSettings settings = target.settings();
-        if (there == null || !settings.ingressEnabled()) {
+        if (targetDispatch == null || !settings.ingressEnabled()) {
             return -1;
         }
-        if (settings.isLastValueQueue() || there.durable().replay().state().holdsBack()) {
+        if (settings.isLastValueQueue() || targetDispatch.storedSummary().replay().state().holdsBack()) {
             return Long.MAX_VALUE;
         }
-        boolean makesRoom = settings.overflowPolicy() == OverflowPolicy.DISCARD_OLD && there.canDiscard();
-        return settings.maxSpoolBytes() - (makesRoom ? 0 : there.durable().usedBytes());
+        boolean discardsOldest = settings.overflowPolicy() == OverflowPolicy.DISCARD_OLD && targetDispatch.canDiscard();
+        return settings.maxSpoolBytes() - (discardsOldest ? 0 : targetDispatch.storedSummary().usedBytes());
     }
 
     private void place(MessageSlot moved, Draft draft) {
-        LastValue.place(moved, draft.state(), directory, draft);
+        MessagePlacer.place(moved, draft.state(), directory, draft);
     }
 
-    private @Nullable EndpointConfig target(EndpointConfig of) {
-        Optional<EndpointName> name = of.settings().deadMsgQueue();
+    private @Nullable EndpointConfig deadMessageQueueOf(EndpointConfig source) {
+        Optional<EndpointName> name = source.settings().deadMsgQueue();
         return name.isEmpty()
                 ? null
                 : directory.byName(EndpointKind.QUEUE, name.get().text());
     }
 
-    private static boolean isDeleted(EndpointConfig on, @Nullable EndpointConfig target, boolean eligible) {
-        EndpointSettings settings = on.settings();
+    private static boolean shouldDelete(EndpointConfig source, @Nullable EndpointConfig target, boolean eligible) {
+        EndpointSettings settings = source.settings();
         return settings.deadMsgQueue().isEmpty()
                 || !eligible && (settings.respectDmqEligibleEnabled() || target == null);
     }
@@ -196,32 +196,32 @@ final class DeadLetters {
      * Admits a message to an endpoint, which may evict its oldest messages. Returns null on success, otherwise the
      * reason for display.
      */
-    private @Nullable String refusal(EndpointConfig target, MessageSlot slot, Draft draft) {
-        EndpointState there = draft.state().endpoint(target.id());
-        if (there == null) {
+    private @Nullable String tryAdmit(EndpointConfig target, MessageSlot slot, Draft draft) {
+        EndpointState targetState = draft.state().endpoint(target.id());
+        if (targetState == null) {
             return target.label() + " is being created";
         }
         long addedBytes = draft.added(target.id()).bytes;
-        long limitBytes = overflow.limitBytes(target, there, addedBytes);
-        Admission.Refusal refusal = Admission.refusalToMove(target, there, addedBytes, limitBytes, slot.sizeBytes());
+        long limitBytes = overflow.limitBytes(target, targetState, addedBytes);
+        AdmissionCheck.Rejection refusal = AdmissionCheck.checkMove(target, targetState, addedBytes, limitBytes, slot.sizeBytes());
         if (refusal != null) {
             return refusal.text();
         }
-        overflow.admitted(target, there, addedBytes + slot.sizeBytes(), draft);
+        overflow.admitted(target, targetState, addedBytes + slot.sizeBytes(), draft);
         return null;
     }
 
     /**
      * Returns whether a last-value queue holds a message, which must be newer than one that was dead-lettered from it.
      */
-    private boolean hasNewerValue(EndpointConfig home, Draft draft) {
-        EndpointState there = draft.state().endpoint(home.id());
-        return home.settings().isLastValueQueue()
-                && there != null
-                && there.messages() + draft.added(home.id()).messages > 0;
+    private boolean hasNewerValue(EndpointConfig destination, Draft draft) {
+        EndpointState endpointState = draft.state().endpoint(destination.id());
+        return destination.settings().isLastValueQueue()
+                && endpointState != null
+                && endpointState.messages() + draft.added(destination.id()).messages > 0;
     }
 
-    private static Removal removal(DeathReason reason) {
+    private static Removal toRemoval(DeathReason reason) {
         return switch (reason) {
             case REDELIVERY, CONSUMER_LOST -> Removal.REDELIVERY_LIMIT;
             case TTL -> Removal.EXPIRED;
@@ -231,8 +231,8 @@ final class DeadLetters {
         };
     }
 
-    private void count(EndpointConfig on, DeathReason reason, Traffic.Disposal disposal) {
-        EndpointDispatch endpoint = dispatch.endpoint(on.id());
+    private void recordDisposal(EndpointConfig source, DeathReason reason, Traffic.Disposal disposal) {
+        EndpointDispatch endpoint = dispatch.endpoint(source.id());
         if (endpoint != null) {
             endpoint.traffic().disposed(reason, disposal);
         }

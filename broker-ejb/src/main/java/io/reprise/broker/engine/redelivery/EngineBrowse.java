@@ -6,7 +6,7 @@ import io.reprise.broker.engine.deliver.IdSearch;
 import io.reprise.broker.engine.deliver.StoredContent;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.redelivery.EndpointWalk.Step;
+import io.reprise.broker.engine.redelivery.BrowseCursor.BrowseItem;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.delivery.Browse;
@@ -33,8 +33,8 @@ final class EngineBrowse implements Browse {
     private final long endpointId;
     private final @Nullable Selector selector;
     private final @Nullable IdSearch search;
-    private final EndpointWalk walk;
-    private final ArrayDeque<Step> page = new ArrayDeque<>();
+    private final BrowseCursor cursor;
+    private final ArrayDeque<BrowseItem> page = new ArrayDeque<>();
 
     EngineBrowse(VpnCore core, long originBits, long endpointId, @Nullable Selector selector) {
         this.core = core;
@@ -44,10 +44,10 @@ final class EngineBrowse implements Browse {
         Set<String> ids = selector == null ? Set.of() : selector.requiredIds();
         EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
         this.search = ids.isEmpty() || dispatch == null ? null : dispatch.search(ids);
-        this.walk = new EndpointWalk(endpointId, search);
+        this.cursor = new BrowseCursor(endpointId, search);
     }
 
-    private record Browsed(
+    private record BrowsedMessage(
             Message message,
             long msgId,
             ReplicationGroupMsgId replicationGroupMsgId,
@@ -59,29 +59,29 @@ final class EngineBrowse implements Browse {
 
     @Override
     public @Nullable StoredMessage next() {
-        Step step = nextStep();
-        while (step != null) {
-            Browsed message = visit(step);
+        BrowseItem item = nextItem();
+        while (item != null) {
+            BrowsedMessage message = visit(item);
             page.remove();
-            walk.passed(step);
-            if (message != null && isWanted(message)) {
+            cursor.advancePast(item);
+            if (message != null && matchesSelector(message)) {
                 return message;
             }
-            step = nextStep();
+            item = nextItem();
         }
         return null;
     }
 
-    private @Nullable Browsed visit(Step step) {
+    private @Nullable BrowsedMessage visit(BrowseItem item) {
         if (search == null) {
-            return readable(step);
+            return tryRead(item);
         }
-        Browsed read = search.excludes(step.msgId()) ? null : readable(step);
-        search.visited(step.lane(), step.msgId(), read == null ? null : read.message());
-        return read;
+        BrowsedMessage browsed = search.excludes(item.msgId()) ? null : tryRead(item);
+        search.visited(item.lane(), item.msgId(), browsed == null ? null : browsed.message());
+        return browsed;
     }
 
-    private boolean isWanted(Browsed message) {
+    private boolean matchesSelector(BrowsedMessage message) {
         return selector == null
                 || selector.matches(
                         message.message(),
@@ -89,40 +89,40 @@ final class EngineBrowse implements Browse {
                         message.deadLetter().orElse(null));
     }
 
-    private @Nullable Step nextStep() {
+    private @Nullable BrowseItem nextItem() {
         if (page.isEmpty()) {
-            page.addAll(core.atBoundary(walk::page));
+            page.addAll(core.callOnCommitter(cursor::page));
         }
         return page.peek();
     }
 
     /** Reads a message, or returns null if it has been removed or is corrupt. */
-    private @Nullable Browsed readable(Step step) {
+    private @Nullable BrowsedMessage tryRead(BrowseItem item) {
         try {
-            return read(step);
+            return read(item);
         } catch (StoreUnavailableException e) {
-            throw e.readFailure("message " + step.msgId());
+            throw e.readFailure("message " + item.msgId());
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.DEBUG, "message " + step.msgId() + " can't be browsed", e);
+            LOG.log(System.Logger.Level.DEBUG, "message " + item.msgId() + " can't be browsed", e);
             return null;
         }
     }
 
-    private @Nullable Browsed read(Step step) {
-        MessageSlot slot = core.reader().slot(step.msgId());
+    private @Nullable BrowsedMessage read(BrowseItem item) {
+        MessageSlot slot = core.reader().slot(item.msgId());
         StoredContent stored = slot == null ? null : core.reader().read(slot.rootMsgId());
         if (slot == null || stored == null) {
             return null;
         }
         EndpointConfig endpoint = core.directory().byId(endpointId);
-        long storedMillis = step.isCopy() ? step.expirationMillis() : slot.expirationMillis(endpointId);
-        return new Browsed(
+        long storedMillis = item.isCopy() ? item.expirationMillis() : slot.expirationMillis(endpointId);
+        return new BrowsedMessage(
                 MessageCodec.decode(stored.content()),
-                step.msgId(),
+                item.msgId(),
                 new ReplicationGroupMsgId(originBits, slot.rootMsgId()),
                 slot.spooledTimeMillis(),
                 endpoint == null ? storedMillis : endpoint.expirationMillis(storedMillis),
-                step.attempts() + 1,
+                item.attempts() + 1,
                 Optional.ofNullable(slot.deadLetter()));
     }
 }

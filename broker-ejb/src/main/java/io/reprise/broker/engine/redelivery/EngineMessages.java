@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class EngineMessages implements MessagesSpi {
-    private static final int PAGE = 1_000;
+    private static final int PAGE_SIZE = 1_000;
 
     private final CallScope scope;
     private final EndpointKind kind;
@@ -66,8 +66,8 @@ final class EngineMessages implements MessagesSpi {
 
     @Override
     public RetryResult retry(String selector) {
-        Selector wanted = compiled(selector);
-        return asAdministrator(actions -> actions.retry(wanted));
+        Selector compiled = compile(selector);
+        return asAdministrator(actions -> actions.retry(compiled));
     }
 
     @Override
@@ -77,8 +77,8 @@ final class EngineMessages implements MessagesSpi {
 
     @Override
     public long delete(String selector) {
-        Selector wanted = compiled(selector);
-        return withActions(actions -> wanted == null ? actions.deleteAll() : actions.delete(wanted));
+        Selector compiled = compile(selector);
+        return withActions(actions -> compiled == null ? actions.deleteAll() : actions.delete(compiled));
     }
 
     @Override
@@ -88,8 +88,8 @@ final class EngineMessages implements MessagesSpi {
 
     @Override
     public long deadLetter(String selector) {
-        Selector wanted = compiled(selector);
-        return asAdministrator(actions -> actions.deadLetter(wanted));
+        Selector compiled = compile(selector);
+        return asAdministrator(actions -> actions.deadLetter(compiled));
     }
 
     @Override
@@ -106,9 +106,9 @@ final class EngineMessages implements MessagesSpi {
         VpnCore core = epoch.core();
         EndpointConfig target = core.endpoint(kind, name);
         EndpointConfig source = core.endpoint(EndpointKind.QUEUE, queue);
-        return reading(() -> {
-            MessageSlot found = found(core, source, id);
-            CommitOutcome.Stored stored = core.offer(new CopyOperation(core, found, source.id(), target.id()))
+        return translatingReadFailures(() -> {
+            MessageSlot slot = findByRootId(core, source, id);
+            CommitOutcome.Stored stored = core.offer(new CopyOperation(core, slot, source.id(), target.id()))
                     .await()
                     .orThrow();
             return stored.firstMsgId();
@@ -118,18 +118,18 @@ final class EngineMessages implements MessagesSpi {
     /**
      * Finds a message by the id under which it was published. Users see that id even after the message has been moved.
      */
-    private static MessageSlot found(VpnCore core, EndpointConfig source, ReplicationGroupMsgId id) {
+    private static MessageSlot findByRootId(VpnCore core, EndpointConfig source, ReplicationGroupMsgId id) {
         long from = id.msgId() - 1;
         while (true) {
             long after = from;
-            List<Long> ids = core.atBoundary(state -> MessagePages.after(state, source.id(), after, PAGE));
+            List<Long> ids = core.callOnCommitter(state -> MessagePages.after(state, source.id(), after, PAGE_SIZE));
             for (long msgId : ids) {
                 MessageSlot slot = core.reader().slot(msgId);
                 if (slot != null && slot.rootMsgId() == id.msgId()) {
                     return slot;
                 }
             }
-            if (ids.size() < PAGE) {
+            if (ids.size() < PAGE_SIZE) {
                 throw new BrokerException(
                         ErrorCode.NOT_FOUND, "message '" + id.format() + "' is not on " + source.label());
             }
@@ -147,7 +147,7 @@ final class EngineMessages implements MessagesSpi {
         asAdministrator(actions -> actions.releaseOne(msgId));
     }
 
-    private static @Nullable Selector compiled(String selector) {
+    private static @Nullable Selector compile(String selector) {
         return selector.isBlank() ? null : Selector.compile(selector);
     }
 
@@ -155,14 +155,14 @@ final class EngineMessages implements MessagesSpi {
         VpnEpoch epoch = scope.epoch();
         EndpointConfig endpoint = scope.require(kind, name, Permission.READ_ONLY);
         EndpointDispatch dispatch = epoch.core().dispatchOf(endpoint);
-        return reading(() -> work.apply(new MessageListing(epoch.core(), epoch.originBits(), endpoint, dispatch)));
+        return translatingReadFailures(() -> work.apply(new MessageListing(epoch.core(), epoch.originBits(), endpoint, dispatch)));
     }
 
     private <T> T withActions(Function<MessageActions, T> work) {
         VpnCore core = scope.core();
         EndpointConfig endpoint = scope.require(kind, name, Permission.CONSUME);
         EndpointDispatch dispatch = core.dispatchOf(endpoint);
-        return reading(() -> work.apply(new MessageActions(core, endpoint, dispatch)));
+        return translatingReadFailures(() -> work.apply(new MessageActions(core, endpoint, dispatch)));
     }
 
     private <T> T asAdministrator(Function<MessageActions, T> work) {
@@ -170,7 +170,7 @@ final class EngineMessages implements MessagesSpi {
         return withActions(work);
     }
 
-    private <T> T reading(Supplier<T> work) {
+    private <T> T translatingReadFailures(Supplier<T> work) {
         try {
             return work.get();
         } catch (StoreUnavailableException e) {

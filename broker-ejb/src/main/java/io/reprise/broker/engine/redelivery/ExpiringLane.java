@@ -2,7 +2,7 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.deliver.Whereabouts;
+import io.reprise.broker.engine.deliver.MessageStatus;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeathReason;
@@ -19,7 +19,7 @@ import java.util.Optional;
  * before it expire. Not thread-safe.
  */
 final class ExpiringLane {
-    private static final int PAGE = 1_000;
+    private static final int PAGE_SIZE = 1_000;
     private static final long NEVER = Long.MAX_VALUE;
 
     /** A lane that keeps changing is read this often, because a new message may expire before the known ones. */
@@ -47,7 +47,7 @@ final class ExpiringLane {
         this.core = core;
         this.dispatch = dispatch;
         this.number = number;
-        this.heldVersion = dispatch.seizures().heldExpiredVersion();
+        this.heldVersion = dispatch.reservations().heldExpiredVersion();
     }
 
     /** The result of reading one page. */
@@ -84,7 +84,7 @@ final class ExpiringLane {
     }
 
     private void checkHeld() {
-        Object version = dispatch.seizures().heldExpiredVersion();
+        Object version = dispatch.reservations().heldExpiredVersion();
         if (version != heldVersion) {
             heldVersion = version;
             heldThroughMsgId = 0;
@@ -94,7 +94,7 @@ final class ExpiringLane {
 
     /** A message that has left the endpoint counts as available, so that the next sweep forgets it. */
     private boolean isAvailable(long msgId) {
-        Whereabouts where = dispatch.whereabouts(msgId);
+        MessageStatus where = dispatch.status(msgId);
         return switch (where.state()) {
             case IN_FLIGHT, IN_DOUBT, LEAVING -> false;
             case HELD -> where.isDead();
@@ -111,7 +111,7 @@ final class ExpiringLane {
         for (List<Long> msgIds = idsFrom(from); !msgIds.isEmpty(); msgIds = idsFrom(from)) {
             if (from == heldThroughMsgId + 1) {
                 msgIds.stream()
-                        .takeWhile(dispatch.seizures()::isHeldExpired)
+                        .takeWhile(dispatch.reservations()::isHeldExpired)
                         .forEachOrdered(msgId -> heldThroughMsgId = msgId);
             }
             Page page = read(msgIds, nowMillis);
@@ -126,14 +126,14 @@ final class ExpiringLane {
             }
             from = msgIds.get(msgIds.size() - 1) + 1;
         }
-        return unavailable.size() < PAGE ? nextMillis : nowMillis;
+        return unavailable.size() < PAGE_SIZE ? nextMillis : nowMillis;
     }
 
     private List<Long> idsFrom(long from) {
-        return core.atBoundary(state -> Optional.ofNullable(state.endpoint(endpointId()))
+        return core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpointId()))
                 .map(endpoint -> {
                     List<Long> ids = new ArrayList<>();
-                    endpoint.forEachInLane(number, from, msgId -> ids.add(msgId) && ids.size() < PAGE);
+                    endpoint.forEachInLane(number, from, msgId -> ids.add(msgId) && ids.size() < PAGE_SIZE);
                     return ids;
                 })
                 .orElse(List.of()));
@@ -143,7 +143,7 @@ final class ExpiringLane {
         Map<AckRef, MessageSlot> expired = new LinkedHashMap<>();
         long nextExpiryMillis = NEVER;
         for (long msgId : msgIds) {
-            if (dispatch.seizures().isHeldExpired(msgId)) {
+            if (dispatch.reservations().isHeldExpired(msgId)) {
                 continue;
             }
             AckRef asLookedAt = dispatch.ref(msgId, 0);
@@ -162,14 +162,14 @@ final class ExpiringLane {
     private boolean remove(Map<AckRef, MessageSlot> expired) {
         List<MessageSlot> seized = new ArrayList<>();
         expired.forEach((asLookedAt, slot) -> {
-            if (dispatch.seizures().seize(asLookedAt)) {
+            if (dispatch.reservations().reserveMessages(asLookedAt)) {
                 seized.add(slot);
-            } else if (unavailable.size() < PAGE) {
+            } else if (unavailable.size() < PAGE_SIZE) {
                 unavailable.add(slot.msgId());
             }
         });
         return seized.isEmpty()
-                || core.offer(new DeathOperation(dispatch, seized, DeathReason.TTL, core))
+                || core.offer(new DeadLetterOperation(dispatch, seized, DeathReason.TTL, core))
                                 .await()
                         instanceof CommitOutcome.Stored;
     }

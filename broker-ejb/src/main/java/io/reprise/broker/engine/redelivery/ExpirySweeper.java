@@ -2,7 +2,7 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.duty.Duty;
+import io.reprise.broker.engine.duty.BackgroundTask;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.state.EndpointState;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * ordered by due time, so a run visits only changed endpoints and due lanes. Used by one thread at a time, except for
  * {@link #changed}.
  */
-public final class ExpirySweeper implements Duty {
+public final class ExpirySweeper implements BackgroundTask {
     private final VpnCore core;
     private final InstantSource clock;
     private final Set<Long> changed = ConcurrentHashMap.newKeySet();
@@ -66,7 +66,7 @@ public final class ExpirySweeper implements Duty {
         List<Long> endpointIds = List.copyOf(changed);
         endpointIds.forEach(changed::remove);
         try {
-            core.atBoundary(state ->
+            core.callOnCommitter(state ->
                             endpointIds.stream().collect(Collectors.toMap(id -> id, id -> expiringLanes(state, id))))
                     .forEach(this::refresh);
         } catch (RuntimeException e) {
@@ -87,16 +87,16 @@ public final class ExpirySweeper implements Duty {
     }
 
     private void refresh(long endpointId, Set<Integer> numbers) {
-        Map<Integer, ExpiringLane> before = lanes.getOrDefault(endpointId, Map.of());
-        before.values().forEach(schedule::remove);
+        Map<Integer, ExpiringLane> previous = lanes.getOrDefault(endpointId, Map.of());
+        previous.values().forEach(schedule::remove);
         lanes.remove(endpointId);
         EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
         if (dispatch == null) {
             return;
         }
         for (int number : numbers) {
-            ExpiringLane known = before.get(number);
-            ExpiringLane lane = known == null ? new ExpiringLane(core, dispatch, number) : known;
+            ExpiringLane existing = previous.get(number);
+            ExpiringLane lane = existing == null ? new ExpiringLane(core, dispatch, number) : existing;
             lanes.computeIfAbsent(endpointId, none -> new HashMap<>()).put(number, lane);
             reschedule(lane, lane::changed);
         }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * submitted to the committer as one operation [LOG.md L19]. Not thread-safe.
  */
 final class MessageActions {
-    private static final int BATCH = 1_000;
+    private static final int BATCH_SIZE = 1_000;
 
     private final VpnCore core;
     private final EndpointConfig endpoint;
@@ -59,60 +59,60 @@ final class MessageActions {
     // ---- retry ----
 
     RetryResult retry(@Nullable Selector selector) {
-        Tally tally = new Tally();
-        forEachBatch(selector, batch -> retry(batch, tally));
-        return tally.result();
+        RetryCounts counts = new RetryCounts();
+        forEachBatch(selector, batch -> retry(batch, counts));
+        return counts.result();
     }
 
     boolean retryOne(long msgId) {
-        Tally tally = new Tally();
-        retry(List.of(existing(msgId)), tally);
-        Obstruction obstruction = tally.last;
-        if (obstruction != null) {
+        RetryCounts counts = new RetryCounts();
+        retry(List.of(readExisting(msgId)), counts);
+        RetryBlocker blocker = counts.lastBlocker;
+        if (blocker != null) {
             throw notAllowed(
                     msgId,
                     "cannot be retried to its source endpoint: "
-                            + obstruction.obstacle().text() + ", " + obstruction.text());
+                            + blocker.obstacle().text() + ", " + blocker.text());
         }
         return true;
     }
 
-    private void retry(List<Candidate> batch, Tally tally) {
-        List<DeadMessage> seized = new ArrayList<>();
+    private void retry(List<Candidate> batch, RetryCounts counts) {
+        List<DeadMessage> reserved = new ArrayList<>();
         for (Candidate candidate : batch) {
             MessageSlot slot = candidate.slot();
             if (slot.deadLetter() == null) {
-                tally.stays(
-                        new Obstruction(RetryObstacle.NOT_DEAD, "it was published to this queue, not dead-lettered"));
+                counts.addBlocked(
+                        new RetryBlocker(RetryObstacle.NOT_DEAD, "it was published to this queue, not dead-lettered"));
             } else if (candidate.isDamaged()) {
-                tally.stays(new Obstruction(RetryObstacle.DAMAGED, "its content cannot be read"));
-            } else if (!dispatch.seizures().seizeEvenDamaged(slot.msgId())) {
-                tally.stays(new Obstruction(
+                counts.addBlocked(new RetryBlocker(RetryObstacle.DAMAGED, "its content cannot be read"));
+            } else if (!dispatch.reservations().reserveEvenIfCorrupt(slot.msgId())) {
+                counts.addBlocked(new RetryBlocker(
                         RetryObstacle.NOT_FREE, "the message is in flight or held by a prepared XA transaction"));
             } else {
-                seized.add(new DeadMessage(slot, candidate.ttlMillis()));
+                reserved.add(new DeadMessage(slot, candidate.ttlMillis()));
             }
         }
-        if (!seized.isEmpty()) {
-            RetryOperation retry = core.offer(new RetryOperation(dispatch, seized, core));
-            tally.retried += retry.await().orThrow().messages();
-            retry.obstructions().forEach(tally::stays);
+        if (!reserved.isEmpty()) {
+            RetryOperation retry = core.offer(new RetryOperation(dispatch, reserved, core));
+            counts.retried += retry.await().orThrow().messages();
+            retry.blockers().forEach(counts::addBlocked);
         }
     }
 
     /** Accumulates the results of a retry. */
-    private static final class Tally {
-        private final Map<RetryObstacle, Long> stayed = new EnumMap<>(RetryObstacle.class);
-        private @Nullable Obstruction last;
+    private static final class RetryCounts {
+        private final Map<RetryObstacle, Long> notRetried = new EnumMap<>(RetryObstacle.class);
+        private @Nullable RetryBlocker lastBlocker;
         private long retried;
 
-        void stays(Obstruction obstruction) {
-            last = obstruction;
-            stayed.merge(obstruction.obstacle(), 1L, Long::sum);
+        void addBlocked(RetryBlocker blocker) {
+            lastBlocker = blocker;
+            notRetried.merge(blocker.obstacle(), 1L, Long::sum);
         }
 
         RetryResult result() {
-            return new RetryResult(retried, stayed);
+            return new RetryResult(retried, notRetried);
         }
     }
 
@@ -120,54 +120,54 @@ final class MessageActions {
 
     /** Deletes all available messages without reading their bodies. */
     long deleteAll() {
-        long lastMsgId = core.atBoundary(VpnState::lastMsgId);
+        long lastMsgId = core.callOnCommitter(VpnState::lastMsgId);
         long deleted = 0;
         while (true) {
-            List<Long> seized = dispatch.seizures().seize(BATCH, lastMsgId);
-            if (seized.isEmpty()) {
+            List<Long> reserved = dispatch.reservations().reserve(BATCH_SIZE, lastMsgId);
+            if (reserved.isEmpty()) {
                 return deleted;
             }
-            delete(seized);
-            deleted += seized.size();
+            delete(reserved);
+            deleted += reserved.size();
         }
     }
 
     long delete(Selector selector) {
         long[] deleted = {0};
         forEachBatch(selector, batch -> {
-            List<Long> seized = batch.stream()
+            List<Long> reserved = batch.stream()
                     .map(candidate -> candidate.slot().msgId())
-                    .filter(dispatch.seizures()::seizeEvenDamaged)
+                    .filter(dispatch.reservations()::reserveEvenIfCorrupt)
                     .toList();
-            if (!seized.isEmpty()) {
-                delete(seized);
+            if (!reserved.isEmpty()) {
+                delete(reserved);
             }
-            deleted[0] += seized.size();
+            deleted[0] += reserved.size();
         });
         return deleted[0];
     }
 
     boolean deleteOne(long msgId) {
-        requireThere(msgId);
-        if (!dispatch.seizures().seizeEvenDamaged(msgId)) {
+        requirePresent(msgId);
+        if (!dispatch.reservations().reserveEvenIfCorrupt(msgId)) {
             throw notAllowed(
-                    msgId, "is " + dispatch.whereabouts(msgId).state().text() + "; allowed: one that is not in flight");
+                    msgId, "is " + dispatch.status(msgId).state().text() + "; allowed: one that is not in flight");
         }
         delete(List.of(msgId));
         return true;
     }
 
-    private void delete(List<Long> seized) {
-        core.offer(new RemoveOperation(dispatch, refs(seized), Removal.PURGED, core.timeoutMillis()))
+    private void delete(List<Long> reserved) {
+        core.offer(new RemoveOperation(dispatch, refs(reserved), Removal.PURGED, core.timeoutMillis()))
                 .await()
                 .orThrow();
     }
 
-    private List<AckRef> refs(List<Long> seized) {
-        List<AckRef> refs = new ArrayList<>(seized.size());
+    private List<AckRef> refs(List<Long> reserved) {
+        List<AckRef> refs = new ArrayList<>(reserved.size());
         boolean done = false;
         try {
-            for (long msgId : seized) {
+            for (long msgId : reserved) {
                 MessageSlot slot = core.reader().slot(msgId);
                 refs.add(dispatch.ref(msgId, slot == null ? damagedSize(msgId) : slot.sizeBytes()));
             }
@@ -175,7 +175,7 @@ final class MessageActions {
             return refs;
         } finally {
             if (!done) {
-                dispatch.seizures().restore(seized);
+                dispatch.reservations().restore(reserved);
             }
         }
     }
@@ -200,9 +200,9 @@ final class MessageActions {
     }
 
     private Optional<BacklogAudit> audit(long msgId) {
-        return core.atBoundary(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
-                .filter(on -> on.contains(msgId))
-                .map(on -> new BacklogAudit(on, on.generationOf(msgId))));
+        return core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
+                .filter(endpointState -> endpointState.contains(msgId))
+                .map(endpointState -> new BacklogAudit(endpointState, endpointState.generationOf(msgId))));
     }
 
     // ---- dead letters ----
@@ -216,13 +216,13 @@ final class MessageActions {
         }
         long[] moved = {0};
         forEachBatch(selector, batch -> {
-            List<MessageSlot> seized = batch.stream()
+            List<MessageSlot> reserved = batch.stream()
                     .filter(candidate -> !candidate.isDamaged())
                     .map(Candidate::slot)
-                    .filter(slot -> dispatch.seizures().seize(slot.msgId()))
+                    .filter(slot -> dispatch.reservations().reserve(slot.msgId()))
                     .toList();
-            if (!seized.isEmpty()) {
-                moved[0] += core.offer(new DeathOperation(dispatch, seized, DeathReason.ADMIN, core))
+            if (!reserved.isEmpty()) {
+                moved[0] += core.offer(new DeadLetterOperation(dispatch, reserved, DeathReason.ADMIN, core))
                         .await()
                         .orThrow()
                         .messages();
@@ -236,16 +236,16 @@ final class MessageActions {
     long releaseDelayed() {
         List<Long> delayed = dispatch.delayed();
         long released = 0;
-        for (int from = 0; from < delayed.size(); from += BATCH) {
-            List<Long> batch = delayed.subList(from, Math.min(from + BATCH, delayed.size()));
+        for (int from = 0; from < delayed.size(); from += BATCH_SIZE) {
+            List<Long> batch = delayed.subList(from, Math.min(from + BATCH_SIZE, delayed.size()));
             released += endDelays(core, dispatch, batch).await().orThrow().messages();
         }
         return released;
     }
 
     boolean releaseOne(long msgId) {
-        requireThere(msgId);
-        MessageState state = dispatch.whereabouts(msgId).state();
+        requirePresent(msgId);
+        MessageState state = dispatch.status(msgId).state();
         if (state != MessageState.DELAYED) {
             throw notAllowed(msgId, "is " + state.text() + "; allowed: one that is delayed");
         }
@@ -254,13 +254,13 @@ final class MessageActions {
     }
 
     static PendingOutcome endDelays(VpnCore core, EndpointDispatch dispatch, List<Long> msgIds) {
-        return core.count(32 * msgIds.size(), draft -> {
+        return core.writeAndCount(32 * msgIds.size(), draft -> {
             int released = 0;
             for (long msgId : msgIds) {
                 AckRef ref = dispatch.ref(msgId, 0);
-                EndpointState on = draft.state().endpoint(ref.endpointId());
-                if (on != null && draft.isThere(ref) && on.delayedUntilMillis(msgId) != 0) {
-                    draft.effect(new Delayed(ref.endpointId(), ref.generation(), msgId, 0));
+                EndpointState endpointState = draft.state().endpoint(ref.endpointId());
+                if (endpointState != null && draft.isRemovable(ref) && endpointState.delayedUntilMillis(msgId) != 0) {
+                    draft.addEffect(new Delayed(ref.endpointId(), ref.generation(), msgId, 0));
                     released++;
                 }
             }
@@ -271,11 +271,11 @@ final class MessageActions {
     // ---- reading ----
 
     private void forEachBatch(@Nullable Selector selector, Consumer<List<Candidate>> work) {
-        long lastMsgId = core.atBoundary(VpnState::lastMsgId);
+        long lastMsgId = core.callOnCommitter(VpnState::lastMsgId);
         long from = 0;
         while (true) {
             long after = from;
-            List<Long> ids = core.atBoundary(state -> MessagePages.after(state, endpoint.id(), after, BATCH)).stream()
+            List<Long> ids = core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), after, BATCH_SIZE)).stream()
                     .filter(msgId -> msgId <= lastMsgId)
                     .toList();
             if (ids.isEmpty()) {
@@ -295,20 +295,20 @@ final class MessageActions {
      */
     private Optional<Candidate> read(long msgId, @Nullable Selector selector) {
         MessageSlot slot = core.reader().slot(msgId);
-        Message message = slot == null ? null : message(msgId);
-        if (slot == null || selector != null && !isWanted(slot, message, selector)) {
+        Message message = slot == null ? null : readMessage(msgId);
+        if (slot == null || selector != null && !matchesSelector(slot, message, selector)) {
             return Optional.empty();
         }
         return Optional.of(
                 message == null ? new Candidate(slot, true, 0) : new Candidate(slot, false, message.ttlMillis()));
     }
 
-    private boolean isWanted(MessageSlot slot, @Nullable Message message, Selector selector) {
-        int next = dispatch.whereabouts(slot.msgId()).attempts() + 1;
-        return message != null && selector.matches(message, next, slot.deadLetter());
+    private boolean matchesSelector(MessageSlot slot, @Nullable Message message, Selector selector) {
+        int deliveryCount = dispatch.status(slot.msgId()).attempts() + 1;
+        return message != null && selector.matches(message, deliveryCount, slot.deadLetter());
     }
 
-    private @Nullable Message message(long msgId) {
+    private @Nullable Message readMessage(long msgId) {
         try {
             StoredContent stored = core.reader().read(msgId);
             return stored == null ? null : MessageCodec.decode(stored.content());
@@ -317,19 +317,19 @@ final class MessageActions {
         }
     }
 
-    private Candidate existing(long msgId) {
-        requireThere(msgId);
+    private Candidate readExisting(long msgId) {
+        requirePresent(msgId);
         return read(msgId, null).orElseThrow(() -> {
-            requireThere(msgId);
+            requirePresent(msgId);
             return notAllowed(msgId, "is damaged and can only be deleted");
         });
     }
 
-    private void requireThere(long msgId) {
-        boolean there = core.atBoundary(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
-                .map((EndpointState on) -> on.contains(msgId))
+    private void requirePresent(long msgId) {
+        boolean present = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
+                .map((EndpointState endpointState) -> endpointState.contains(msgId))
                 .orElse(false));
-        if (!there) {
+        if (!present) {
             throw missing(msgId);
         }
     }
@@ -338,7 +338,7 @@ final class MessageActions {
         return new BrokerException(ErrorCode.NOT_FOUND, "message " + msgId + " is not on " + endpoint.label());
     }
 
-    private BrokerException notAllowed(long msgId, String why) {
-        return new BrokerException(ErrorCode.NOT_ALLOWED, "message " + msgId + " on " + endpoint.label() + " " + why);
+    private BrokerException notAllowed(long msgId, String reason) {
+        return new BrokerException(ErrorCode.NOT_ALLOWED, "message " + msgId + " on " + endpoint.label() + " " + reason);
     }
 }

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.deliver.Whereabouts;
+import io.reprise.broker.engine.deliver.MessageStatus;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
@@ -31,7 +31,7 @@ final class MessageListing {
     }
 
     long count() {
-        return core.atBoundary(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
+        return core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
                 .map(EndpointState::messages)
                 .orElse(0L));
     }
@@ -44,14 +44,14 @@ final class MessageListing {
         List<MessageView> views = new ArrayList<>();
         long from = msgId;
         while (views.size() < limit) {
-            long last = from;
-            int most = limit - views.size();
-            List<Long> ids = core.atBoundary(state -> MessagePages.after(state, endpoint.id(), last, most));
+            long afterMsgId = from;
+            int remaining = limit - views.size();
+            List<Long> ids = core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), afterMsgId, remaining));
             ids.forEach(id -> Optional.ofNullable(core.reader().slot(id))
                     .map(this::view)
-                    .or(() -> damaged(id))
+                    .or(() -> damagedView(id))
                     .ifPresent(views::add));
-            if (ids.size() < most) {
+            if (ids.size() < remaining) {
                 return views;
             }
             from = ids.get(ids.size() - 1);
@@ -60,7 +60,7 @@ final class MessageListing {
     }
 
     private boolean isPresent(long msgId) {
-        return core.atBoundary(state -> MessagePages.after(state, endpoint.id(), msgId - 1, 1))
+        return core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), msgId - 1, 1))
                 .contains(msgId);
     }
 
@@ -70,7 +70,7 @@ final class MessageListing {
     }
 
     /** Describes a message whose entry cannot be read. Empty if the message has just left the endpoint. */
-    private Optional<MessageView> damaged(long msgId) {
+    private Optional<MessageView> damagedView(long msgId) {
         if (!isPresent(msgId)) {
             return Optional.empty();
         }
@@ -82,7 +82,7 @@ final class MessageListing {
                 0,
                 0,
                 0,
-                dispatch.whereabouts(msgId).attempts(),
+                dispatch.status(msgId).attempts(),
                 MessageState.HELD,
                 0,
                 "damaged",
@@ -90,7 +90,7 @@ final class MessageListing {
     }
 
     private MessageView view(MessageSlot slot) {
-        Whereabouts where = dispatch.whereabouts(slot.msgId());
+        MessageStatus status = dispatch.status(slot.msgId());
         return new MessageView(
                 slot.msgId(),
                 new ReplicationGroupMsgId(originBits, slot.rootMsgId()),
@@ -99,16 +99,16 @@ final class MessageListing {
                 slot.priority(),
                 slot.spooledTimeMillis(),
                 dispatch.placement(slot).expirationMillis(),
-                where.attempts(),
-                where.state(),
-                where.delayedUntilMillis(),
-                where.state() == MessageState.HELD ? heldReason(where) : "",
+                status.attempts(),
+                status.state(),
+                status.delayedUntilMillis(),
+                status.state() == MessageState.HELD ? heldReason(status) : "",
                 Optional.ofNullable(slot.deadLetter()),
-                Optional.ofNullable(dispatch.failures().of(slot, where.attempts())));
+                Optional.ofNullable(dispatch.failures().of(slot, status.attempts())));
     }
 
-    private String heldReason(Whereabouts where) {
-        return where.isDead() ? "dead, and " + deadMessageQueue() : "damaged";
+    private String heldReason(MessageStatus status) {
+        return status.isDead() ? "dead, and " + deadMessageQueue() : "damaged";
     }
 
     private String deadMessageQueue() {

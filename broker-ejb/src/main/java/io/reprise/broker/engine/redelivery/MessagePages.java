@@ -18,10 +18,10 @@ final class MessagePages {
         List<Long> ids = new ArrayList<>();
         if (endpoint != null) {
             for (int lane : endpoint.laneNumbers()) {
-                int most = ids.size() + limit;
+                int maxSize = ids.size() + limit;
                 endpoint.forEachInLane(lane, msgId + 1, id -> {
                     ids.add(id);
-                    return ids.size() < most;
+                    return ids.size() < maxSize;
                 });
             }
         }

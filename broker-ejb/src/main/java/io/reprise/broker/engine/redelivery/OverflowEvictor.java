@@ -1,14 +1,14 @@
 package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.DeadLetterRoom;
-import io.reprise.broker.engine.deliver.DispatchFigures;
+import io.reprise.broker.engine.deliver.DeadLetterCapacity;
+import io.reprise.broker.engine.deliver.DispatchMetrics;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.duty.Duty;
-import io.reprise.broker.engine.duty.SteadyDuty;
+import io.reprise.broker.engine.duty.BackgroundTask;
+import io.reprise.broker.engine.duty.FaultTolerantTask;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.state.EndpointFigures;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
@@ -31,13 +31,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>A commit triggers the eviction. A periodic run also checks all endpoints, for excess left by a restart and for
  * dead message queues that have room again. Runs on one thread at a time.
  */
-public final class OverflowEvictor implements Duty {
+public final class OverflowEvictor implements BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(OverflowEvictor.class);
-    private static final int BATCH = 1_000;
+    private static final int BATCH_SIZE = 1_000;
 
     private final VpnCore core;
     private final Executor executor;
-    private final SteadyDuty work;
+    private final FaultTolerantTask task;
     private final Set<Long> waiting = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean running = new AtomicBoolean();
 
@@ -46,7 +46,7 @@ public final class OverflowEvictor implements Duty {
 
     /** Everything that decides whether an eviction can succeed. */
     private record Conditions(
-            EndpointConfig config, EndpointFigures backlog, int inFlight, int inDoubt, DeadLetterRoom room) {}
+            EndpointConfig config, EndpointSummary backlog, int inFlight, int inDoubt, DeadLetterCapacity room) {}
 
     /**
      * @param executor runs triggered evictions, which may block on the database
@@ -54,7 +54,7 @@ public final class OverflowEvictor implements Duty {
     public OverflowEvictor(VpnCore core, Executor executor, String name) {
         this.core = core;
         this.executor = executor;
-        this.work = new SteadyDuty(name, this::evictWaiting);
+        this.task = new FaultTolerantTask(name, this::evictWaiting);
     }
 
     /**
@@ -71,16 +71,16 @@ public final class OverflowEvictor implements Duty {
             return;
         }
         try {
-            executor.execute(this::work);
+            executor.execute(this::runEviction);
         } catch (RejectedExecutionException e) {
             running.set(false);
             LOG.log(System.Logger.Level.DEBUG, "overflow: the server is stopping", e);
         }
     }
 
-    private void work() {
+    private void runEviction() {
         try {
-            work.run();
+            task.run();
         } finally {
             running.set(false);
         }
@@ -98,7 +98,7 @@ public final class OverflowEvictor implements Duty {
             }
         }
         if (!waiting.isEmpty() && running.compareAndSet(false, true)) {
-            work();
+            runEviction();
         }
     }
 
@@ -110,13 +110,13 @@ public final class OverflowEvictor implements Duty {
     }
 
     private Conditions conditions(EndpointDispatch dispatch) {
-        DispatchFigures figures = dispatch.figures();
+        DispatchMetrics stats = dispatch.metrics();
         return new Conditions(
                 dispatch.config(),
-                dispatch.durable(),
-                figures.inFlight(),
-                figures.inDoubt(),
-                new DeadLetters(core).room(dispatch.config()));
+                dispatch.storedSummary(),
+                stats.inFlight(),
+                stats.inDoubt(),
+                new DeadLetters(core).estimateCapacity(dispatch.config()));
     }
 
     private void evictWaiting() {
@@ -133,26 +133,26 @@ public final class OverflowEvictor implements Duty {
             return;
         }
         refused.remove(endpointId);
-        boolean goesOn = true;
-        while (goesOn && excessBytes(dispatch) > 0) {
-            goesOn = evictOldest(dispatch);
+        boolean madeProgress = true;
+        while (madeProgress && excessBytes(dispatch) > 0) {
+            madeProgress = evictOldest(dispatch);
         }
-        dispatch.canDiscard(goesOn);
+        dispatch.canDiscard(madeProgress);
     }
 
     private static long excessBytes(EndpointDispatch dispatch) {
         EndpointSettings settings = dispatch.config().settings();
         return settings.isLastValueQueue() || settings.overflowPolicy() != OverflowPolicy.DISCARD_OLD
                 ? 0
-                : dispatch.durable().usedBytes() - settings.maxSpoolBytes();
+                : dispatch.storedSummary().usedBytes() - settings.maxSpoolBytes();
     }
 
     /** Evicts one batch, and returns whether any message was removed. */
     private boolean evictOldest(EndpointDispatch dispatch) {
         Conditions before = conditions(dispatch);
-        List<MessageSlot> oldest = seizeOldest(dispatch, excessBytes(dispatch));
+        List<MessageSlot> oldest = reserveOldest(dispatch, excessBytes(dispatch));
         if (oldest.isEmpty()
-                || !(core.offer(new DeathOperation(dispatch, oldest, DeathReason.OVERFLOW, core))
+                || !(core.offer(new DeadLetterOperation(dispatch, oldest, DeathReason.OVERFLOW, core))
                                 .await()
                         instanceof CommitOutcome.Stored stored)) {
             return false;
@@ -169,21 +169,21 @@ public final class OverflowEvictor implements Duty {
      * Reserves enough of the oldest messages to cover the excess. A database failure cancels the reservations. A
      * message that is missing from the log is held [LOG.md L11].
      */
-    private List<MessageSlot> seizeOldest(EndpointDispatch dispatch, long excessBytes) {
-        List<Long> seized = new ArrayList<>();
+    private List<MessageSlot> reserveOldest(EndpointDispatch dispatch, long excessBytes) {
+        List<Long> reserved = new ArrayList<>();
         List<MessageSlot> slots = new ArrayList<>();
         boolean done = false;
         try {
             long bytes = 0;
-            while (bytes < excessBytes && slots.size() < BATCH) {
-                long msgId = dispatch.seizures().seizeOldest();
+            while (bytes < excessBytes && slots.size() < BATCH_SIZE) {
+                long msgId = dispatch.reservations().reserveOldest();
                 if (msgId < 0) {
                     break;
                 }
-                seized.add(msgId);
+                reserved.add(msgId);
                 MessageSlot slot = core.reader().slot(msgId);
                 if (slot == null) {
-                    dispatch.seizures().holdDamaged(msgId);
+                    dispatch.reservations().holdCorrupt(msgId);
                 } else {
                     slots.add(slot);
                     bytes += slot.sizeBytes();
@@ -193,7 +193,7 @@ public final class OverflowEvictor implements Duty {
             return slots;
         } finally {
             if (!done) {
-                dispatch.seizures().restore(seized);
+                dispatch.reservations().restore(reserved);
             }
         }
     }

@@ -53,7 +53,7 @@ public class RedeliveryBean extends RedeliveryService implements Redelivery {
 
     @AroundInvoke
     Object route(InvocationContext call) throws Exception {
-        return atOwner(call.getMethod(), call.getParameters(), call::proceed);
+        return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
     }
 
     @PreDestroy

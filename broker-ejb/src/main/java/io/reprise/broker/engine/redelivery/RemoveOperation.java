@@ -14,13 +14,13 @@ import java.util.List;
  * operation is rejected. While its outcome is unknown, no consumer may receive the messages.
  */
 final class RemoveOperation extends Operation {
-    private final EndpointDispatch seizedFrom;
+    private final EndpointDispatch source;
     private final List<AckRef> refs;
     private final Removal reason;
 
-    RemoveOperation(EndpointDispatch seizedFrom, List<AckRef> refs, Removal reason, long timeoutMillis) {
+    RemoveOperation(EndpointDispatch source, List<AckRef> refs, Removal reason, long timeoutMillis) {
         super(timeoutMillis);
-        this.seizedFrom = seizedFrom;
+        this.source = source;
         this.refs = refs;
         this.reason = reason;
     }
@@ -31,16 +31,16 @@ final class RemoveOperation extends Operation {
     }
 
     @Override
-    protected void settled(CommitOutcome how) {
-        if (how instanceof CommitOutcome.Rejected) {
-            seizedFrom.seizures().restore(refs.stream().map(AckRef::msgId).toList());
+    protected void onSettled(CommitOutcome outcome) {
+        if (outcome instanceof CommitOutcome.Rejected) {
+            source.reservations().restore(refs.stream().map(AckRef::msgId).toList());
         }
     }
 
     @Override
     protected boolean decide(Draft draft) {
         for (AckRef ref : refs) {
-            if (draft.isThere(ref)) {
+            if (draft.isRemovable(ref)) {
                 draft.remove(ref, reason);
             }
         }

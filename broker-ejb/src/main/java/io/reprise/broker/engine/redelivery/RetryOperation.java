@@ -20,21 +20,21 @@ import java.util.Map;
  */
 final class RetryOperation extends Operation {
     private final DeadLetters deadLetters;
-    private final EndpointDispatch seizedFrom;
+    private final EndpointDispatch source;
     private final List<DeadMessage> messages;
     /** The messages that could not be moved, by id. The committer writes it before the operation is settled. */
-    private final Map<Long, Obstruction> left = new LinkedHashMap<>();
+    private final Map<Long, RetryBlocker> blocked = new LinkedHashMap<>();
 
-    RetryOperation(EndpointDispatch seizedFrom, List<DeadMessage> messages, VpnCore core) {
+    RetryOperation(EndpointDispatch source, List<DeadMessage> messages, VpnCore core) {
         super(core.timeoutMillis());
         this.deadLetters = new DeadLetters(core);
-        this.seizedFrom = seizedFrom;
+        this.source = source;
         this.messages = messages;
     }
 
     /** Returns the reasons why messages were not moved. Valid once the operation is stored. */
-    Collection<Obstruction> obstructions() {
-        return left.values();
+    Collection<RetryBlocker> blockers() {
+        return blocked.values();
     }
 
     @Override
@@ -43,13 +43,13 @@ final class RetryOperation extends Operation {
     }
 
     @Override
-    protected void settled(CommitOutcome how) {
-        if (how instanceof CommitOutcome.Rejected) {
-            seizedFrom
-                    .seizures()
-                    .restore(messages.stream().map(each -> each.slot().msgId()).toList());
-        } else if (how instanceof CommitOutcome.Stored) {
-            seizedFrom.seizures().restore(List.copyOf(left.keySet()));
+    protected void onSettled(CommitOutcome outcome) {
+        if (outcome instanceof CommitOutcome.Rejected) {
+            source
+                    .reservations()
+                    .restore(messages.stream().map(message -> message.slot().msgId()).toList());
+        } else if (outcome instanceof CommitOutcome.Stored) {
+            source.reservations().restore(List.copyOf(blocked.keySet()));
         }
     }
 
@@ -58,14 +58,14 @@ final class RetryOperation extends Operation {
         int moved = 0;
         for (DeadMessage message : messages) {
             MessageSlot slot = message.slot();
-            AckRef ref = seizedFrom.ref(slot.msgId(), slot.sizeBytes());
-            Obstruction obstruction = seizedFrom.seizures().isSeized(slot.msgId()) && draft.isThere(ref)
+            AckRef ref = source.ref(slot.msgId(), slot.sizeBytes());
+            RetryBlocker blocker = source.reservations().isReserved(slot.msgId()) && draft.isRemovable(ref)
                     ? deadLetters.retry(ref, message, draft)
-                    : new Obstruction(RetryObstacle.NOT_FREE, "the message has been removed");
-            if (obstruction == null) {
+                    : new RetryBlocker(RetryObstacle.NOT_FREE, "the message has been removed");
+            if (blocker == null) {
                 moved++;
             } else {
-                left.put(slot.msgId(), obstruction);
+                blocked.put(slot.msgId(), blocker);
             }
         }
         draft.include(this, new Stored(0, moved));

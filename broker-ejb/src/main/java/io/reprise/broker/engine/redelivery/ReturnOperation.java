@@ -6,7 +6,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
-import io.reprise.broker.engine.log.Effect.Counted;
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -36,7 +36,7 @@ final class ReturnOperation extends Operation {
     }
 
     @Override
-    protected void settled(CommitOutcome how) {
+    protected void onSettled(CommitOutcome how) {
         if (how instanceof CommitOutcome.Rejected) {
             delivery.returnNotStored(counts);
         }
@@ -51,26 +51,26 @@ final class ReturnOperation extends Operation {
 
         AckRef ref = delivery.ref();
         // If the message returned after a replay and has been delivered again, only that newer attempt counts.
-        boolean current = !delivery.isOvertaken();
+        boolean current = !delivery.isSuperseded();
         int died = 0;
-        if (current && draft.isKept(ref)) {
+        if (current && draft.isAcknowledgeable(ref)) {
             delivery.strikesAfterLoss()
                     .ifPresent(strikes ->
-                            draft.effect(new Effect.Doubted(ref.endpointId(), ref.generation(), ref.msgId(), strikes)));
+                            draft.addEffect(new Effect.Doubted(ref.endpointId(), ref.generation(), ref.msgId(), strikes)));
         }
-        if (current && draft.isThere(ref)) {
+        if (current && draft.isRemovable(ref)) {
             if (!counts) {
-                draft.effect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), 0));
+                draft.addEffect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), 0));
             } else if (hasDied(draft)) {
                 died = 1;
             } else {
                 count(draft);
             }
-        } else if (current && draft.isKept(ref)) {
+        } else if (current && draft.isAcknowledgeable(ref)) {
             // A replay has set the message aside. Record the attempt anyway, because the message may be restored.
-            draft.effect(
+            draft.addEffect(
                     counts
-                            ? new Counted(ref.endpointId(), ref.generation(), ref.msgId(), delivery.deliveryCount())
+                            ? new AttemptsCounted(ref.endpointId(), ref.generation(), ref.msgId(), delivery.deliveryCount())
                             : new Presented(ref.endpointId(), ref.generation(), ref.msgId(), 0));
         }
         draft.include(this, new Stored(0, died));
@@ -81,14 +81,14 @@ final class ReturnOperation extends Operation {
         int deliveries = delivery.deliveryCount();
         DeathReason reason = delivery.deathReason();
         return (delivery.isRejected() || delivery.policy().isExhausted(deliveries))
-                && deadLetters.die(delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);
+                && deadLetters.deadLetter(delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);
     }
 
     private void count(Draft draft) {
         AckRef ref = delivery.ref();
         int failures = delivery.deliveryCount();
         long delayMillis = delivery.policy().backoffMillis(failures);
-        draft.effect(new Counted(
+        draft.addEffect(new AttemptsCounted(
                 ref.endpointId(),
                 ref.generation(),
                 ref.msgId(),

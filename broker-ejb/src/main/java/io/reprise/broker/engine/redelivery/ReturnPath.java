@@ -3,7 +3,7 @@ package io.reprise.broker.engine.redelivery;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.Alias;
-import io.reprise.broker.engine.log.Death;
+import io.reprise.broker.engine.log.DeadLetterEvent;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,16 +21,16 @@ record ReturnPath(List<Long> endpointIds) {
     private static final long DELETED = -1;
 
     static ReturnPath of(@Nullable Alias alias, EndpointDirectory directory) {
-        Death first = alias == null ? null : alias.first();
+        DeadLetterEvent first = alias == null ? null : alias.firstDeath();
         if (alias == null || first == null) {
             return new ReturnPath(List.of());
         }
-        List<Long> ids = new ArrayList<>(alias.earlierHomes());
-        if (ids.isEmpty() && alias.hasEarlierHome()) {
+        List<Long> ids = new ArrayList<>(alias.earlierSourceIds());
+        if (ids.isEmpty() && alias.hasEarlierSource()) {
             ids.add(idOf(first.endpointName(), directory));
         }
         if (alias.dead()) {
-            ids.add(alias.home());
+            ids.add(alias.sourceId());
         }
         if (ids.size() > MAX_ENDPOINTS) {
             ids.remove(1);

@@ -3,12 +3,12 @@ package io.reprise.broker.engine.redelivery;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.DraftHorizons;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.Announcement;
+import io.reprise.broker.engine.deliver.PendingDeliveryMark;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.deliver.SettlementSink;
 import io.reprise.broker.engine.log.AckRef;
-import io.reprise.broker.engine.log.Effect.Counted;
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
@@ -43,22 +43,22 @@ public final class Settlements implements SettlementSink {
     }
 
     @Override
-    public PendingOutcome announce(Announcement announced) {
+    public PendingOutcome storeMark(PendingDeliveryMark mark) {
         return core.write(draft -> {
-            AckRef ref = announced.ref();
-            if (announced.attempt() > 0 && draft.isThere(ref)) {
-                draft.effect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), announced.attempt()));
+            AckRef ref = mark.ref();
+            if (mark.attempt() > 0 && draft.isRemovable(ref)) {
+                draft.addEffect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), mark.attempt()));
             }
             draft.reserveHorizon(
                     ref.endpointId(),
-                    announced.priority(),
-                    DraftHorizons.aheadOf(draft.state().endpoint(ref.endpointId()), announced.priority(), ref.msgId()));
+                    mark.priority(),
+                    DraftHorizons.horizonFor(draft.state().endpoint(ref.endpointId()), mark.priority(), ref.msgId()));
         });
     }
 
     @Override
-    public PendingOutcome die(EndpointDispatch seizedFrom, List<MessageSlot> messages, DeathReason reason) {
-        return core.offer(new DeathOperation(seizedFrom, messages, reason, core));
+    public PendingOutcome deadLetter(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason) {
+        return core.offer(new DeadLetterOperation(source, messages, reason, core));
     }
 
     @Override
@@ -73,8 +73,8 @@ public final class Settlements implements SettlementSink {
 
     private static void countUnsettled(EndpointState endpoint, Draft draft) {
         endpoint.forEachPresented((generation, msgId, attempt) -> {
-            if (draft.isKept(new AckRef(endpoint.id(), generation, msgId, 0))) {
-                draft.effect(new Counted(endpoint.id(), generation, msgId, attempt));
+            if (draft.isAcknowledgeable(new AckRef(endpoint.id(), generation, msgId, 0))) {
+                draft.addEffect(new AttemptsCounted(endpoint.id(), generation, msgId, attempt));
             }
         });
     }

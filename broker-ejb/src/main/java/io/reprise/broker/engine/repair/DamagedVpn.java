@@ -34,7 +34,7 @@ public final class DamagedVpn {
 
     private final VpnStore store;
     private final InstantSource clock;
-    private final ReentrantLock changing = new ReentrantLock();
+    private final ReentrantLock changeLock = new ReentrantLock();
     private final AtomicBoolean released = new AtomicBoolean();
     private volatile Instant nextCheck;
 
@@ -74,7 +74,7 @@ public final class DamagedVpn {
     }
 
     private boolean wasRestored() {
-        if (changing.isLocked() || clock.instant().isBefore(nextCheck)) {
+        if (changeLock.isLocked() || clock.instant().isBefore(nextCheck)) {
             return false;
         }
         nextCheck = clock.instant().plus(RECHECK_INTERVAL);
@@ -104,7 +104,7 @@ public final class DamagedVpn {
     /** Reads the configuration, which is stored outside the log. */
     public EndpointDirectory configuration() {
         EndpointDirectory directory = new EndpointDirectory();
-        EndpointEntities.load(translating(store::loadConfiguration), directory, new RoutingTable());
+        EndpointEntities.load(translatingFailures(store::loadConfiguration), directory, new RoutingTable());
         return directory;
     }
 
@@ -141,18 +141,18 @@ public final class DamagedVpn {
     }
 
     private <T> T exclusively(Supplier<T> work) {
-        changing.lock();
+        changeLock.lock();
         try {
             if (released.get()) {
                 throw new BrokerException(ErrorCode.VPN_STARTING, "VPN '" + store.vpn() + "' is being reopened");
             }
-            return translating(work);
+            return translatingFailures(work);
         } finally {
-            changing.unlock();
+            changeLock.unlock();
         }
     }
 
-    private static <T> T translating(Supplier<T> work) {
+    private static <T> T translatingFailures(Supplier<T> work) {
         try {
             return work.get();
         } catch (StoreUnavailableException e) {

@@ -5,8 +5,8 @@ import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
-import io.reprise.broker.engine.log.Effect.Opened;
-import io.reprise.broker.engine.log.Effect.Recounted;
+import io.reprise.broker.engine.log.Effect.EpochOpened;
+import io.reprise.broker.engine.log.Effect.BytesCorrected;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
@@ -68,7 +68,7 @@ final class LogRepair {
      * endpoint; repeating either is harmless. Its message ids stay used.
      */
     private EntryHead substitute(LogEntry entry) {
-        List<Effect> effects = new ArrayList<>(List.of(new Opened(entry.epoch())));
+        List<Effect> effects = new ArrayList<>(List.of(new EpochOpened(entry.epoch())));
         directory.all().forEach(endpoint -> effects.add(new EndpointCreated(endpoint.id())));
         return new EntryHead(entry.lastMsgId(), entry.lastTime(), 0, 0, List.of(), effects);
     }
@@ -101,7 +101,7 @@ final class LogRepair {
             remove(endpoint, audit.unreadable());
         }
         if (audit.unexplainedBytes() != 0) {
-            correct(new Recounted(endpoint.id(), generation, -audit.unexplainedBytes()));
+            correct(new BytesCorrected(endpoint.id(), generation, -audit.unexplainedBytes()));
         }
     }
 
@@ -122,7 +122,7 @@ final class LogRepair {
         // head.
         for (LoggedEntry cut : index.entries(trimmed, trimmed, 1)) {
             messages -= cut.messages();
-            bytes -= index.wholeBelow(cut.lastMsgId() + 1).sizeBytes();
+            bytes -= index.entirelyBelow(cut.lastMsgId() + 1).sizeBytes();
             for (MessageSlot slot : slots(cut.commitNo())) {
                 if (slot.logged() && slot.msgId() > trimmed) {
                     messages++;

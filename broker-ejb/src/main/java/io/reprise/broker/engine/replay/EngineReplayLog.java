@@ -8,7 +8,7 @@ import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.replay.LogReader.Page;
-import io.reprise.broker.engine.state.LogFigures;
+import io.reprise.broker.engine.state.ReplayLogSummary;
 import io.reprise.broker.engine.state.LoggedIndex;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.store.StoreUnavailableException;
@@ -43,9 +43,9 @@ final class EngineReplayLog implements ReplayLogSpi {
     }
 
     /** The objects that one call needs, all from the current ownership epoch. */
-    private record Work(VpnCore core, long originBits, ReplayLogConfig config, LogReader reader) {}
+    private record LogAccess(VpnCore core, long originBits, ReplayLogConfig config, LogReader reader) {}
 
-    private Work work() {
+    private LogAccess access() {
         VpnEpoch epoch = scope.epoch();
         VpnCore core = epoch.core();
         ReplayLogConfig config = core.directory().replayLog();
@@ -53,23 +53,23 @@ final class EngineReplayLog implements ReplayLogSpi {
             throw new BrokerException(
                     ErrorCode.NOT_FOUND, "VPN '" + scope.caller().vpnName() + "' has no replay log");
         }
-        return new Work(core, epoch.originBits(), config, new LogReader(core.store(), core.entries()));
+        return new LogAccess(core, epoch.originBits(), config, new LogReader(core.store(), core.entries()));
     }
 
     @Override
     public ReplayLogStatus status() {
-        Work work = work();
-        LogFigures figures = work.core().figures().replayLog();
-        long nowMillis = work.core().clock().millis();
+        LogAccess access = access();
+        ReplayLogSummary stats = access.core().summary().replayLog();
+        long nowMillis = access.core().clock().millis();
         CommitCounters counters = scope.vpn().counters();
         return new ReplayLogStatus(
-                figures.usageBytes(),
-                figures.messages(),
-                figures.oldestMsgId(),
-                figures.oldestTimeMillis(),
-                figures.newestMsgId(),
-                figures.newestTimeMillis(),
-                work.config().createdMillis(),
+                stats.usageBytes(),
+                stats.messages(),
+                stats.oldestMsgId(),
+                stats.oldestTimeMillis(),
+                stats.newestMsgId(),
+                stats.newestTimeMillis(),
+                access.config().createdMillis(),
                 counters.logged.total().events(),
                 counters.trimmed.total().events(),
                 counters.overQuota(),
@@ -83,26 +83,26 @@ final class EngineReplayLog implements ReplayLogSpi {
 
     @Override
     public List<LoggedMessage> after(long msgId, int limit) {
-        Work work = work();
-        long throughMsgId = work.core().figures().lastMsgId();
-        return page(work, msgId, limit, from -> work.reader().after(from, throughMsgId));
+        LogAccess access = access();
+        long throughMsgId = access.core().summary().lastMsgId();
+        return page(access, msgId, limit, from -> access.reader().after(from, throughMsgId));
     }
 
     @Override
     public List<LoggedMessage> before(long msgId, int limit) {
-        Work work = work();
-        return page(work, msgId, limit, from -> work.reader().before(from));
+        LogAccess access = access();
+        return page(access, msgId, limit, from -> access.reader().before(from));
     }
 
-    private static List<LoggedMessage> page(Work work, long fromMsgId, int limit, LongFunction<Page> pages) {
+    private static List<LoggedMessage> page(LogAccess access, long fromMsgId, int limit, LongFunction<Page> pages) {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER, "page size for the replay log", limit, "1 to " + MAX_LIMIT);
         }
-        return reading(() -> {
+        return translatingReadFailures(() -> {
             List<LoggedMessage> messages = new ArrayList<>();
             Page page = pages.apply(fromMsgId);
-            while (addAll(page, work.originBits(), limit, messages) && !page.isLast()) {
+            while (addAll(page, access.originBits(), limit, messages) && !page.isLast()) {
                 page = pages.apply(page.scannedThroughMsgId());
             }
             return messages;
@@ -115,12 +115,12 @@ final class EngineReplayLog implements ReplayLogSpi {
             if (messages.size() == limit) {
                 return false;
             }
-            messages.add(logged(slot, originBits));
+            messages.add(toLoggedMessage(slot, originBits));
         }
         return messages.size() < limit;
     }
 
-    private static LoggedMessage logged(MessageSlot slot, long originBits) {
+    private static LoggedMessage toLoggedMessage(MessageSlot slot, long originBits) {
         return new LoggedMessage(
                 slot.msgId(),
                 new ReplicationGroupMsgId(originBits, slot.msgId()),
@@ -134,44 +134,44 @@ final class EngineReplayLog implements ReplayLogSpi {
 
     @Override
     public long beforeTime(Instant time) {
-        Work work = work();
-        long first = work.reader().firstMsgIdAtOrAfter(time.toEpochMilli());
-        return first == 0 ? work.core().figures().lastMsgId() : first - 1;
+        LogAccess access = access();
+        long first = access.reader().firstMsgIdAtOrAfter(time.toEpochMilli());
+        return first == 0 ? access.core().summary().lastMsgId() : first - 1;
     }
 
     @Override
     public long count(Instant from, Instant to) {
         long afterMsgId = beforeTime(from);
         long throughMsgId = beforeTime(to);
-        return afterMsgId < throughMsgId ? work().reader().count(afterMsgId, throughMsgId) : 0;
+        return afterMsgId < throughMsgId ? access().reader().count(afterMsgId, throughMsgId) : 0;
     }
 
     @Override
     public Optional<Message> message(long msgId) {
-        Work work = work();
-        return reading(() -> {
+        LogAccess access = access();
+        return translatingReadFailures(() -> {
             StoredContent stored =
-                    work.reader().isLogged(msgId) ? work.core().reader().read(msgId) : null;
+                    access.reader().isLogged(msgId) ? access.core().reader().read(msgId) : null;
             return Optional.ofNullable(stored).map(found -> MessageCodec.decode(found.content()));
         });
     }
 
     @Override
     public long trimOlderThan(Instant time) {
-        return trim(work().core(), logged -> logged.olderThan(time.toEpochMilli()));
+        return trim(access().core(), logged -> logged.olderThan(time.toEpochMilli()));
     }
 
     @Override
     public long trimBefore(ReplicationGroupMsgId id) {
-        Work work = work();
-        if (id.origin() != work.originBits()) {
+        LogAccess access = access();
+        if (id.origin() != access.originBits()) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER, "message id for trimming the replay log", id, "an id of this VPN");
         }
-        return trim(work.core(), reading(() -> work.reader().cutBefore(id.msgId())));
+        return trim(access.core(), translatingReadFailures(() -> access.reader().cutBefore(id.msgId())));
     }
 
-    private static <T> T reading(Supplier<T> read) {
+    private static <T> T translatingReadFailures(Supplier<T> read) {
         try {
             return read.get();
         } catch (StoreUnavailableException e) {
@@ -180,9 +180,9 @@ final class EngineReplayLog implements ReplayLogSpi {
     }
 
     /** Removes the oldest messages, and returns their number. The committer runs {@code selectCut} to choose them. */
-    private static long trim(VpnCore core, Function<LoggedIndex, Cut> choice) {
+    private static long trim(VpnCore core, Function<LoggedIndex, Cut> selectCut) {
         AtomicLong trimmed = new AtomicLong();
-        core.write(draft -> trimmed.set(draft.trim(choice.apply(core.entries().logged()))))
+        core.write(draft -> trimmed.set(draft.trim(selectCut.apply(core.entries().logged()))))
                 .await()
                 .orThrow();
         return trimmed.get();

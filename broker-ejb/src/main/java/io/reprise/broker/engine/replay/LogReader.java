@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class LogReader {
     private static final System.Logger LOG = SafeLogger.of(LogReader.class);
 
-    private static final int ENTRIES_A_PAGE = 128;
+    private static final int ENTRIES_PER_PAGE = 128;
     /** A page ends once this many bytes of heads have been read. */
-    private static final long HEAD_BYTES_A_PAGE = 256 << 10;
+    private static final long HEAD_BYTES_PER_PAGE = 256 << 10;
 
     private final VpnStore store;
     private final EntryIndex index;
@@ -56,14 +56,14 @@ public final class LogReader {
      * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
     public Page after(long msgId, long throughMsgId) {
-        List<LoggedEntry> entries = index.logged().entries(msgId, throughMsgId, ENTRIES_A_PAGE);
-        Read read = read(entries);
-        boolean isLast = entries.size() < ENTRIES_A_PAGE && read.entries() == entries.size();
+        List<LoggedEntry> entries = index.logged().entries(msgId, throughMsgId, ENTRIES_PER_PAGE);
+        HeadBatch batch = read(entries);
+        boolean isLast = entries.size() < ENTRIES_PER_PAGE && batch.entries() == entries.size();
         long scanned = isLast
                 ? throughMsgId
-                : Math.min(throughMsgId, entries.get(read.entries() - 1).lastMsgId());
-        read.slots().removeIf(slot -> slot.msgId() <= msgId || slot.msgId() > throughMsgId);
-        return new Page(read.slots(), scanned, isLast, read.lost());
+                : Math.min(throughMsgId, entries.get(batch.entries() - 1).lastMsgId());
+        batch.slots().removeIf(slot -> slot.msgId() <= msgId || slot.msgId() > throughMsgId);
+        return new Page(batch.slots(), scanned, isLast, batch.lost());
     }
 
     /**
@@ -73,13 +73,13 @@ public final class LogReader {
      * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
     public Page before(long msgId) {
-        List<LoggedEntry> entries = index.logged().entriesBelow(msgId, ENTRIES_A_PAGE);
-        Read read = read(entries);
-        boolean isLast = entries.size() < ENTRIES_A_PAGE && read.entries() == entries.size();
-        long scanned = isLast ? 0 : entries.get(read.entries() - 1).firstMsgId();
-        read.slots().removeIf(slot -> slot.msgId() >= msgId);
-        read.slots().sort(Comparator.comparingLong(MessageSlot::msgId).reversed());
-        return new Page(read.slots(), scanned, isLast, read.lost());
+        List<LoggedEntry> entries = index.logged().entriesBelow(msgId, ENTRIES_PER_PAGE);
+        HeadBatch batch = read(entries);
+        boolean isLast = entries.size() < ENTRIES_PER_PAGE && batch.entries() == entries.size();
+        long scanned = isLast ? 0 : entries.get(batch.entries() - 1).firstMsgId();
+        batch.slots().removeIf(slot -> slot.msgId() >= msgId);
+        batch.slots().sort(Comparator.comparingLong(MessageSlot::msgId).reversed());
+        return new Page(batch.slots(), scanned, isLast, batch.lost());
     }
 
     /**
@@ -101,7 +101,7 @@ public final class LogReader {
     /** Returns whether the replay log holds a message. Reads the database only if its entry is partly logged. */
     public boolean isLogged(long msgId) {
         List<LoggedEntry> entry = index.logged().entries(msgId - 1, msgId, 1);
-        return !entry.isEmpty() && (entry.get(0).isLoggedWhole() || slot(msgId) != null);
+        return !entry.isEmpty() && (entry.get(0).isFullyLogged() || slot(msgId) != null);
     }
 
     /**
@@ -129,7 +129,7 @@ public final class LogReader {
     public Function<LoggedIndex, Cut> cutBefore(long msgId) {
         List<LoggedEntry> entries = index.logged().entries(msgId - 1, msgId, 1);
         if (entries.isEmpty()) {
-            return now -> now.wholeBelow(msgId);
+            return loggedIndex -> loggedIndex.entirelyBelow(msgId);
         }
         long firstOfEntry = entries.get(0).firstMsgId();
         List<MessageSlot> slots = read(entries).slots();
@@ -139,20 +139,20 @@ public final class LogReader {
         long throughMsgId = part.size() == slots.size()
                 ? entries.get(0).lastMsgId()
                 : slots.get(part.size()).msgId() - 1;
-        return now -> withPart(now, now.wholeBelow(firstOfEntry), part, throughMsgId);
+        return loggedIndex -> withPart(loggedIndex, loggedIndex.entirelyBelow(firstOfEntry), part, throughMsgId);
     }
 
-    private static Cut withPart(LoggedIndex now, Cut whole, List<MessageSlot> part, long throughMsgId) {
-        long trimmed = now.trimmedThroughMsgId();
-        List<MessageSlot> leaving =
-                part.stream().filter(slot -> slot.msgId() > trimmed).toList();
-        return leaving.isEmpty()
+    private static Cut withPart(LoggedIndex loggedIndex, Cut whole, List<MessageSlot> part, long throughMsgId) {
+        long trimmedThroughMsgId = loggedIndex.trimmedThroughMsgId();
+        List<MessageSlot> toTrim =
+                part.stream().filter(slot -> slot.msgId() > trimmedThroughMsgId).toList();
+        return toTrim.isEmpty()
                 ? whole
                 : new Cut(
                         throughMsgId,
-                        whole.messages() + leaving.size(),
+                        whole.messages() + toTrim.size(),
                         whole.sizeBytes()
-                                + leaving.stream()
+                                + toTrim.stream()
                                         .mapToLong(MessageSlot::sizeBytes)
                                         .sum());
     }
@@ -163,45 +163,45 @@ public final class LogReader {
      * @param entries the number of entries examined, counted from the first
      * @param slots their logged messages, in the order of the entries
      */
-    private record Read(int entries, List<MessageSlot> slots, List<LoggedEntry> lost) {}
+    private record HeadBatch(int entries, List<MessageSlot> slots, List<LoggedEntry> lost) {}
 
     /** Reads the heads of as many entries as fit in a page. */
-    private Read read(List<LoggedEntry> entries) {
+    private HeadBatch read(List<LoggedEntry> entries) {
         Map<Long, LogEntry> heads = new HashMap<>();
         List<Long> commitNos = entries.stream().map(LoggedEntry::commitNo).toList();
-        store.readHeads(commitNos, HEAD_BYTES_A_PAGE).forEach(head -> heads.put(head.commitNo(), head));
+        store.readHeads(commitNos, HEAD_BYTES_PER_PAGE).forEach(head -> heads.put(head.commitNo(), head));
         List<MessageSlot> slots = new ArrayList<>();
-        long trimmed = index.logged().trimmedThroughMsgId();
-        int looked = entries.size();
-        while (looked > 1 && !heads.containsKey(commitNos.get(looked - 1)) && !heads.isEmpty()) {
-            looked--;
+        long trimmedThroughMsgId = index.logged().trimmedThroughMsgId();
+        int examined = entries.size();
+        while (examined > 1 && !heads.containsKey(commitNos.get(examined - 1)) && !heads.isEmpty()) {
+            examined--;
         }
         List<LoggedEntry> lost = new ArrayList<>();
-        for (LoggedEntry entry : entries.subList(0, looked)) {
-            if (!collect(entry, heads.get(entry.commitNo()), trimmed, slots)) {
+        for (LoggedEntry entry : entries.subList(0, examined)) {
+            if (!collect(entry, heads.get(entry.commitNo()), trimmedThroughMsgId, slots)) {
                 lost.add(entry);
             }
         }
-        return new Read(looked, slots, lost);
+        return new HeadBatch(examined, slots, lost);
     }
 
     /** Adds an entry's logged messages to {@code slots}. Returns false if they are lost. */
-    private boolean collect(LoggedEntry entry, @Nullable LogEntry head, long trimmed, List<MessageSlot> slots) {
-        if (entry.lastMsgId() <= trimmed) {
+    private boolean collect(LoggedEntry entry, @Nullable LogEntry head, long trimmedThroughMsgId, List<MessageSlot> slots) {
+        if (entry.lastMsgId() <= trimmedThroughMsgId) {
             return true;
         }
-        String fault = "is missing";
+        String problem = "is missing";
         if (head != null) {
             try {
-                List<MessageSlot> directory = EntryCodec.decode(head.head()).messages();
-                for (MessageSlot slot : directory) {
-                    if (slot.logged() && slot.msgId() > trimmed) {
+                List<MessageSlot> entrySlots = EntryCodec.decode(head.head()).messages();
+                for (MessageSlot slot : entrySlots) {
+                    if (slot.logged() && slot.msgId() > trimmedThroughMsgId) {
                         slots.add(slot);
                     }
                 }
-                return !directory.isEmpty(); // A log repair leaves it empty.
+                return !entrySlots.isEmpty(); // A log repair leaves it empty.
             } catch (MalformedWireException e) {
-                fault = "is damaged: " + e.getMessage();
+                problem = "is damaged: " + e.getMessage();
             }
         }
         LOG.log(
@@ -209,7 +209,7 @@ public final class LogReader {
                 "log entry {0} of VPN ''{1}'' {2}; the replay log has lost {3} messages, {4} to {5}",
                 entry.commitNo(),
                 store.vpn(),
-                fault,
+                problem,
                 entry.messages(),
                 entry.firstMsgId(),
                 entry.lastMsgId());

@@ -41,7 +41,7 @@ public class ReplayBean extends ReplayService {
 
     @AroundInvoke
     Object route(InvocationContext call) throws Exception {
-        return atOwner(call.getMethod(), call.getParameters(), call::proceed);
+        return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
     }
 
     @PreDestroy

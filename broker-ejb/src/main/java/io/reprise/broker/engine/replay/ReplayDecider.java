@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.replay;
 
-import io.reprise.broker.engine.commit.Admission;
+import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
@@ -9,7 +9,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Delayed;
-import io.reprise.broker.engine.log.Effect.Fed;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
@@ -51,59 +51,59 @@ final class ReplayDecider {
     }
 
     /** Starts a replay and waits for its entry. Returns false if its replay id was accepted before. */
-    boolean start(ReplayOrder order) {
-        return core.decide(0, (operation, draft) -> start(order, operation, draft))
+    boolean start(ReplayPlan plan) {
+        return core.decide(0, (operation, draft) -> start(plan, operation, draft))
                         .await()
                         .orThrow()
                         .messages()
                 > 0;
     }
 
-    private boolean start(ReplayOrder order, Operation start, Draft draft) {
+    private boolean start(ReplayPlan plan, Operation start, Draft draft) {
         if (!draft.isBlank()) {
             return false;
         }
         VpnState state = draft.state();
-        EndpointConfig endpoint = directory.byId(order.endpointId());
-        EndpointState on = state.endpoint(order.endpointId());
-        if (endpoint == null || on == null) {
+        EndpointConfig endpoint = directory.byId(plan.endpointId());
+        EndpointState endpointState = state.endpoint(plan.endpointId());
+        if (endpoint == null || endpointState == null) {
             start.settle(new Rejected(ErrorCode.NOT_FOUND, "the endpoint was deleted before its replay began"));
             return true;
         }
-        Rejected refusal = refusal(order, endpoint, state);
-        if (refusal != null) {
-            start.settle(refusal);
+        Rejected rejection = validate(plan, endpoint, state);
+        if (rejection != null) {
+            start.settle(rejection);
             return true;
         }
-        if (!order.replayId().isEmpty() && on.replay().spentIds().contains(order.replayId())) {
+        if (!plan.replayId().isEmpty() && endpointState.replay().usedReplayIds().contains(plan.replayId())) {
 
             start.settle(Outcomes.DONE);
             return true;
         }
-        if (on.replay().state().isRunning()) {
-            end(on, ReplayFailure.CANCELLED, draft);
+        if (endpointState.replay().state().isRunning()) {
+            end(endpointState, ReplayFailure.CANCELLED, draft);
         }
         long fromMsgId = Math.min(
-                state.lastMsgId(), Math.max(order.fromMsgId(), state.log().trimmedThroughMsgId()));
-        int generation = on.lastGeneration() + 1;
-        draft.effect(new ReplayStarted(
-                on.id(),
+                state.lastMsgId(), Math.max(plan.fromMsgId(), state.log().trimmedThroughMsgId()));
+        int generation = endpointState.lastGeneration() + 1;
+        draft.addEffect(new ReplayStarted(
+                endpointState.id(),
                 generation,
                 generation + 1,
                 state.lastMsgId() + 1,
-                on.emptyBacklogs(),
-                order.replayId(),
+                endpointState.emptyBacklogs(),
+                plan.replayId(),
                 fromMsgId,
-                Math.max(fromMsgId, Math.min(order.throughMsgId(), state.lastMsgId())),
-                order.ratePerSecond(),
-                endpoint.attracts().stream().map(TopicFilter::text).toList(),
+                Math.max(fromMsgId, Math.min(plan.throughMsgId(), state.lastMsgId())),
+                plan.ratePerSecond(),
+                endpoint.routingFilters().stream().map(TopicFilter::text).toList(),
                 draft.timeMillis()));
         draft.include(start, new Stored(0, 1));
         draft.seal();
         return true;
     }
 
-    private @Nullable Rejected refusal(ReplayOrder order, EndpointConfig endpoint, VpnState state) {
+    private @Nullable Rejected validate(ReplayPlan plan, EndpointConfig endpoint, VpnState state) {
         if (!directory.isReplayEnabled()) {
             return new Rejected(
                     ErrorCode.REPLAY_DISABLED,
@@ -115,18 +115,18 @@ final class ReplayDecider {
                     "replay of " + endpoint.label() + " with partitionCount="
                             + endpoint.settings().partitionCount() + "; allowed: 0");
         }
-        if (order.startMsgId().isPresent()
-                && order.startMsgId().getAsLong() <= state.log().trimmedThroughMsgId()) {
+        if (plan.startMsgId().isPresent()
+                && plan.startMsgId().getAsLong() <= state.log().trimmedThroughMsgId()) {
             return new Rejected(
                     ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
                     "replay of " + endpoint.label() + ": message "
-                            + order.startMsgId().getAsLong() + " is no longer in the replay log");
+                            + plan.startMsgId().getAsLong() + " is no longer in the replay log");
         }
         return null;
     }
 
     /** Submits the next batch of copies. The outcome has the number that were added. */
-    PendingOutcome feed(ReplayFeed feed) {
+    PendingOutcome feed(ReplayBatch feed) {
         long delayed = feed.messages().stream()
                 .filter(message -> message.deliveryTimeMillis() != 0)
                 .count();
@@ -134,18 +134,18 @@ final class ReplayDecider {
         return core.decide(entryBytes, (operation, draft) -> feed(feed, operation, draft));
     }
 
-    private boolean feed(ReplayFeed feed, Operation operation, Draft draft) {
+    private boolean feed(ReplayBatch feed, Operation operation, Draft draft) {
         VpnState state = draft.state();
         if (draft.touchesReplay(feed.endpointId())) {
             return false;
         }
         EndpointConfig endpoint = directory.byId(feed.endpointId());
-        EndpointState on = state.endpoint(feed.endpointId());
-        EndpointReplay replay = on == null ? EndpointReplay.NONE : on.replay();
+        EndpointState endpointState = state.endpoint(feed.endpointId());
+        EndpointReplay replay = endpointState == null ? EndpointReplay.NONE : endpointState.replay();
         boolean current = replay.state().holdsBack()
                 && replay.generation() == feed.generation()
                 && replay.cursorMsgId() == feed.fromMsgId();
-        if (endpoint == null || on == null || !current) {
+        if (endpoint == null || endpointState == null || !current) {
             operation.settle(new Rejected(ErrorCode.REPLAY_NOT_RUNNING, "the replay has ended or advanced"));
             return true;
         }
@@ -157,47 +157,47 @@ final class ReplayDecider {
             draft.seal();
         }
         if (state.log().trimmedThroughMsgId() > feed.fromMsgId()) {
-            end(on, ReplayFailure.MESSAGE_UNAVAILABLE, draft);
+            end(endpointState, ReplayFailure.MESSAGE_UNAVAILABLE, draft);
             draft.include(operation, Outcomes.DONE);
             return true;
         }
-        Copies copies = new Copies(endpoint, on, draft);
+        Copies copies = new Copies(endpoint, endpointState, draft);
         for (MessageSlot message : feed.messages()) {
             if (!copies.add(message)) {
                 break;
             }
         }
         if (copies.rejected) {
-            end(on, ReplayFailure.MESSAGE_REJECTED, draft);
+            end(endpointState, ReplayFailure.MESSAGE_REJECTED, draft);
         } else {
             long cursorMsgId = copies.complete ? feed.throughMsgId() : copies.cursor(feed.fromMsgId());
             // An entry beyond the new cursor is reported by a later step.
             feed.lost().stream()
                     .filter(entry -> Math.min(entry.lastMsgId(), replay.throughMsgId()) <= cursorMsgId)
-                    .forEach(entry -> draft.effect(new ReplaySkipped(
-                            on.id(), feed.generation(), entry.firstMsgId(), entry.lastMsgId(), entry.messages())));
-            put(on, cursorMsgId, copies, draft);
+                    .forEach(entry -> draft.addEffect(new ReplaySkipped(
+                            endpointState.id(), feed.generation(), entry.firstMsgId(), entry.lastMsgId(), entry.messages())));
+            addCopies(endpointState, cursorMsgId, copies, draft);
         }
         draft.include(operation, new Stored(0, copies.count()));
         return true;
     }
 
-    private void put(EndpointState on, long cursorMsgId, Copies copies, Draft draft) {
-        EndpointReplay replay = on.replay();
+    private void addCopies(EndpointState endpointState, long cursorMsgId, Copies copies, Draft draft) {
+        EndpointReplay replay = endpointState.replay();
         boolean isDone = cursorMsgId >= replay.throughMsgId();
         boolean isLastValue = copies.endpoint.settings().isLastValueQueue();
         if (isLastValue) {
-            keepNewest(on, isDone, copies, draft);
+            keepNewest(endpointState, isDone, copies, draft);
         }
         if (cursorMsgId > replay.cursorMsgId() || copies.count() > 0 || isDone) {
-            draft.feed(copies.fed(on.id(), replay.generation(), cursorMsgId));
+            draft.addReplayBatch(copies.toEffect(endpointState.id(), replay.generation(), cursorMsgId));
             copies.delay(replay.generation());
-            draft.replay(on.id());
+            draft.markReplayTouched(endpointState.id());
         }
         if (isDone) {
-            draft.effect(new ReplayJoined(on.id(), replay.generation()));
-            if (copies.count() == 0 && remaining(on, draft) == 0) {
-                draft.effect(new ReplayEnded(on.id(), replay.generation(), ReplayFailure.NONE, draft.timeMillis()));
+            draft.addEffect(new ReplayJoined(endpointState.id(), replay.generation()));
+            if (copies.count() == 0 && remainingCopies(endpointState, draft) == 0) {
+                draft.addEffect(new ReplayEnded(endpointState.id(), replay.generation(), ReplayFailure.NONE, draft.timeMillis()));
             }
         }
     }
@@ -206,12 +206,12 @@ final class ReplayDecider {
      * Keeps only the newest message on a last-value queue, among the new copies, the existing copies and, at the join,
      * the held-back messages.
      */
-    private static void keepNewest(EndpointState on, boolean joins, Copies copies, Draft draft) {
-        boolean newer = joins && on.heldBackMessages() > 0;
-        copies.keepLast(newer ? 0 : 1);
-        if (newer || copies.count() > 0) {
-            on.forEach(on.replay().generation(), (lane, msgId) -> {
-                AckRef ref = new AckRef(on.id(), on.replay().generation(), msgId, (int) on.sizeBytes());
+    private static void keepNewest(EndpointState endpointState, boolean joins, Copies copies, Draft draft) {
+        boolean hasNewerHeldBack = joins && endpointState.heldBackMessages() > 0;
+        copies.keepLast(hasNewerHeldBack ? 0 : 1);
+        if (hasNewerHeldBack || copies.count() > 0) {
+            endpointState.forEach(endpointState.replay().generation(), (lane, msgId) -> {
+                AckRef ref = new AckRef(endpointState.id(), endpointState.replay().generation(), msgId, (int) endpointState.sizeBytes());
                 if (!draft.isRemoved(ref)) {
                     draft.remove(ref, Removal.REPLACED);
                 }
@@ -223,15 +223,15 @@ final class ReplayDecider {
      * Keeps only the newest message on a last-value queue, among the set-aside messages, the held-back ones and those
      * published after the join.
      */
-    private static void keepNewestOfAll(EndpointState on, Draft draft) {
-        List<AckRef> there = new ArrayList<>();
-        for (int generation : on.publishedGenerations()) {
-            on.forEach(
+    private static void keepNewestOfAll(EndpointState endpointState, Draft draft) {
+        List<AckRef> refs = new ArrayList<>();
+        for (int generation : endpointState.publishedGenerations()) {
+            endpointState.forEach(
                     generation,
-                    (lane, msgId) -> there.add(new AckRef(on.id(), generation, msgId, (int) on.bytesLike(generation))));
+                    (lane, msgId) -> refs.add(new AckRef(endpointState.id(), generation, msgId, (int) endpointState.bytesOfRole(generation))));
         }
-        there.sort(Comparator.comparingLong(AckRef::msgId));
-        there.subList(0, Math.max(0, there.size() - 1)).forEach(ref -> {
+        refs.sort(Comparator.comparingLong(AckRef::msgId));
+        refs.subList(0, Math.max(0, refs.size() - 1)).forEach(ref -> {
             if (!draft.isRemoved(ref)) {
                 draft.remove(ref, Removal.REPLACED);
             }
@@ -239,13 +239,13 @@ final class ReplayDecider {
     }
 
     /** Counts the copies on the endpoint that the draft does not remove. */
-    private static long remaining(EndpointState on, Draft draft) {
-        int generation = on.replay().generation();
-        long[] left = {0};
-        on.forEach(
+    private static long remainingCopies(EndpointState endpointState, Draft draft) {
+        int generation = endpointState.replay().generation();
+        long[] count = {0};
+        endpointState.forEach(
                 generation,
-                (lane, msgId) -> left[0] += draft.isRemoved(new AckRef(on.id(), generation, msgId, 0)) ? 0 : 1);
-        return left[0];
+                (lane, msgId) -> count[0] += draft.isRemoved(new AckRef(endpointState.id(), generation, msgId, 0)) ? 0 : 1);
+        return count[0];
     }
 
     /** A logged message that is added to the endpoint again. */
@@ -255,7 +255,7 @@ final class ReplayDecider {
     private static final class Copies {
         final EndpointConfig endpoint;
         private final EndpointSettings settings;
-        private final EndpointState on;
+        private final EndpointState endpointState;
         private final Draft draft;
         private final List<Copy> copies = new ArrayList<>();
         private long bytes;
@@ -264,10 +264,10 @@ final class ReplayDecider {
         /** Whether a message can never fit. */
         boolean rejected;
 
-        Copies(EndpointConfig endpoint, EndpointState on, Draft draft) {
+        Copies(EndpointConfig endpoint, EndpointState endpointState, Draft draft) {
             this.endpoint = endpoint;
             this.settings = endpoint.settings();
-            this.on = on;
+            this.endpointState = endpointState;
             this.draft = draft;
         }
 
@@ -275,7 +275,7 @@ final class ReplayDecider {
         boolean add(MessageSlot message) {
             long quota = settings.isLastValueQueue() ? Long.MAX_VALUE : settings.maxSpoolBytes();
             rejected = message.sizeBytes() > settings.maxMsgSizeBytes() || message.sizeBytes() > quota;
-            complete = !rejected && on.sizeBytes() + draft.added(on.id()).bytes + bytes + message.sizeBytes() <= quota;
+            complete = !rejected && endpointState.sizeBytes() + draft.added(endpointState.id()).bytes + bytes + message.sizeBytes() <= quota;
             if (complete) {
                 copies.add(new Copy(
                         message.msgId(), placement(message), message.sizeBytes(), message.deliveryTimeMillis()));
@@ -286,11 +286,11 @@ final class ReplayDecider {
 
         /** The copy's time to live starts again now. */
         private Placement placement(MessageSlot message) {
-            return Admission.placement(
+            return AdmissionCheck.placement(
                     endpoint,
                     0,
                     message.priority(),
-                    Admission.deadline(draft.nowMillis(), message.ttlMillis()),
+                    AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis()),
                     draft.nowMillis());
         }
 
@@ -312,13 +312,13 @@ final class ReplayDecider {
         void delay(int generation) {
             for (Copy copy : copies) {
                 if (copy.deliveryTimeMillis() > draft.nowMillis()) {
-                    draft.effect(new Delayed(on.id(), generation, copy.msgId(), copy.deliveryTimeMillis()));
+                    draft.addEffect(new Delayed(endpointState.id(), generation, copy.msgId(), copy.deliveryTimeMillis()));
                 }
             }
         }
 
-        Fed fed(long endpointId, int generation, long cursorMsgId) {
-            return new Fed(
+        ReplayFed toEffect(long endpointId, int generation, long cursorMsgId) {
+            return new ReplayFed(
                     endpointId,
                     generation,
                     cursorMsgId,
@@ -339,37 +339,37 @@ final class ReplayDecider {
 
     private boolean end(long endpointId, int generation, ReplayFailure failure, Operation end, Draft draft) {
         EndpointConfig endpoint = directory.byId(endpointId);
-        boolean alone = endpoint != null && endpoint.settings().isLastValueQueue();
-        if (draft.touchesReplay(endpointId) || alone && !draft.isBlank()) {
+        boolean needsOwnEntry = endpoint != null && endpoint.settings().isLastValueQueue();
+        if (draft.touchesReplay(endpointId) || needsOwnEntry && !draft.isBlank()) {
             return false;
         }
-        EndpointState on = draft.state().endpoint(endpointId);
-        EndpointReplay replay = on == null ? EndpointReplay.NONE : on.replay();
-        boolean meant = generation == 0 || generation == replay.generation();
+        EndpointState endpointState = draft.state().endpoint(endpointId);
+        EndpointReplay replay = endpointState == null ? EndpointReplay.NONE : endpointState.replay();
+        boolean sameReplay = generation == 0 || generation == replay.generation();
         boolean complete = failure == ReplayFailure.NONE;
-        boolean possible = complete
+        boolean stateAllows = complete
                 ? replay.state() == ReplayState.PENDING_COMPLETE
                 : replay.state().isRunning();
-        if (on == null || !meant || !possible || complete && remaining(on, draft) > 0) {
+        if (endpointState == null || !sameReplay || !stateAllows || complete && remainingCopies(endpointState, draft) > 0) {
             end.settle(new Rejected(ErrorCode.REPLAY_NOT_RUNNING, "no matching replay is running"));
             return true;
         }
-        end(on, failure, draft);
+        end(endpointState, failure, draft);
         draft.include(end, Outcomes.DONE);
-        if (alone) {
+        if (needsOwnEntry) {
             draft.seal();
         }
         return true;
     }
 
-    private void end(EndpointState on, ReplayFailure failure, Draft draft) {
-        EndpointConfig endpoint = directory.byId(on.id());
+    private void end(EndpointState endpointState, ReplayFailure failure, Draft draft) {
+        EndpointConfig endpoint = directory.byId(endpointState.id());
         if (failure != ReplayFailure.NONE
                 && endpoint != null
                 && endpoint.settings().isLastValueQueue()) {
-            keepNewestOfAll(on, draft);
+            keepNewestOfAll(endpointState, draft);
         }
-        draft.effect(new ReplayEnded(on.id(), on.replay().generation(), failure, draft.timeMillis()));
-        draft.replay(on.id());
+        draft.addEffect(new ReplayEnded(endpointState.id(), endpointState.replay().generation(), failure, draft.timeMillis()));
+        draft.markReplayTouched(endpointState.id());
     }
 }

@@ -24,24 +24,24 @@ import java.util.Optional;
 final class ReplayFeeder {
 
     /** How long a replay may be blocked before it raises an alarm. */
-    private static final Duration BLOCKED = Duration.ofSeconds(10);
+    private static final Duration BLOCKED_ALARM_DELAY = Duration.ofSeconds(10);
 
     /** How long a replay may wait for consumers, which may only be slow, before it raises an alarm. */
-    private static final Duration SLOW = Duration.ofSeconds(60);
+    private static final Duration SLOW_ALARM_DELAY = Duration.ofSeconds(60);
 
     /**
      * The maximum pages per scan. The cursor is then stored even without a match, so that a restart need not repeat the
      * scan.
      */
-    private static final int PAGES_A_FEED = 64;
+    private static final int PAGES_PER_SCAN = 64;
 
     private final VpnCore core;
     private final LogReader log;
     private final InstantSource clock;
     private final long endpointId;
 
-    private Standing last = Standing.NONE;
-    private ReplayPace pace = new ReplayPace(EndpointReplay.NONE);
+    private FeederState last = FeederState.NONE;
+    private ReplayRateLimiter pace = new ReplayRateLimiter(EndpointReplay.NONE);
     private long progressMillis;
 
     /** The size of the next message if the quota had no room for it, and otherwise 0. */
@@ -61,12 +61,12 @@ final class ReplayFeeder {
     }
 
     /** The state of the replay and its endpoint, read between two entries. */
-    private record Standing(EndpointReplay replay, long copies, long sizeBytes, long trimmedThroughMsgId) {
-        static final Standing NONE = new Standing(EndpointReplay.NONE, 0, 0, 0);
+    private record FeederState(EndpointReplay replay, long copies, long sizeBytes, long trimmedThroughMsgId) {
+        static final FeederState NONE = new FeederState(EndpointReplay.NONE, 0, 0, 0);
     }
 
     /** The result of one scan of the log. */
-    private record Found(List<MessageSlot> messages, long throughMsgId, List<LoggedEntry> lost) {}
+    private record ScanResult(List<MessageSlot> messages, long throughMsgId, List<LoggedEntry> lost) {}
 
     /**
      * Advances the replay as far as it can now.
@@ -79,7 +79,7 @@ final class ReplayFeeder {
                 core.replays().advanced(endpointId);
             }
         } catch (RuntimeException e) {
-            stall("reading or writing the log fails: " + e.getMessage(), BLOCKED);
+            reportStall("reading or writing the log fails: " + e.getMessage(), BLOCKED_ALARM_DELAY);
             throw e;
         }
     }
@@ -88,9 +88,9 @@ final class ReplayFeeder {
         EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
         // Read first: otherwise an acknowledgement in between would look like a full window of unusable copies.
         boolean starved = dispatch != null && dispatch.hasStarvedConsumer();
-        Standing standing = standing();
-        EndpointReplay replay = standing.replay();
-        if (replay.state() == ReplayState.PENDING_COMPLETE && standing.copies() == 0) {
+        FeederState feederState = readState();
+        EndpointReplay replay = feederState.replay();
+        if (replay.state() == ReplayState.PENDING_COMPLETE && feederState.copies() == 0) {
             new ReplayDecider(core)
                     .end(endpointId, replay.generation(), ReplayFailure.NONE)
                     .await();
@@ -100,73 +100,73 @@ final class ReplayFeeder {
             return false;
         }
         ReplayWindow window =
-                new ReplayWindow(dispatch.config().settings(), dispatch.figures(), standing.copies(), starved);
+                new ReplayWindow(dispatch.config().settings(), dispatch.metrics(), feederState.copies(), starved);
         int room = window.room(pace.maxReady());
-        if (room == 0 || waitsForQuota(window.settings(), standing)) {
-            stall(window, room > 0);
+        if (room == 0 || waitsForQuota(window.settings(), feederState)) {
+            reportStall(window, room > 0);
             return false;
         }
-        int due = pace.available(clock.millis());
-        if (due <= 0) {
+        int allowedByRate = pace.available(clock.millis());
+        if (allowedByRate <= 0) {
             core.replays().advanced(endpointId);
             setTimer(wake);
             return false;
         }
-        return feed(replay, look(replay, Math.min(room, due), freeBytes(window.settings(), standing)));
+        return feed(replay, scan(replay, Math.min(room, allowedByRate), freeBytes(window.settings(), feederState)));
     }
 
-    private Standing standing() {
-        Standing now = core.atBoundary(state -> Optional.ofNullable(state.endpoint(endpointId))
-                .map((EndpointState on) -> new Standing(
-                        on.replay(),
-                        on.replayedMessages(),
-                        on.sizeBytes(),
+    private FeederState readState() {
+        FeederState current = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpointId))
+                .map((EndpointState endpointState) -> new FeederState(
+                        endpointState.replay(),
+                        endpointState.replayedMessages(),
+                        endpointState.sizeBytes(),
                         state.log().trimmedThroughMsgId()))
-                .orElse(Standing.NONE));
-        if (now.replay().generation() != last.replay().generation()) {
-            pace = new ReplayPace(now.replay());
+                .orElse(FeederState.NONE));
+        if (current.replay().generation() != last.replay().generation()) {
+            pace = new ReplayRateLimiter(current.replay());
             refusedBytes = 0;
         }
-        if (now.replay() != last.replay() || now.copies() != last.copies()) {
+        if (current.replay() != last.replay() || current.copies() != last.copies()) {
             progressMillis = clock.millis();
         }
-        last = now;
-        return now;
+        last = current;
+        return current;
     }
 
-    private static long freeBytes(EndpointSettings settings, Standing standing) {
-        return settings.isLastValueQueue() ? Long.MAX_VALUE : settings.maxSpoolBytes() - standing.sizeBytes();
+    private static long freeBytes(EndpointSettings settings, FeederState feederState) {
+        return settings.isLastValueQueue() ? Long.MAX_VALUE : settings.maxSpoolBytes() - feederState.sizeBytes();
     }
 
     /** A message that can never fit, or was trimmed, does not wait: it fails the replay. */
-    private boolean waitsForQuota(EndpointSettings settings, Standing standing) {
+    private boolean waitsForQuota(EndpointSettings settings, FeederState feederState) {
         return refusedBytes > 0
-                && standing.trimmedThroughMsgId() <= standing.replay().cursorMsgId()
-                && refusedBytes > freeBytes(settings, standing)
+                && feederState.trimmedThroughMsgId() <= feederState.replay().cursorMsgId()
+                && refusedBytes > freeBytes(settings, feederState)
                 && refusedBytes <= Math.min(settings.maxSpoolBytes(), settings.maxMsgSizeBytes());
     }
 
-    private void stall(ReplayWindow window, boolean quotaIsFull) {
-        if (window.figures().activeFlows() == 0) {
-            stall("the endpoint has no active consumer; " + window.describe(), BLOCKED);
+    private void reportStall(ReplayWindow window, boolean quotaIsFull) {
+        if (window.stats().activeFlows() == 0) {
+            reportStall("the endpoint has no active consumer; " + window.describe(), BLOCKED_ALARM_DELAY);
         } else if (quotaIsFull) {
-            stall(
+            reportStall(
                     "the next message of " + refusedBytes + " B does not fit the quota maxMsgSpoolUsage="
                             + window.settings().maxSpoolBytes() + " B; " + window.describe(),
-                    window.starved() ? BLOCKED : SLOW);
+                    window.starved() ? BLOCKED_ALARM_DELAY : SLOW_ALARM_DELAY);
         } else {
-            stall("the consumers do not receive or acknowledge messages; " + window.describe(), SLOW);
+            reportStall("the consumers do not receive or acknowledge messages; " + window.describe(), SLOW_ALARM_DELAY);
         }
     }
 
-    private void stall(String reason, Duration grace) {
+    private void reportStall(String reason, Duration grace) {
         core.replays().stalled(endpointId, reason, progressMillis + grace.toMillis());
     }
 
     private void setTimer(Runnable wake) {
         if (timerMillis != pace.dueMillis()) {
             timerMillis = pace.dueMillis();
-            core.timer().after(Math.max(1, timerMillis - clock.millis()), () -> {
+            core.timer().schedule(Math.max(1, timerMillis - clock.millis()), () -> {
                 timerMillis = 0;
                 wake.run();
             });
@@ -174,50 +174,50 @@ final class ReplayFeeder {
     }
 
     /** Proposes copies. Returns false if the outcome is unknown. */
-    private boolean feed(EndpointReplay replay, Found found) {
+    private boolean feed(EndpointReplay replay, ScanResult scanned) {
         CommitOutcome outcome = new ReplayDecider(core)
-                .feed(new ReplayFeed(
+                .feed(new ReplayBatch(
                         endpointId,
                         replay.generation(),
                         replay.cursorMsgId(),
-                        found.throughMsgId(),
-                        found.messages(),
-                        found.lost()))
+                        scanned.throughMsgId(),
+                        scanned.messages(),
+                        scanned.lost()))
                 .await();
         if (outcome instanceof CommitOutcome.Stored stored) {
             int placed = stored.messages();
             pace.added(placed);
-            refusedBytes = placed < found.messages().size()
-                    ? found.messages().get(placed).sizeBytes()
+            refusedBytes = placed < scanned.messages().size()
+                    ? scanned.messages().get(placed).sizeBytes()
                     : 0;
         }
         return !(outcome instanceof CommitOutcome.Unknown);
     }
 
     /** Finds up to {@code maxMessages} messages, and stops at the first one that exceeds {@code freeBytes}. */
-    private Found look(EndpointReplay replay, int most, long freeBytes) {
+    private ScanResult scan(EndpointReplay replay, int maxMessages, long freeBytes) {
         ReplaySelection selection = new ReplaySelection(
                 core,
                 core.directory().byId(endpointId),
                 replay.filters().stream().map(TopicFilter::of).toList());
         List<MessageSlot> messages = new ArrayList<>();
         List<LoggedEntry> lost = new ArrayList<>();
-        long looked = replay.cursorMsgId();
+        long scannedThroughMsgId = replay.cursorMsgId();
         long bytes = 0;
-        for (int pages = 0; pages < PAGES_A_FEED && looked < replay.throughMsgId(); pages++) {
-            LogReader.Page page = log.after(looked, replay.throughMsgId());
+        for (int pages = 0; pages < PAGES_PER_SCAN && scannedThroughMsgId < replay.throughMsgId(); pages++) {
+            LogReader.Page page = log.after(scannedThroughMsgId, replay.throughMsgId());
             lost.addAll(page.lost());
-            looked = page.scannedThroughMsgId();
+            scannedThroughMsgId = page.scannedThroughMsgId();
             for (MessageSlot slot : page.slots()) {
                 if (selection.selects(slot)) {
                     messages.add(slot);
                     bytes += slot.sizeBytes();
-                    if (messages.size() == most || bytes > freeBytes) {
-                        return new Found(messages, slot.msgId(), lost);
+                    if (messages.size() == maxMessages || bytes > freeBytes) {
+                        return new ScanResult(messages, slot.msgId(), lost);
                     }
                 }
             }
         }
-        return new Found(messages, looked, lost);
+        return new ScanResult(messages, scannedThroughMsgId, lost);
     }
 }

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.duty.Duty;
-import io.reprise.broker.engine.duty.SteadyDuty;
+import io.reprise.broker.engine.duty.BackgroundTask;
+import io.reprise.broker.engine.duty.FaultTolerantTask;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.Map;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Commits that free room or change the replay wake it, as do consumers that bind or unbind. A periodic run wakes all
  * feeders, which also resumes replays after a restart. Thread-safe.
  */
-public final class ReplayFeeders implements Duty {
+public final class ReplayFeeders implements BackgroundTask {
     private final VpnCore core;
     private final LogReader log;
     private final Executor executor;
@@ -40,15 +40,15 @@ public final class ReplayFeeders implements Duty {
         ReplayFeeder feeder = new ReplayFeeder(core, log, core.clock(), endpointId);
         String name =
                 "replay of endpoint " + endpointId + " of VPN '" + core.store().vpn() + "'";
-        return new SerialWork(executor, new SteadyDuty(name, () -> feeder.run(() -> wake(endpointId))));
+        return new SerialWork(executor, new FaultTolerantTask(name, () -> feeder.run(() -> wake(endpointId))));
     }
 
     @Override
     public void runOnce() {
-        if (feeders.isEmpty() && core.figures().runningReplays() == 0) {
+        if (feeders.isEmpty() && core.summary().runningReplays() == 0) {
             return;
         }
-        Set<Long> running = core.atBoundary(state -> state.endpoints().stream()
+        Set<Long> running = core.callOnCommitter(state -> state.endpoints().stream()
                 .filter(endpoint -> endpoint.replay().state().isRunning())
                 .map(EndpointState::id)
                 .collect(Collectors.toSet()));

@@ -42,50 +42,50 @@ public final class ReplayLocator {
      * @throws BrokerException {@code REPLAY_TEMPORARY_ENDPOINT}, {@code REPLAY_DISABLED}, {@code
      *     REPLAY_START_TIME_NOT_AVAILABLE}, {@code REPLAY_START_MESSAGE_UNAVAILABLE} or {@code INVALID_PARAMETER}
      */
-    public ReplayOrder locate(
+    public ReplayPlan locate(
             @Nullable ReplayLogConfig config, EndpointConfig endpoint, String replayId, ReplayRequest request) {
-        String what = "replay of " + endpoint.label();
+        String description = "replay of " + endpoint.label();
         if (endpoint.isTemporary()) {
             throw BrokerException.refused(
                     ErrorCode.REPLAY_TEMPORARY_ENDPOINT,
-                    what,
+                    description,
                     "it is temporary",
                     "a queue or a durable topic endpoint");
         }
         if (config == null || !config.settings().egressEnabled()) {
             throw new BrokerException(
                     ErrorCode.REPLAY_DISABLED,
-                    what
+                    description
                             + (config == null
                                     ? ": the VPN has no replay log"
                                     : ": " + config.label() + " has egressEnabled=false; allowed: true"));
         }
-        requireRate(what, request.ratePerSecond());
-        requireOrder(what, request);
-        long throughMsgId = throughMsgId(what, request.to());
+        requireRate(description, request.ratePerSecond());
+        requireEndAfterStart(description, request);
+        long throughMsgId = throughMsgId(description, request.to());
         if (request.from() instanceof ReplayStart.AfterMessage after) {
-            long msgId = own(what, after.id());
+            long msgId = requireOwnId(description, after.id());
             if (!log.isLogged(msgId)) {
                 throw BrokerException.refused(
                         ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
-                        what + " after a message",
+                        description + " after a message",
                         after.id().format(),
                         "a message that " + config.label() + " holds");
             }
-            return order(endpoint, replayId, msgId, OptionalLong.of(msgId), throughMsgId, request);
+            return toPlan(endpoint, replayId, msgId, OptionalLong.of(msgId), throughMsgId, request);
         }
-        long fromMsgId = request.from() instanceof ReplayStart.FromTime from ? before(what, config, from.time()) : 0;
-        return order(endpoint, replayId, fromMsgId, OptionalLong.empty(), throughMsgId, request);
+        long fromMsgId = request.from() instanceof ReplayStart.FromTime from ? msgIdBefore(description, config, from.time()) : 0;
+        return toPlan(endpoint, replayId, fromMsgId, OptionalLong.empty(), throughMsgId, request);
     }
 
-    private static ReplayOrder order(
+    private static ReplayPlan toPlan(
             EndpointConfig endpoint,
             String replayId,
             long fromMsgId,
             OptionalLong startMsgId,
             long throughMsgId,
             ReplayRequest request) {
-        return new ReplayOrder(endpoint.id(), replayId, fromMsgId, startMsgId, throughMsgId, request.ratePerSecond());
+        return new ReplayPlan(endpoint.id(), replayId, fromMsgId, startMsgId, throughMsgId, request.ratePerSecond());
     }
 
     /**
@@ -94,8 +94,8 @@ public final class ReplayLocator {
      * @throws BrokerException {@code INVALID_PARAMETER} for an id of another VPN, or {@code
      *     REPLAY_START_MESSAGE_UNAVAILABLE}
      */
-    public MessageSlot logged(ReplicationGroupMsgId id) {
-        MessageSlot slot = log.slot(own("copy from the replay log", id));
+    public MessageSlot requireLogged(ReplicationGroupMsgId id) {
+        MessageSlot slot = log.slot(requireOwnId("copy from the replay log", id));
         if (slot == null) {
             throw BrokerException.refused(
                     ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
@@ -106,40 +106,40 @@ public final class ReplayLocator {
         return slot;
     }
 
-    private static void requireRate(String what, int ratePerSecond) {
+    private static void requireRate(String description, int ratePerSecond) {
         if (ratePerSecond < 0 || ratePerSecond > ReplayRequest.MAX_RATE_PER_SECOND) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
-                    "ratePerSecond of " + what,
+                    "ratePerSecond of " + description,
                     ratePerSecond,
                     "0 (no limit) to " + ReplayRequest.MAX_RATE_PER_SECOND);
         }
     }
 
-    private static void requireOrder(String what, ReplayRequest request) {
+    private static void requireEndAfterStart(String description, ReplayRequest request) {
         if (request.from() instanceof ReplayStart.FromTime from
                 && request.to() instanceof ReplayEnd.AtTime to
                 && to.time().isBefore(from.time())) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, "end of " + what, to.time(), "not before its start, " + from.time());
+                    ErrorCode.INVALID_PARAMETER, "end of " + description, to.time(), "not before its start, " + from.time());
         }
     }
 
-    private long own(String what, ReplicationGroupMsgId id) {
+    private long requireOwnId(String description, ReplicationGroupMsgId id) {
         if (id.origin() != originBits) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, "message id of a " + what, id.format(), "one of this VPN's ids");
+                    ErrorCode.INVALID_PARAMETER, "message id of a " + description, id.format(), "one of this VPN's ids");
         }
         return id.msgId();
     }
 
     /** Returns the id before the first message that was spooled at or after the time. */
-    private long before(String what, ReplayLogConfig config, Instant time) {
+    private long msgIdBefore(String description, ReplayLogConfig config, Instant time) {
         long millis = time.toEpochMilli();
         if (millis < config.createdMillis() || millis > clock.millis()) {
             throw BrokerException.refused(
                     ErrorCode.REPLAY_START_TIME_NOT_AVAILABLE,
-                    what + " from a time",
+                    description + " from a time",
                     time,
                     "from " + Instant.ofEpochMilli(config.createdMillis()) + ", when " + config.label()
                             + " was created, to now");
@@ -150,14 +150,14 @@ public final class ReplayLocator {
         return first == 0 ? last : first - 1;
     }
 
-    private long throughMsgId(String what, ReplayEnd end) {
-        if (end instanceof ReplayEnd.AtMessage at) {
-            return own(what, at.id());
+    private long throughMsgId(String description, ReplayEnd end) {
+        if (end instanceof ReplayEnd.AtMessage bound) {
+            return requireOwnId(description, bound.id());
         }
-        if (end instanceof ReplayEnd.AtTime at) {
-            boolean isOver = at.time().toEpochMilli() < clock.millis();
-            long last = isOver ? lastMsgId.getAsLong() : Long.MAX_VALUE;
-            long next = log.firstMsgIdAtOrAfter(at.time().toEpochMilli() + 1);
+        if (end instanceof ReplayEnd.AtTime boundary) {
+            boolean isPast = boundary.time().toEpochMilli() < clock.millis();
+            long last = isPast ? lastMsgId.getAsLong() : Long.MAX_VALUE;
+            long next = log.firstMsgIdAtOrAfter(boundary.time().toEpochMilli() + 1);
             return next == 0 ? last : next - 1;
         }
         return Long.MAX_VALUE;
@@ -174,7 +174,7 @@ public final class ReplayLocator {
             LogReader.Page page = log.after(from, throughMsgId);
             List<MessageSlot> slots = page.slots();
             if (!slots.isEmpty()) {
-                LogReader.Page last = lastBefore(throughMsgId + 1);
+                LogReader.Page last = lastPageBefore(throughMsgId + 1);
                 return new ReplayRange(
                         slots.get(0).spooledTimeMillis(),
                         slots.get(0).msgId(),
@@ -188,7 +188,7 @@ public final class ReplayLocator {
         return ReplayRange.EMPTY;
     }
 
-    private LogReader.Page lastBefore(long msgId) {
+    private LogReader.Page lastPageBefore(long msgId) {
         LogReader.Page page = log.before(msgId);
         while (page.slots().isEmpty() && !page.isLast()) {
             page = log.before(page.scannedThroughMsgId());

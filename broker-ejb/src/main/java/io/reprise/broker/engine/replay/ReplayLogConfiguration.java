@@ -35,21 +35,21 @@ final class ReplayLogConfiguration implements ReplayLogAdministration {
         ConfigurationDraft.commit(scope.core(), draft -> step.accept(new ReplayLogSteps(draft)));
     }
 
-    private ReplayLogView committed(Function<ReplayLogSteps, ReplayLogConfig> step) {
-        return ConfigurationDraft.committed(scope.core(), draft -> step.apply(new ReplayLogSteps(draft)))
+    private ReplayLogView commitAndView(Function<ReplayLogSteps, ReplayLogConfig> step) {
+        return ConfigurationDraft.commitAndGet(scope.core(), draft -> step.apply(new ReplayLogSteps(draft)))
                 .view();
     }
 
     @Override
     public ReplayLogView createReplayLog(String name, ReplayLogSettings settings) {
         ReplayLogSteps.requireValid(name, settings);
-        return committed(steps -> steps.create(name, settings));
+        return commitAndView(steps -> steps.create(name, settings));
     }
 
     @Override
     public ReplayLogView changeReplayLog(String name, ReplayLogSettings settings, long expectedVersion) {
         ReplayLogSteps.requireValid(name, settings);
-        return committed(steps -> steps.change(name, settings, expectedVersion));
+        return commitAndView(steps -> steps.change(name, settings, expectedVersion));
     }
 
     @Override

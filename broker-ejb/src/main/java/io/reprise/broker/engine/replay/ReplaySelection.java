@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplaySelection {
     private static final System.Logger LOG = SafeLogger.of(ReplaySelection.class);
 
-    private static final long THE_ENDPOINT = 1;
+    private static final long ENDPOINT_ID = 1;
 
     private final VpnCore core;
     private final @Nullable EndpointConfig endpoint;
@@ -30,7 +30,7 @@ final class ReplaySelection {
     ReplaySelection(VpnCore core, @Nullable EndpointConfig endpoint, List<TopicFilter> filters) {
         this.core = core;
         this.endpoint = endpoint;
-        this.filters.addTopicEndpoint(THE_ENDPOINT, filters);
+        this.filters.addTopicEndpoint(ENDPOINT_ID, filters);
     }
 
     /**
@@ -38,18 +38,18 @@ final class ReplaySelection {
      * selector.
      */
     boolean selects(MessageSlot slot) {
-        return !filters.match(TopicName.of(slot.topic())).isEmpty() && isKept(slot);
+        return !filters.match(TopicName.of(slot.topic())).isEmpty() && matchesSelector(slot);
     }
 
     /** An unreadable message counts as a match, so that delivery reports the damage. */
-    private boolean isKept(MessageSlot slot) {
-        EndpointConfig on = endpoint;
-        if (on == null || on.settings().selector().isBlank()) {
+    private boolean matchesSelector(MessageSlot slot) {
+        EndpointConfig config = endpoint;
+        if (config == null || config.settings().selector().isBlank()) {
             return true;
         }
         try {
             StoredContent stored = core.reader().read(slot.msgId());
-            return stored == null || core.directory().keeps(on, MessageCodec.decode(stored.content()));
+            return stored == null || core.directory().matchesSelector(config, MessageCodec.decode(stored.content()));
         } catch (StoreUnavailableException e) {
             throw e;
         } catch (RuntimeException e) {

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.replay;
 
-import io.reprise.broker.engine.deliver.DispatchFigures;
+import io.reprise.broker.engine.deliver.DispatchMetrics;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 
 /**
@@ -11,34 +11,34 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
  * @param copies the replay's copies on the endpoint, in any state
  * @param starved whether a consumer could take a message and none is available to it
  */
-record ReplayWindow(EndpointSettings settings, DispatchFigures figures, long copies, boolean starved) {
-    private static final int WITHOUT_CONSUMER = 1_000;
+record ReplayWindow(EndpointSettings settings, DispatchMetrics stats, long copies, boolean starved) {
+    private static final int WINDOW_WITHOUT_CONSUMER = 1_000;
     private static final int MAX_PER_FLOW = 100_000;
-    private static final int STEP_BEYOND = 1_000;
+    private static final int STEP_BEYOND_WINDOW = 1_000;
 
     /** @param maxReady how many copies may wait for a consumer to take them */
     int room(long maxReady) {
-        long size = figures.activeFlows() == 0
-                ? WITHOUT_CONSUMER
-                : Math.min(MAX_PER_FLOW, settings.maxDeliveredUnackedMsgsPerFlow()) * figures.activeFlows();
+        long size = stats.activeFlows() == 0
+                ? WINDOW_WITHOUT_CONSUMER
+                : Math.min(MAX_PER_FLOW, settings.maxDeliveredUnackedMsgsPerFlow()) * stats.activeFlows();
         long room;
         if (starved) {
-            room = copies < size ? size - copies : STEP_BEYOND;
+            room = copies < size ? size - copies : STEP_BEYOND_WINDOW;
         } else {
             // A few large steps cost less than many small ones.
             room = copies > size / 2 ? 0 : Math.min(size - copies, maxReady - ready());
         }
-        return (int) Math.max(0, Math.min(ReplayFeed.MAX_MESSAGES, room));
+        return (int) Math.max(0, Math.min(ReplayBatch.MAX_MESSAGES, room));
     }
 
     private long ready() {
-        return Math.max(0, copies - figures.inFlight() - figures.inDoubt() - figures.held() - figures.delayed());
+        return Math.max(0, copies - stats.inFlight() - stats.inDoubt() - stats.held() - stats.delayed());
     }
 
     /** Describes the copies for an alarm. */
     String describe() {
-        return copies + " replayed messages are on the endpoint (" + figures.inFlight() + " unacknowledged, "
-                + figures.delayed() + " delayed, " + figures.held() + " held, " + figures.inDoubt() + " in doubt, "
+        return copies + " replayed messages are on the endpoint (" + stats.inFlight() + " unacknowledged, "
+                + stats.delayed() + " delayed, " + stats.held() + " held, " + stats.inDoubt() + " in doubt, "
                 + ready() + (starved ? " not selected by a waiting consumer)" : " not received)");
     }
 }

@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.Draft;
-import io.reprise.broker.engine.commit.LogRoom;
+import io.reprise.broker.engine.commit.ReplayLogQuota;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
-import io.reprise.broker.engine.commit.Planned;
+import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.commit.SubjectHeads;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.log.AckRef;
@@ -13,7 +13,7 @@ import io.reprise.broker.engine.log.Effect.BranchDecided;
 import io.reprise.broker.engine.log.Effect.BranchForgotten;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.BranchResolved;
-import io.reprise.broker.engine.log.Effect.Counted;
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Doubted;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
@@ -37,14 +37,14 @@ import java.util.List;
 /** Prepares, commits and rolls back XA branches [LOG.md L26]. Used only by the committer thread. */
 final class BranchDecider {
     private final VpnState state;
-    private final Acceptance acceptance;
-    private final LogRoom log;
+    private final PublishAcceptor acceptor;
+    private final ReplayLogQuota log;
     private final RecentBranches recent;
     private final RollbackDelays delays;
 
-    BranchDecider(VpnState state, Acceptance acceptance, LogRoom log, RecentBranches recent, RollbackDelays delays) {
+    BranchDecider(VpnState state, PublishAcceptor acceptor, ReplayLogQuota log, RecentBranches recent, RollbackDelays delays) {
         this.state = state;
-        this.acceptance = acceptance;
+        this.acceptor = acceptor;
         this.log = log;
         this.recent = recent;
         this.delays = delays;
@@ -72,59 +72,59 @@ final class BranchDecider {
         // A cancelled replay may have given the message to another delivery, which a rollback here must not undo.
         List<EngineDelivery> current = new ArrayList<>(work.acknowledgements());
         current.removeIf(EngineDelivery::isOvertakenAfterReplay);
-        List<AckRef> acks = acceptance.acknowledgeable(current, draft);
-        Acceptance.Plan plan = acceptance.plan(prepare, work.right(), work.messages(), acks, draft);
-        List<Planned> planned = plan.accepted();
+        List<AckRef> acks = acceptor.effectiveAcks(current, draft);
+        PublishAcceptor.Plan plan = acceptor.plan(prepare, work.right(), work.messages(), acks, draft);
+        List<RoutingDecision> planned = plan.accepted();
         if (planned == null) {
             return plan.isDecided();
         }
         List<MessageSlot> slots = new ArrayList<>();
         List<PublisherAccepted> publishers = new ArrayList<>();
-        for (Planned next : planned) {
-            if (next instanceof Planned.Accepted accepted) {
-                slots.add(acceptance.template(accepted, draft));
+        for (RoutingDecision next : planned) {
+            if (next instanceof RoutingDecision.Accepted accepted) {
+                slots.add(acceptor.buildSlot(accepted, draft));
                 prepare.accepted(accepted.message());
                 draft.reserve(accepted);
                 if (accepted.publisher() != null) {
-                    draft.preparedPublisher(accepted.publisher());
+                    draft.addPreparedSequence(accepted.publisher());
                     publishers.add(accepted.publisher());
                 }
-            } else if (next instanceof Planned.Duplicate duplicate) {
-                draft.duplicate(duplicate.message());
+            } else if (next instanceof RoutingDecision.Duplicate duplicate) {
+                draft.addDuplicate(duplicate.message());
             }
         }
-        acks.forEach(draft::prepared);
-        draft.branch(prepare.branch());
+        acks.forEach(draft::addPreparedAck);
+        draft.markBranchTouched(prepare.branch());
         boolean batch = work.acknowledgements().stream().anyMatch(EngineDelivery::isBatched);
-        draft.effect(new BranchPrepared(prepare.branch(), new PreparedWork(acks, slots, publishers, batch)));
+        draft.addEffect(new BranchPrepared(prepare.branch(), new PreparedWork(acks, slots, publishers, batch)));
         draft.include(prepare, Outcomes.DONE);
         return true;
     }
 
     /** Commits or rolls back a branch. Returns false if that must wait for the next entry. */
-    boolean decide(BranchCompletion decide, Operation operation, Draft draft) {
-        if (draft.touchesBranch(decide.branch())) {
+    boolean complete(BranchCompletion completion, Operation operation, Draft draft) {
+        if (draft.touchesBranch(completion.branch())) {
             return false;
         }
-        BranchState branch = state.branch(decide.branch());
+        BranchState branch = state.branch(completion.branch());
         // A commit without the bodies was requested before the branch was prepared.
         if (branch == null
-                || (decide.isCommit()
-                        && decide.bodies().size() != branch.work().messages().size())) {
-            operation.settle(notInDoubt(decide.branch()));
+                || (completion.isCommit()
+                        && completion.bodies().size() != branch.work().messages().size())) {
+            operation.settle(notInDoubt(completion.branch()));
             return true;
         }
-        recent.remove(decide.branch());
-        draft.branch(decide.branch());
-        draft.effect(new BranchDecided(decide.branch(), decide.isCommit()));
+        recent.remove(completion.branch());
+        draft.markBranchTouched(completion.branch());
+        draft.addEffect(new BranchDecided(completion.branch(), completion.isCommit()));
         branch.work().messages().forEach(draft::unreserve);
-        CommitOutcome outcome = decide.isCommit()
-                ? commitBranch(branch, decide, draft)
-                : rollBackBranch(decide.branch(), branch, draft);
-        delays.decided(decide.branch());
-        TransactionView heuristic = decide.heuristic();
+        CommitOutcome outcome = completion.isCommit()
+                ? commitBranch(branch, completion, draft)
+                : rollBackBranch(completion.branch(), branch, draft);
+        delays.decided(completion.branch());
+        TransactionView heuristic = completion.heuristic();
         if (heuristic != null) {
-            draft.effect(new BranchResolved(heuristic));
+            draft.addEffect(new BranchResolved(heuristic));
         }
         draft.include(operation, outcome);
         return true;
@@ -146,8 +146,8 @@ final class BranchDecider {
             return false;
         }
         if (state.heuristics().containsKey(branch)) {
-            draft.branch(branch);
-            draft.effect(new BranchForgotten(branch));
+            draft.markBranchTouched(branch);
+            draft.addEffect(new BranchForgotten(branch));
             draft.include(operation, Outcomes.DONE);
         } else {
             operation.settle(
@@ -156,17 +156,17 @@ final class BranchDecider {
         return true;
     }
 
-    private CommitOutcome commitBranch(BranchState branch, BranchCompletion decide, Draft draft) {
+    private CommitOutcome commitBranch(BranchState branch, BranchCompletion completion, Draft draft) {
         long firstMsgId = 0;
         List<MessageSlot> messages = branch.work().messages();
         for (int i = 0; i < messages.size(); i++) {
-            MessageSlot slot = acceptance.place(
-                    committedTemplate(messages.get(i), decide.bodies().get(i), draft), draft);
+            MessageSlot slot = acceptor.place(
+                    committedSlot(messages.get(i), completion.bodies().get(i), draft), draft);
             firstMsgId = firstMsgId == 0 ? slot.msgId() : firstMsgId;
         }
-        branch.work().publishers().forEach(draft::publisher);
+        branch.work().publishers().forEach(draft::acceptSequence);
         for (AckRef ack : branch.work().acknowledgements()) {
-            if (draft.isOn(ack) || draft.isSetAside(ack)) {
+            if (draft.isOnEndpoint(ack) || draft.isSetAside(ack)) {
                 draft.remove(ack, Removal.ACKNOWLEDGED);
             }
         }
@@ -177,15 +177,15 @@ final class BranchDecider {
      * Builds the slot of a prepared message for the endpoints that still exist. Limits were already checked at prepare
      * [LOG.md L26]. The replay log honours its reservation, unless it has since been deleted or made too small.
      */
-    private MessageSlot committedTemplate(MessageSlot prepared, BranchBody body, Draft draft) {
+    private MessageSlot committedSlot(MessageSlot prepared, BranchBody body, Draft draft) {
         List<Placement> placements = new ArrayList<>(prepared.placements());
         placements.removeIf(placement -> state.endpoint(placement.endpointId()) == null);
         boolean logged = prepared.logged() && log.fitsReserved(prepared.sizeBytes(), draft);
-        BodyLocation location = BodyLocation.NOWHERE;
+        BodyLocation location = BodyLocation.NOT_STORED;
         if (logged || !placements.isEmpty() || SubjectHeads.isSubject(prepared.topic())) {
             location = body.uploaded().upload() != null
                     ? body.uploaded()
-                    : draft.append(body.content(), prepared.body().crc32c());
+                    : draft.appendContent(body.content(), prepared.body().crc32c());
         }
         return new MessageSlot(
                 0,
@@ -207,21 +207,21 @@ final class BranchDecider {
 
     private CommitOutcome rollBackBranch(BranchId id, BranchState branch, Draft draft) {
         for (AckRef ack : branch.work().acknowledgements()) {
-            EndpointState on = state.endpoint(ack.endpointId());
-            if (on != null && (draft.isOn(ack) || draft.isSetAside(ack))) {
+            EndpointState endpointState = state.endpoint(ack.endpointId());
+            if (endpointState != null && (draft.isOnEndpoint(ack) || draft.isSetAside(ack))) {
                 boolean batch = branch.work().batch();
                 if (batch) {
-                    draft.effect(new Doubted(
+                    draft.addEffect(new Doubted(
                             ack.endpointId(),
                             ack.generation(),
                             ack.msgId(),
-                            on.strikes(ack.msgId()).orElse(0)));
+                            endpointState.strikes(ack.msgId()).orElse(0)));
                 }
                 int attempts = Math.max(
-                        on.attempts(ack.generation(), ack.msgId()) + (batch ? 0 : 1),
-                        on.presented(ack.generation(), ack.msgId()));
-                long dueMillis = batch || !draft.isOn(ack) ? 0 : delays.dueMillis(id, ack, attempts, draft.nowMillis());
-                draft.effect(new Counted(ack.endpointId(), ack.generation(), ack.msgId(), attempts, dueMillis));
+                        endpointState.attempts(ack.generation(), ack.msgId()) + (batch ? 0 : 1),
+                        endpointState.presented(ack.generation(), ack.msgId()));
+                long dueMillis = batch || !draft.isOnEndpoint(ack) ? 0 : delays.dueMillis(id, ack, attempts, draft.nowMillis());
+                draft.addEffect(new AttemptsCounted(ack.endpointId(), ack.generation(), ack.msgId(), attempts, dueMillis));
             }
         }
         return Outcomes.DONE;

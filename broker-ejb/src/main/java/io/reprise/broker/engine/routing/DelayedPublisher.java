@@ -39,7 +39,7 @@ final class DelayedPublisher {
     private final Executor background;
 
     /** A delayed message; its content is null if it is damaged. */
-    private record Due(MessageSlot slot, @Nullable Message message) {}
+    private record DueMessage(MessageSlot slot, @Nullable Message message) {}
 
     DelayedPublisher(VpnCore core, Executor background) {
         this.core = core;
@@ -69,12 +69,12 @@ final class DelayedPublisher {
     }
 
     private void submit(List<Long> msgIds, IntConsumer done) {
-        List<Due> batch = new ArrayList<>();
+        List<DueMessage> batch = new ArrayList<>();
         int handled = read(msgIds, batch);
         MessageEncoding encoding = MessageEncoding.of(
-                batch.stream().map(Due::message).filter(Objects::nonNull).toList(), core.store());
+                batch.stream().map(DueMessage::message).filter(Objects::nonNull).toList(), core.store());
         int entryBytes = UnitOperation.entryBytes(encoding.messages(), batch.size());
-        core.count(entryBytes, draft -> decide(batch, encoding.messages(), draft))
+        core.writeAndCount(entryBytes, draft -> decide(batch, encoding.messages(), draft))
                 .whenDecided(background, outcome -> {
                     done.accept(outcome instanceof CommitOutcome.Stored ? handled : 0);
                     UploadRef upload = encoding.upload();
@@ -89,7 +89,7 @@ final class DelayedPublisher {
     }
 
     /** Fills the batch and returns how many of the ids it covers. A message that the log no longer has is left out. */
-    private int read(List<Long> msgIds, List<Due> batch) {
+    private int read(List<Long> msgIds, List<DueMessage> batch) {
         int handled = 0;
         long bytes = 0;
         for (long msgId : msgIds) {
@@ -99,7 +99,7 @@ final class DelayedPublisher {
                 if (bytes > BATCH_BYTES && !batch.isEmpty()) {
                     break;
                 }
-                batch.add(new Due(slot, content(msgId)));
+                batch.add(new DueMessage(slot, content(msgId)));
             }
             handled++;
         }
@@ -123,10 +123,10 @@ final class DelayedPublisher {
     }
 
     /** Returns the number of copies. A message that an earlier attempt has removed is skipped. */
-    private static int decide(List<Due> batch, List<EncodedMessage> contents, Draft draft) {
+    private static int decide(List<DueMessage> batch, List<EncodedMessage> contents, Draft draft) {
         int copies = 0;
         int next = 0;
-        for (Due due : batch) {
+        for (DueMessage due : batch) {
             MessageSlot slot = due.slot();
             EncodedMessage content = due.message() == null ? null : contents.get(next++);
             AckRef ref = new AckRef(
@@ -134,7 +134,7 @@ final class DelayedPublisher {
                     draft.state().snapshots().generationOf(slot.msgId()),
                     slot.msgId(),
                     slot.sizeBytes());
-            if (!draft.isOn(ref)) {
+            if (!draft.isOnEndpoint(ref)) {
                 continue;
             }
             if (content == null || Expiry.hasPassed(slot.senderExpirationMillis(), draft.nowMillis())) {
@@ -161,7 +161,7 @@ final class DelayedPublisher {
                 delayed.senderExpirationMillis(),
                 SubjectPosition.NONE,
                 content.message().becomesSnapshot() ? DraftSubjects.snapshotOnly() : List.of(),
-                Acceptance.body(content, draft),
+                PublishAcceptor.storeBody(content, draft),
                 delayed.dmqEligible(),
                 0,
                 false,

@@ -34,12 +34,12 @@ final class DurableSubscriptions {
     }
 
     /** Creates the subscription, or recreates it if its topic or selector differs. Fails if that would affect another consumer. */
-    void provide(DurableSubscription request) {
+    void subscribe(DurableSubscription request) {
         EndpointView view = findOrCreate(request);
         if (request.sharing() != Sharing.ANY) {
-            requireForm(view, request.sharing() == Sharing.SHARED);
+            requireSharing(view, request.sharing() == Sharing.SHARED);
         }
-        adapt(view, request);
+        reconcile(view, request);
     }
 
     private EndpointView findOrCreate(DurableSubscription request) {
@@ -65,27 +65,27 @@ final class DurableSubscriptions {
         return endpoints.endpoint(EndpointKind.TOPIC_ENDPOINT, endpointName);
     }
 
-    private static void requireForm(EndpointView view, boolean shared) {
+    private static void requireSharing(EndpointView view, boolean shared) {
         boolean isShared = view.settings().accessType() == AccessType.NON_EXCLUSIVE;
         if (isShared != shared) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
                     "subscription '" + view.name() + "'",
-                    "asked for " + form(shared),
-                    form(isShared) + ", its current setting");
+                    "asked for " + sharingName(shared),
+                    sharingName(isShared) + ", its current setting");
         }
     }
 
-    private void adapt(EndpointView view, DurableSubscription request) {
+    private void reconcile(EndpointView view, DurableSubscription request) {
         if (view.subscriptions().isEmpty()) {
             Idempotent.create(
                     () -> endpoints.addSubscription(EndpointKind.TOPIC_ENDPOINT, view.name(), request.topic()));
-            adapt(findOrCreate(request), request);
+            reconcile(findOrCreate(request), request);
         } else if (!view.subscriptions().equals(List.of(request.topic()))) {
             recreate(view, request);
         } else if (!view.settings().selector().equals(request.selector())) {
             requireUnused(view.name());
-            select(view, request.selector());
+            changeSelector(view, request.selector());
             logRecreated(view, "selector");
         }
     }
@@ -97,14 +97,14 @@ final class DurableSubscriptions {
         if (!request.selector().isBlank()) {
             SelectorParser.parse(request.selector());
         }
-        refuseLossByModeChange(view, request.topic());
+        rejectLossByModeChange(view, request.topic());
         endpoints.deleteEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name());
         create(request);
         logRecreated(view, "topic");
     }
 
     /** Changing {@code reprise.mode} adds or removes Artemis's topic prefix although the application has not changed. */
-    private void refuseLossByModeChange(EndpointView view, TopicFilter topic) {
+    private void rejectLossByModeChange(EndpointView view, TopicFilter topic) {
         if (withoutPrefix(view.subscriptions().get(0)).equals(withoutPrefix(topic))
                 && endpoints
                                 .endpointStatistics(EndpointKind.TOPIC_ENDPOINT, view.name())
@@ -133,9 +133,9 @@ final class DurableSubscriptions {
      * Changes the selector and purges the endpoint, which is equivalent to recreating it. An invalid selector fails
      * before the purge.
      */
-    private void select(EndpointView view, String selector) {
-        EndpointSettings selective = view.settings().with(EndpointAttributes.SELECTOR, selector);
-        endpoints.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name(), selective, view.version());
+    private void changeSelector(EndpointView view, String selector) {
+        EndpointSettings newSettings = view.settings().with(EndpointAttributes.SELECTOR, selector);
+        endpoints.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name(), newSettings, view.version());
         endpoints.purge(EndpointKind.TOPIC_ENDPOINT, view.name());
     }
 
@@ -159,7 +159,7 @@ final class DurableSubscriptions {
         }
     }
 
-    private static String form(boolean shared) {
+    private static String sharingName(boolean shared) {
         return shared ? "shared" : "unshared";
     }
 }

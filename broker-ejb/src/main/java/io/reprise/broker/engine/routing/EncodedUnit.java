@@ -8,11 +8,11 @@ import java.util.List;
 
 /** The authorized, encoded messages of a unit of work, and its deliveries, which have begun settling. */
 record EncodedUnit(
-        List<EncodedMessage> messages, List<EngineDelivery> acknowledgements, PublishRight right, PublishTally tally) {
+        List<EncodedMessage> messages, List<EngineDelivery> acknowledgements, PublishRight right, PublishRecorder recorder) {
     /** Counts the outcome, and returns the deliveries of a rejected unit to their consumers. */
-    void settled(CommitOutcome how) {
-        tally.settled(how);
-        if (how instanceof CommitOutcome.Rejected) {
+    void settled(CommitOutcome outcome) {
+        recorder.settled(outcome);
+        if (outcome instanceof CommitOutcome.Rejected) {
             acknowledgements.forEach(EngineDelivery::settlingFailed);
         }
     }

@@ -4,11 +4,11 @@ import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.EndpointSteps;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.DispatchCounters;
-import io.reprise.broker.engine.deliver.DispatchFigures;
+import io.reprise.broker.engine.deliver.DispatchMetrics;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
-import io.reprise.broker.engine.state.EndpointFigures;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -42,26 +42,26 @@ final class EngineEndpoints implements EndpointsSpi {
             EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions) {
         scope.access().requireConnect(scope.directory());
         scope.requireSubscribe(subscriptions);
-        refuseTemporary(kind, name, "creating");
+        rejectTemporary(kind, name, "creating");
         EndpointSettings owned =
                 scope.caller().client() == null ? settings : settings.with(EndpointAttributes.OWNER, scope.username());
         EndpointSteps.requireValid(kind, name, owned);
         requireDeadLetterTarget(owned);
-        return committed(steps -> steps.create(kind, name, owned, subscriptions));
+        return commitAndView(steps -> steps.create(kind, name, owned, subscriptions));
     }
 
     @Override
     public EndpointView changeEndpoint(
             EndpointKind kind, String name, EndpointSettings settings, long expectedVersion) {
         EndpointConfig current = requireDurable(kind, name, Permission.MODIFY_TOPIC, "changing");
-        if (!differsBySelectorAlone(current.settings(), settings)) {
+        if (!differsOnlyBySelector(current.settings(), settings)) {
             scope.access().requireOwner(scope.directory(), current);
         }
         EndpointSteps.requireValid(kind, name, settings);
         if (!settings.deadMsgQueue().equals(current.settings().deadMsgQueue())) {
             requireDeadLetterTarget(settings);
         }
-        return committed(steps -> steps.change(kind, name, settings, expectedVersion));
+        return commitAndView(steps -> steps.change(kind, name, settings, expectedVersion));
     }
 
     /** Dead letters must not be a way into another user's queue. */
@@ -76,10 +76,10 @@ final class EngineEndpoints implements EndpointsSpi {
      * Returns whether the settings are equal, apart from a topic endpoint's selector. Like its topic, the selector
      * belongs to the subscription.
      */
-    private static boolean differsBySelectorAlone(EndpointSettings there, EndpointSettings wanted) {
-        return there.kind() == EndpointKind.TOPIC_ENDPOINT
-                ? there.with(EndpointAttributes.SELECTOR, wanted.selector()).equals(wanted)
-                : there.equals(wanted);
+    private static boolean differsOnlyBySelector(EndpointSettings current, EndpointSettings requested) {
+        return current.kind() == EndpointKind.TOPIC_ENDPOINT
+                ? current.with(EndpointAttributes.SELECTOR, requested.selector()).equals(requested)
+                : current.equals(requested);
     }
 
     @Override
@@ -89,8 +89,8 @@ final class EngineEndpoints implements EndpointsSpi {
 
     @Override
     public void deleteEndpoint(EndpointKind kind, String name, long expectedVersion) {
-        scope.requireWithoutReading(kind, name, Permission.DELETE);
-        refuseTemporary(kind, name, "deleting");
+        scope.requirePermissionOnly(kind, name, Permission.DELETE);
+        rejectTemporary(kind, name, "deleting");
         commit(steps -> steps.delete(kind, name, expectedVersion));
     }
 
@@ -147,26 +147,26 @@ final class EngineEndpoints implements EndpointsSpi {
     @Override
     public EndpointStatistics endpointStatistics(EndpointKind kind, String name) {
         VpnCore core = scope.core();
-        EndpointConfig endpoint = scope.requireWithoutReading(kind, name, Permission.READ_ONLY);
+        EndpointConfig endpoint = scope.requirePermissionOnly(kind, name, Permission.READ_ONLY);
         EndpointDispatch dispatch = core.dispatchOf(endpoint);
         return core.dispatch().betweenEntries(() -> statistics(dispatch));
     }
 
     private static EndpointStatistics statistics(EndpointDispatch dispatch) {
-        DispatchFigures figures = dispatch.figures();
-        DispatchCounters counters = figures.counters();
-        EndpointFigures durable = dispatch.durable();
+        DispatchMetrics stats = dispatch.metrics();
+        DispatchCounters counters = stats.counters();
+        EndpointSummary durable = dispatch.storedSummary();
         return new EndpointStatistics(
                 durable.messages(),
                 durable.sizeBytes(),
-                figures.buffered(),
-                figures.inFlight(),
-                figures.inDoubt(),
+                stats.buffered(),
+                stats.inFlight(),
+                stats.inDoubt(),
                 durable.reservedMessages(),
-                figures.delayed(),
-                figures.held(),
-                figures.flows(),
-                figures.activeFlows(),
+                stats.delayed(),
+                stats.held(),
+                stats.flows(),
+                stats.activeFlows(),
                 counters.accepted(),
                 counters.acknowledged(),
                 counters.redelivered(),
@@ -181,18 +181,18 @@ final class EngineEndpoints implements EndpointsSpi {
                 durable.newestMsgId());
     }
 
-    private EndpointConfig requireDurable(EndpointKind kind, String name, Permission wanted, String action) {
-        EndpointConfig endpoint = scope.require(kind, name, wanted);
-        refuseTemporary(kind, name, action);
+    private EndpointConfig requireDurable(EndpointKind kind, String name, Permission permission, String action) {
+        EndpointConfig endpoint = scope.require(kind, name, permission);
+        rejectTemporary(kind, name, action);
         return endpoint;
     }
 
     /** Temporary endpoints are managed only through the handles of their owners. */
-    private static void refuseTemporary(EndpointKind kind, String name, String what) {
+    private static void rejectTemporary(EndpointKind kind, String name, String action) {
         if (EndpointName.isTemporary(name)) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
-                    what + " " + EndpointConfig.label(kind, name),
+                    action + " " + EndpointConfig.label(kind, name),
                     "the name of a temporary endpoint",
                     "other names; the broker creates and deletes temporary endpoints");
         }
@@ -202,8 +202,8 @@ final class EngineEndpoints implements EndpointsSpi {
         ConfigurationDraft.commit(scope.core(), draft -> step.accept(new EndpointSteps(draft)));
     }
 
-    private EndpointView committed(Function<EndpointSteps, EndpointConfig> step) {
-        return ConfigurationDraft.committed(scope.core(), draft -> step.apply(new EndpointSteps(draft)))
+    private EndpointView commitAndView(Function<EndpointSteps, EndpointConfig> step) {
+        return ConfigurationDraft.commitAndGet(scope.core(), draft -> step.apply(new EndpointSteps(draft)))
                 .view();
     }
 }

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.state.BranchState;
@@ -25,7 +25,7 @@ public final class EngineTransactions implements Transactions {
 
     public EngineTransactions(CallScope scope) {
         this.scope = scope;
-        this.vpn = new EngineVpn(scope, ClientTally.NOBODY);
+        this.vpn = new EngineVpn(scope, ClientCounters.ANONYMOUS);
     }
 
     private record Branches(List<BranchState> inDoubt, List<TransactionView> heuristic) {}
@@ -45,7 +45,7 @@ public final class EngineTransactions implements Transactions {
 
     private Stream<TransactionView> find(Predicate<BranchId> wanted) {
         VpnCore core = scope.core();
-        Branches all = core.atBoundary(state -> new Branches(
+        Branches all = core.callOnCommitter(state -> new Branches(
                 List.copyOf(state.branches()), List.copyOf(state.heuristics().values())));
         return Stream.concat(
                 all.inDoubt().stream()

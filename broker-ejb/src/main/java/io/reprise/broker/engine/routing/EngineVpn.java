@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.access.PublishRight;
-import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.deliver.EngineConnection;
 import io.reprise.broker.engine.deliver.EngineDelivery;
@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
 /** A caller's connection to a VPN: checks its units of work and queues them in the current ownership epoch. Thread-safe. */
 public final class EngineVpn implements VpnSpi {
     private final CallScope scope;
-    private final ClientTally client;
+    private final ClientCounters client;
 
-    public EngineVpn(CallScope scope, ClientTally client) {
+    public EngineVpn(CallScope scope, ClientCounters client) {
         this.scope = scope;
         this.client = client;
     }
@@ -61,7 +61,7 @@ public final class EngineVpn implements VpnSpi {
     @Override
     public PendingOutcome submit(WorkUnit unit) {
 
-        return put(unit, (publishing, ready) -> publishing.submit(ready, unit));
+        return encodeAndSubmit(unit, (publishing, encoded) -> publishing.submit(encoded, unit));
     }
 
     @Override
@@ -74,9 +74,9 @@ public final class EngineVpn implements VpnSpi {
         return settle(delivery, EngineDelivery::reject);
     }
 
-    private PendingOutcome settle(Delivery delivery, Function<EngineDelivery, PendingOutcome> how) {
+    private PendingOutcome settle(Delivery delivery, Function<EngineDelivery, PendingOutcome> settlement) {
         try {
-            return scope.core().dispatch().tokens().settle(delivery, how);
+            return scope.core().dispatch().tokens().settle(delivery, settlement);
         } catch (BrokerException e) {
             return PendingOutcome.refused(e);
         }
@@ -89,16 +89,16 @@ public final class EngineVpn implements VpnSpi {
         }
 
         BranchId branch = BranchId.of(xid);
-        return put(unit, (publishing, ready) -> publishing.prepare(branch, ready))
+        return encodeAndSubmit(unit, (publishing, encoded) -> publishing.prepare(branch, encoded))
                 .await();
     }
 
     /** Submits an encoded unit, either to commit or to prepare it. */
-    private interface Entrance {
-        PendingOutcome put(Publishing publishing, EncodedUnit unit);
+    private interface Submitter {
+        PendingOutcome submit(Publishing publishing, EncodedUnit unit);
     }
 
-    private PendingOutcome put(WorkUnit unit, Entrance entrance) {
+    private PendingOutcome encodeAndSubmit(WorkUnit unit, Submitter submitter) {
         VpnEpoch epoch;
         PublishRight right;
         MessageEncoding encoding;
@@ -107,11 +107,11 @@ public final class EngineVpn implements VpnSpi {
             right = authorize(unit, epoch.core().directory());
             encoding = MessageEncoding.of(unit.publishes(), epoch.core().store());
         } catch (BrokerException e) {
-            return refused(unit, e.code(), String.valueOf(e.getMessage()));
+            return rejectUnit(unit, e.code(), String.valueOf(e.getMessage()));
         } catch (StoreUnavailableException e) {
-            return refused(unit, ErrorCode.DATABASE_UNAVAILABLE, "not stored: " + e.getMessage());
+            return rejectUnit(unit, ErrorCode.DATABASE_UNAVAILABLE, "not stored: " + e.getMessage());
         }
-        PendingOutcome outcome = enter(unit, encoding.messages(), right, epoch, entrance);
+        PendingOutcome outcome = beginAndSubmit(unit, encoding.messages(), right, epoch, submitter);
         deleteIfRejected(outcome, encoding.upload(), epoch);
         return outcome;
     }
@@ -121,18 +121,18 @@ public final class EngineVpn implements VpnSpi {
             TemporaryTopics.requireExists(scope, message.topic());
         }
         if (unit.publishes().isEmpty() || scope.caller().client() == null) {
-            return PublishRight.UNBOUND;
+            return PublishRight.UNRESTRICTED;
         }
         PublishRight right = scope.access().publishRight(directory);
         unit.publishes().forEach(message -> scope.access().requireSend(directory, message.topic()));
         return right;
     }
 
-    private PendingOutcome refused(WorkUnit unit, ErrorCode code, String text) {
+    private PendingOutcome rejectUnit(WorkUnit unit, ErrorCode code, String text) {
         int messages = unit.publishes().size();
         if (messages > 0) {
             scope.vpn().counters().rejected(code, messages);
-            client.refused(code, messages);
+            client.rejected(code, messages);
         }
         return PendingOutcome.of(new Rejected(code, text));
     }
@@ -140,10 +140,10 @@ public final class EngineVpn implements VpnSpi {
     /** A rejected upload is deleted at once. The sweeper finds an accepted one that no entry refers to. */
     private void deleteIfRejected(PendingOutcome outcome, @Nullable UploadRef upload, VpnEpoch epoch) {
         if (upload != null) {
-            outcome.whenDecided(epoch.background(), how -> {
-                if (how instanceof Rejected) {
+            outcome.whenDecided(epoch.background(), result -> {
+                if (result instanceof Rejected) {
                     epoch.core().store().deleteUploads(List.of(upload));
-                } else if (!(how instanceof CommitOutcome.Unknown)) {
+                } else if (!(result instanceof CommitOutcome.Unknown)) {
                     epoch.core().uploads().decided(upload);
                 }
             });
@@ -154,17 +154,17 @@ public final class EngineVpn implements VpnSpi {
      * Rejects the whole unit if another consumer may have received one of its messages. Void acknowledgements are left
      * out.
      */
-    private PendingOutcome enter(
-            WorkUnit unit, List<EncodedMessage> messages, PublishRight right, VpnEpoch epoch, Entrance entrance) {
+    private PendingOutcome beginAndSubmit(
+            WorkUnit unit, List<EncodedMessage> messages, PublishRight right, VpnEpoch epoch, Submitter submitter) {
         List<EngineDelivery> settling;
         try {
             settling = epoch.core().dispatch().tokens().beginAcknowledging(unit.acknowledgements());
         } catch (BrokerException e) {
-            return refused(unit, e.code(), String.valueOf(e.getMessage()));
+            return rejectUnit(unit, e.code(), String.valueOf(e.getMessage()));
         }
-        PublishTally tally =
-                new PublishTally(epoch.core().counters(), epoch.core().listener(), client, messages.size());
-        return entrance.put(epoch.state(Publishing.class), new EncodedUnit(messages, settling, right, tally));
+        PublishRecorder recorder =
+                new PublishRecorder(epoch.core().counters(), epoch.core().listener(), client, messages.size());
+        return submitter.submit(epoch.state(Publishing.class), new EncodedUnit(messages, settling, right, recorder));
     }
 
     @Override
@@ -182,7 +182,7 @@ public final class EngineVpn implements VpnSpi {
     }
 
     CommitOutcome complete(BranchId branch, boolean commit, @Nullable TransactionView heuristic) {
-        return guarded(epoch -> {
+        return rejectingFailures(epoch -> {
             PreparedBodies bodies = commit ? epoch.state(Publishing.class).bodies(branch) : PreparedBodies.NONE;
             PendingOutcome outcome = epoch.state(Publishing.class)
                     .complete(new BranchCompletion(branch, commit, bodies.bodies(), heuristic));
@@ -193,11 +193,11 @@ public final class EngineVpn implements VpnSpi {
 
     @Override
     public CommitOutcome forgetHeuristic(Xid xid) {
-        return guarded(
+        return rejectingFailures(
                 epoch -> epoch.state(Publishing.class).forget(BranchId.of(xid)).await());
     }
 
-    private CommitOutcome guarded(Function<VpnEpoch, CommitOutcome> work) {
+    private CommitOutcome rejectingFailures(Function<VpnEpoch, CommitOutcome> work) {
         try {
             return work.apply(scope.epoch());
         } catch (BrokerException e) {
@@ -222,8 +222,8 @@ public final class EngineVpn implements VpnSpi {
         if (selector.isBlank()) {
             return message -> true;
         }
-        Selector wanted = Selector.compile(selector);
-        return message -> wanted.matches(message, 1);
+        Selector compiled = Selector.compile(selector);
+        return message -> compiled.matches(message, 1);
     }
 
     @Override
@@ -237,13 +237,13 @@ public final class EngineVpn implements VpnSpi {
     }
 
     @Override
-    public void requirePermission(EndpointKind kind, String endpointName, Permission wanted) {
-        scope.require(kind, endpointName, wanted);
+    public void requirePermission(EndpointKind kind, String endpointName, Permission permission) {
+        scope.require(kind, endpointName, permission);
     }
 
     @Override
     public LiveSubjects live() {
-        return new EngineLive(scope, client);
+        return new CallerLiveSubjects(scope, client);
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record MessageEncoding(
         List<EncodedMessage> messages, @Nullable UploadRef upload) {
     /** Above this total size, the bodies are uploaded first as chunk rows [LOG.md L4]. */
-    static final int UPLOAD_FROM_BYTES = 256 * 1024;
+    static final int UPLOAD_THRESHOLD_BYTES = 256 * 1024;
 
     /** The largest message that any endpoint accepts. */
     private static final int MAX_MESSAGE_BYTES = 30_000_000;
@@ -43,7 +43,7 @@ record MessageEncoding(
             encoded.add(next);
             contentBytes += next.content().length;
         }
-        MessageEncoding result = contentBytes > UPLOAD_FROM_BYTES
+        MessageEncoding result = contentBytes > UPLOAD_THRESHOLD_BYTES
                 ? uploaded(encoded, contentBytes, store)
                 : new MessageEncoding(encoded, null);
         result.checkEntry(store);
@@ -55,9 +55,9 @@ record MessageEncoding(
      * with the rest of its entry [LOG.md L9].
      */
     private static void requireDurable(Message message, VpnStore store) {
-        String unsafe = store.status().unsafeSettings();
-        if (!unsafe.isEmpty() && message.deliveryMode() == DeliveryMode.PERSISTENT) {
-            throw new BrokerException(ErrorCode.NOT_STORED, "not stored: " + unsafe);
+        String unsafeSettings = store.status().unsafeSettings();
+        if (!unsafeSettings.isEmpty() && message.deliveryMode() == DeliveryMode.PERSISTENT) {
+            throw new BrokerException(ErrorCode.NOT_STORED, "not stored: " + unsafeSettings);
         }
     }
 
@@ -87,13 +87,13 @@ record MessageEncoding(
         ByteArrayOutputStream all = new ByteArrayOutputStream((int) contentBytes);
         encoded.forEach(message -> all.writeBytes(message.content()));
         UploadRef upload = new UploadRef(store.epoch(), store.upload(all.toByteArray()));
-        List<EncodedMessage> referring = new ArrayList<>(encoded.size());
+        List<EncodedMessage> withUpload = new ArrayList<>(encoded.size());
         int offset = 0;
         for (EncodedMessage message : encoded) {
-            referring.add(message.uploaded(upload, offset));
+            withUpload.add(message.uploaded(upload, offset));
             offset += message.content().length;
         }
-        return new MessageEncoding(referring, upload);
+        return new MessageEncoding(withUpload, upload);
     }
 
     private void checkEntry(VpnStore store) {

@@ -38,7 +38,7 @@ final class PrepareOperation extends Operation {
 
     /** Records a message that became part of the branch; duplicates do not. */
     void accepted(EncodedMessage message) {
-        bodies.add(new BranchBody(message.content(), BodyLocation.NOWHERE));
+        bodies.add(new BranchBody(message.content(), BodyLocation.NOT_STORED));
         uploaded |= message.upload() != null;
     }
 
@@ -53,10 +53,10 @@ final class PrepareOperation extends Operation {
     }
 
     @Override
-    protected void settled(CommitOutcome how) {
-        if (how instanceof CommitOutcome.Rejected) {
-            work.settled(how);
-        } else if (how instanceof CommitOutcome.Stored) {
+    protected void onSettled(CommitOutcome outcome) {
+        if (outcome instanceof CommitOutcome.Rejected) {
+            work.settled(outcome);
+        } else if (outcome instanceof CommitOutcome.Stored) {
             branches.delays().prepared(branch, work.acknowledgements());
             if (!uploaded) {
                 branches.recent().add(branch, bodies);

@@ -34,13 +34,13 @@ record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
         byte[] entryBody = entryBody(entries);
         List<MessageSlot> messages = currentSlots(branch, entries);
         List<byte[]> contents = new ArrayList<>(messages.size());
-        long sum = 0;
+        long totalBytes = 0;
         for (MessageSlot slot : messages) {
-            byte[] content = slot.body().equals(BodyLocation.NOWHERE) ? new byte[0] : reader.content(entryBody, slot);
+            byte[] content = slot.body().equals(BodyLocation.NOT_STORED) ? new byte[0] : reader.content(entryBody, slot);
             contents.add(content);
-            sum += content.length;
+            totalBytes += content.length;
         }
-        return sum > MessageEncoding.UPLOAD_FROM_BYTES ? uploaded(messages, contents, store) : inline(contents);
+        return totalBytes > MessageEncoding.UPLOAD_THRESHOLD_BYTES ? uploaded(messages, contents, store) : inline(contents);
     }
 
     /** Compaction moves the bodies, so the entry's head locates them. After a log repair only the state has the branch. */
@@ -64,7 +64,7 @@ record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
     private static PreparedBodies inline(List<byte[]> contents) {
         return new PreparedBodies(
                 contents.stream()
-                        .map(content -> new BranchBody(content, BodyLocation.NOWHERE))
+                        .map(content -> new BranchBody(content, BodyLocation.NOT_STORED))
                         .toList(),
                 null);
     }

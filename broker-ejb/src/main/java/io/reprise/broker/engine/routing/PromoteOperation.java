@@ -1,11 +1,11 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.Operation;
-import io.reprise.broker.engine.commit.Planned;
+import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.List;
@@ -15,19 +15,19 @@ import java.util.List;
  * notified of the outcome.
  */
 final class PromoteOperation extends Operation {
-    private final Acceptance acceptance;
+    private final PublishAcceptor acceptor;
     private final List<EncodedMessage> message;
     private final CommitCounters counters;
-    private final ClientTally client;
+    private final ClientCounters client;
 
     PromoteOperation(
             EncodedMessage message,
             CommitCounters counters,
-            ClientTally client,
-            Acceptance acceptance,
+            ClientCounters client,
+            PublishAcceptor acceptor,
             long timeoutMillis) {
         super(timeoutMillis);
-        this.acceptance = acceptance;
+        this.acceptor = acceptor;
         this.message = List.of(message);
         this.counters = counters;
         this.client = client;
@@ -49,8 +49,8 @@ final class PromoteOperation extends Operation {
     }
 
     @Override
-    protected void settled(CommitOutcome how) {
-        if (how instanceof Stored stored) {
+    protected void onSettled(CommitOutcome outcome) {
+        if (outcome instanceof Stored stored) {
             counters.promoted.add(stored.messages());
             client.promoted(stored.messages());
         } else {
@@ -61,17 +61,17 @@ final class PromoteOperation extends Operation {
 
     @Override
     protected boolean decide(Draft draft) {
-        Acceptance.Plan plan = acceptance.planPromotion(this, draft);
-        List<Planned> planned = plan.accepted();
+        PublishAcceptor.Plan plan = acceptor.planPromotion(this, draft);
+        List<RoutingDecision> planned = plan.accepted();
         if (planned == null) {
             return plan.isDecided();
         }
-        for (Planned next : planned) {
-            if (next instanceof Planned.Accepted accepted) {
-                acceptance.place(acceptance.template(accepted, draft), draft);
+        for (RoutingDecision next : planned) {
+            if (next instanceof RoutingDecision.Accepted accepted) {
+                acceptor.place(acceptor.buildSlot(accepted, draft), draft);
             }
         }
-        draft.promoted(entryBytes());
+        draft.addPromotedBytes(entryBytes());
         draft.include(this, new Stored(0, planned.size()));
         return true;
     }

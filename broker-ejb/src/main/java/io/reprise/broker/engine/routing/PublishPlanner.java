@@ -1,14 +1,14 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.engine.commit.Admission;
-import io.reprise.broker.engine.commit.Admission.Refusal;
+import io.reprise.broker.engine.commit.AdmissionCheck;
+import io.reprise.broker.engine.commit.AdmissionCheck.Rejection;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.EncodedMessage;
-import io.reprise.broker.engine.commit.LogRoom;
-import io.reprise.broker.engine.commit.LogRoom.Verdict;
-import io.reprise.broker.engine.commit.Overflow;
+import io.reprise.broker.engine.commit.ReplayLogQuota;
+import io.reprise.broker.engine.commit.ReplayLogQuota.Verdict;
+import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.commit.PartitionKey;
-import io.reprise.broker.engine.commit.Planned;
+import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
@@ -43,18 +43,18 @@ final class PublishPlanner {
     private final EndpointDirectory directory;
     private final VpnDispatch dispatch;
     private final RoutingTable routing;
-    private final Overflow overflow;
-    private final LogRoom log;
+    private final OverflowControl overflow;
+    private final ReplayLogQuota log;
     /** The round-robin counter for messages without a partition key. */
-    private int spread;
+    private int nextPartition;
 
     PublishPlanner(
             VpnState state,
             EndpointDirectory directory,
             VpnDispatch dispatch,
             RoutingTable routing,
-            Overflow overflow,
-            LogRoom log) {
+            OverflowControl overflow,
+            ReplayLogQuota log) {
         this.state = state;
         this.directory = directory;
         this.dispatch = dispatch;
@@ -70,30 +70,30 @@ final class PublishPlanner {
      * @param username the user that scopes the messages' publisher ids
      * @param acknowledged the messages that the unit removes, whose quota is available to its publishes
      */
-    List<Planned> plan(String username, List<EncodedMessage> messages, List<AckRef> acknowledged, Draft draft) {
+    List<RoutingDecision> plan(String username, List<EncodedMessage> messages, List<AckRef> acknowledged, Draft draft) {
         if (messages.isEmpty()) {
             return List.of();
         }
-        List<Planned> planned = new ArrayList<>(messages.size());
-        Own own = new Own(username);
-        acknowledged.forEach(ack -> own.add(ack.endpointId(), -1, -ack.sizeBytes()));
+        List<RoutingDecision> planned = new ArrayList<>(messages.size());
+        UnitTotals totals = new UnitTotals(username);
+        acknowledged.forEach(ack -> totals.add(ack.endpointId(), -1, -ack.sizeBytes()));
         for (EncodedMessage message : messages) {
-            Planned next = plan(message, draft, own);
-            if (next instanceof Planned.Refused) {
+            RoutingDecision next = plan(message, draft, totals);
+            if (next instanceof RoutingDecision.Refused) {
                 return List.of(next);
             }
             planned.add(next);
         }
-        Verdict room = log.verdict(own.loggedBytes, draft);
+        Verdict room = log.check(totals.loggedBytes, draft);
         if (room != Verdict.FITS) {
-            return List.of(new Planned.NoRoom(room, own.loggedBytes));
+            return List.of(new RoutingDecision.ReplayLogFull(room, totals.loggedBytes));
         }
-        own.skipped.forEach(Runnable::run);
+        totals.skipped.forEach(Runnable::run);
         return planned;
     }
 
     /** The unit's own additions so far, before it is known whether the unit will be stored. */
-    private static final class Own {
+    private static final class UnitTotals {
         final String username;
         final Map<Long, long[]> messagesAndBytes = new HashMap<>(2);
         final Set<PublisherAccepted> publishers = new HashSet<>(2);
@@ -105,7 +105,7 @@ final class PublishPlanner {
         /** Actions that count silent discards by endpoints. They run only if the whole unit is accepted. */
         final List<Runnable> skipped = new ArrayList<>(0);
 
-        Own(String username) {
+        UnitTotals(String username) {
             this.username = username;
         }
 
@@ -132,71 +132,71 @@ final class PublishPlanner {
         }
     }
 
-    private Planned plan(EncodedMessage encoded, Draft draft, Own own) {
+    private RoutingDecision plan(EncodedMessage encoded, Draft draft, UnitTotals totals) {
         Message message = encoded.message();
         PublisherStamp stamp = message.publisher();
         PublisherAccepted publisher = null;
         if (stamp != null && message.deliveryMode().isGuaranteed()) {
-            String user = stamp.username() == null ? own.username : stamp.username();
+            String user = stamp.username() == null ? totals.username : stamp.username();
             publisher = new PublisherAccepted(PublisherName.of(user, stamp.publisherId()), stamp.sequence());
-            Planned known = known(publisher, stamp, encoded, draft, own);
-            if (known != null) {
-                return known;
+            RoutingDecision duplicate = checkDuplicate(publisher, stamp, encoded, draft, totals);
+            if (duplicate != null) {
+                return duplicate;
             }
         }
         long[] targets = targets(message);
         if (targets == null) {
             String queue = message.topic().queueName();
-            return new Planned.Refused(new Rejected(ErrorCode.NO_SUCH_QUEUE, "queue '" + queue + "' does not exist"));
+            return new RoutingDecision.Refused(new Rejected(ErrorCode.NO_SUCH_QUEUE, "queue '" + queue + "' does not exist"));
         }
-        boolean hearsOfIt = message.deliveryMode().isGuaranteed();
-        if (targets.length == 0 && hearsOfIt && directory.vpn().settings().rejectsUnmatched()) {
-            return new Planned.Refused(new Rejected(
+        boolean isGuaranteed = message.deliveryMode().isGuaranteed();
+        if (targets.length == 0 && isGuaranteed && directory.vpn().settings().rejectsUnmatched()) {
+            return new RoutingDecision.Refused(new Rejected(
                     ErrorCode.NO_SUBSCRIPTION_MATCH,
                     "no endpoint subscribes to topic '" + message.topic().text() + "'"));
         }
-        long expirationMillis = Admission.deadline(draft.nowMillis(), message.ttlMillis());
+        long expirationMillis = AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis());
         List<Placement> placements = new ArrayList<>(targets.length);
         for (long target : targets) {
-            Planned refused = place(target, encoded, expirationMillis, draft, own, placements);
+            RoutingDecision refused = place(target, encoded, expirationMillis, draft, totals, placements);
             if (refused != null) {
                 return refused;
             }
         }
-        placements.forEach(placement -> own.add(placement.endpointId(), 1, encoded.sizeBytes()));
+        placements.forEach(placement -> totals.add(placement.endpointId(), 1, encoded.sizeBytes()));
         if (publisher != null) {
-            own.accept(publisher);
+            totals.accept(publisher);
         }
         // A direct message is logged only if an endpoint promoted it.
-        boolean logged = (hearsOfIt || !placements.isEmpty()) && log.takes(message.topic());
-        own.loggedBytes += logged ? encoded.sizeBytes() : 0;
-        return new Planned.Accepted(encoded, placements, expirationMillis, publisher, logged);
+        boolean logged = (isGuaranteed || !placements.isEmpty()) && log.accepts(message.topic());
+        totals.loggedBytes += logged ? encoded.sizeBytes() : 0;
+        return new RoutingDecision.Accepted(encoded, placements, expirationMillis, publisher, logged);
     }
 
-    private @Nullable Planned known(
-            PublisherAccepted publisher, PublisherStamp stamp, EncodedMessage encoded, Draft draft, Own own) {
-        if (draft.hasPublisher(publisher) || own.publishers.contains(publisher)) {
-            return new Planned.Duplicate(encoded);
+    private @Nullable RoutingDecision checkDuplicate(
+            PublisherAccepted publisher, PublisherStamp stamp, EncodedMessage encoded, Draft draft, UnitTotals totals) {
+        if (draft.hasPublisher(publisher) || totals.publishers.contains(publisher)) {
+            return new RoutingDecision.Duplicate(encoded);
         }
         if (state.isPrepared(publisher) || draft.isPrepared(publisher)) {
-            return new Planned.Refused(new Rejected(
+            return new RoutingDecision.Refused(new Rejected(
                     ErrorCode.BACK_PRESSURE,
                     "sequence " + stamp.sequence() + " of publisher '" + stamp.publisherId()
                             + "' is in a prepared branch whose outcome is pending"));
         }
         PublisherWindow window = state.publisher(publisher.publisherId());
-        PublisherWindow.Known known = window == null ? PublisherWindow.Known.NEW : window.known(publisher.sequence());
+        PublisherWindow.SequenceStatus status = window == null ? PublisherWindow.SequenceStatus.NEW : window.statusOf(publisher.sequence());
         long highest = Math.max(
                 draft.highestSequence(publisher.publisherId()),
-                own.highestSequences.getOrDefault(publisher.publisherId(), -1L));
-        if (known == PublisherWindow.Known.NEW && publisher.sequence() < highest - PublisherWindow.WIDTH) {
-            known = PublisherWindow.Known.BELOW_WINDOW;
+                totals.highestSequences.getOrDefault(publisher.publisherId(), -1L));
+        if (status == PublisherWindow.SequenceStatus.NEW && publisher.sequence() < highest - PublisherWindow.WIDTH) {
+            status = PublisherWindow.SequenceStatus.BELOW_WINDOW;
         }
-        return switch (known) {
+        return switch (status) {
             case NEW -> null;
-            case ACCEPTED -> new Planned.Duplicate(encoded);
+            case ACCEPTED -> new RoutingDecision.Duplicate(encoded);
             case BELOW_WINDOW ->
-                new Planned.Refused(new Rejected(
+                new RoutingDecision.Refused(new Rejected(
                         ErrorCode.PUBLISHER_SEQUENCE_BELOW_WINDOW,
                         "sequence " + stamp.sequence() + " of publisher '" + stamp.publisherId() + "' is more than "
                                 + PublisherWindow.WIDTH + " below the highest accepted"));
@@ -211,39 +211,39 @@ final class PublishPlanner {
         return routing.match(message.topic()).toArray();
     }
 
-    private @Nullable Planned place(
+    private @Nullable RoutingDecision place(
             long target,
             EncodedMessage encoded,
             long expirationMillis,
             Draft draft,
-            Own own,
+            UnitTotals totals,
             List<Placement> placements) {
         EndpointConfig endpoint = directory.byId(target);
-        EndpointState on = state.endpoint(target);
-        if (endpoint == null || on == null || !directory.keeps(endpoint, encoded.message())) {
+        EndpointState endpointState = state.endpoint(target);
+        if (endpoint == null || endpointState == null || !directory.matchesSelector(endpoint, encoded.message())) {
             return null;
         }
-        if (!encoded.message().deliveryMode().isGuaranteed() && !endpoint.takesDirect()) {
+        if (!encoded.message().deliveryMode().isGuaranteed() && !endpoint.acceptsDirect()) {
             return null;
         }
-        Draft.Added added = draft.added(target);
-        long taken = (long) placements.size() * encoded.sizeBytes();
-        long addedBytes = added.bytes + own.bytes(target);
-        Refusal refusal = Admission.refusal(
+        Draft.EndpointDelta added = draft.added(target);
+        long placedBytes = (long) placements.size() * encoded.sizeBytes();
+        long addedBytes = added.bytes + totals.bytes(target);
+        Rejection refusal = AdmissionCheck.checkPublish(
                 endpoint,
-                on,
-                added.messages + own.messages(target),
+                endpointState,
+                added.messages + totals.messages(target),
                 addedBytes,
-                overflow.limitBytes(endpoint, on, added.bytes),
-                vpnRoom(draft, own) - taken,
+                overflow.limitBytes(endpoint, endpointState, added.bytes),
+                freeVpnBytes(draft, totals) - placedBytes,
                 encoded);
         if (refusal != null) {
             boolean isDirect = !encoded.message().deliveryMode().isGuaranteed();
-            return refused(target, isDirect ? refusal.silent() : refusal, own);
+            return recordRejection(target, isDirect ? refusal.silent() : refusal, totals);
         }
-        overflow.admitted(endpoint, on, addedBytes + encoded.sizeBytes(), draft);
+        overflow.admitted(endpoint, endpointState, addedBytes + encoded.sizeBytes(), draft);
         int partition = partition(endpoint, encoded.message());
-        placements.add(Admission.placement(
+        placements.add(AdmissionCheck.placement(
                 endpoint, partition, encoded.message().priority(), expirationMillis, draft.nowMillis()));
         return null;
     }
@@ -254,24 +254,24 @@ final class PublishPlanner {
             return 0;
         }
         Integer hash = PartitionKey.hash(message);
-        return PartitionKey.partition(hash == null ? spread++ : hash, count);
+        return PartitionKey.partition(hash == null ? nextPartition++ : hash, count);
     }
 
     /** Returns the unused part of the VPN's quota. It is negative if the quota was lowered below the current usage. */
-    private long vpnRoom(Draft draft, Own own) {
+    private long freeVpnBytes(Draft draft, UnitTotals totals) {
         long quota = directory.vpn().settings().maxSpoolBytes();
         return quota == 0
                 ? Long.MAX_VALUE
-                : quota - state.spooledBytes() - state.reservedBytes() - draft.addedBytes() - own.allBytes;
+                : quota - state.spooledBytes() - state.reservedBytes() - draft.addedBytes() - totals.allBytes;
     }
 
-    private @Nullable Planned refused(long target, Refusal refusal, Own own) {
-        EndpointDispatch counted = dispatch.endpoint(target);
-        if (counted != null && refusal.toSender()) {
-            counted.refused(refusal.code(), true);
-        } else if (counted != null) {
-            own.skipped.add(() -> counted.refused(refusal.code(), false));
+    private @Nullable RoutingDecision recordRejection(long target, Rejection refusal, UnitTotals totals) {
+        EndpointDispatch endpointDispatch = dispatch.endpoint(target);
+        if (endpointDispatch != null && refusal.toSender()) {
+            endpointDispatch.countRejection(refusal.code(), true);
+        } else if (endpointDispatch != null) {
+            totals.skipped.add(() -> endpointDispatch.countRejection(refusal.code(), false));
         }
-        return refusal.toSender() ? new Planned.Refused(refusal.rejected()) : null;
+        return refusal.toSender() ? new RoutingDecision.Refused(refusal.rejected()) : null;
     }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 /** Queues the publishes and XA steps of one ownership epoch for its committer. Thread-safe. */
 public final class Publishing {
     private final VpnCore core;
-    private final Acceptance acceptance;
+    private final PublishAcceptor acceptor;
     private final BranchDecider branches;
     private final UndecidedSubjects undecided = new UndecidedSubjects();
 
@@ -25,14 +25,14 @@ public final class Publishing {
      */
     public Publishing(VpnCore core, VpnState state) {
         this.core = core;
-        this.acceptance = new Acceptance(core, state);
+        this.acceptor = new PublishAcceptor(core, state);
         this.branches =
-                new BranchDecider(state, acceptance, core.log(), new RecentBranches(core), new RollbackDelays(core));
+                new BranchDecider(state, acceptor, core.replayLogQuota(), new RecentBranches(core), new RollbackDelays(core));
     }
 
     /** Returns the operations that store direct messages and snapshots. */
     public LiveStore liveStore(Executor background) {
-        return new LiveOperations(core, acceptance, undecided, background);
+        return new LiveOperations(core, acceptor, undecided, background);
     }
 
     PendingOutcome submit(EncodedUnit work, WorkUnit unit) {
@@ -42,7 +42,7 @@ public final class Publishing {
                     TicketDecider.ENTRY_BYTES, (operation, draft) -> TicketDecider.resolve(ticket, operation, draft));
         }
         undecided.add(work.messages());
-        return core.offer(new UnitOperation(work, unit, undecided, acceptance, core.timeoutMillis()));
+        return core.offer(new UnitOperation(work, unit, undecided, acceptor, core.timeoutMillis()));
     }
 
     PendingOutcome prepare(BranchId branch, EncodedUnit work) {
@@ -55,7 +55,7 @@ public final class Publishing {
         if (recent != null) {
             return recent;
         }
-        return core.atBoundary(state -> Optional.ofNullable(state.branch(branch)))
+        return core.callOnCommitter(state -> Optional.ofNullable(state.branch(branch)))
                 .map(prepared -> PreparedBodies.read(prepared, core.store(), core.reader()))
                 .orElse(PreparedBodies.NONE);
     }
@@ -64,7 +64,7 @@ public final class Publishing {
         return core.offer(new Operation(core.timeoutMillis()) {
             @Override
             protected boolean decide(Draft draft) {
-                return branches.decide(completion, this, draft);
+                return branches.complete(completion, this, draft);
             }
 
             @Override

@@ -21,7 +21,7 @@ final class RecoveryScan {
         core.requireDatabase();
         List<Xid> branches = new ArrayList<>();
         CompletableFuture<CommitOutcome> listed = new CompletableFuture<>();
-        core.startAtBoundary(state -> {
+        core.submitToCommitter(state -> {
                     branches.addAll(state.heuristics().keySet());
                     state.branches().forEach(branch -> branches.add(branch.branch()));
                 })

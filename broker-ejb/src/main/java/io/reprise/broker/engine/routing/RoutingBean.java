@@ -52,7 +52,7 @@ public class RoutingBean extends RoutingService implements Routing {
 
     @AroundInvoke
     Object route(InvocationContext call) throws Exception {
-        return atOwner(call.getMethod(), call.getParameters(), call::proceed);
+        return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
     }
 
     @PreDestroy

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.Feature;
@@ -32,13 +32,13 @@ public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
     @Override
     public VpnSpi open(Caller caller) {
         CallScope scope = host().scope(caller);
-        VpnEpoch epoch = scope.vpn().tenureOrNull();
+        VpnEpoch epoch = scope.vpn().epochOrNull();
         // The rules are unknown during recovery. Every later call checks them again.
         if (epoch != null) {
             scope.access().requireConnect(epoch.core().directory());
         }
 
-        return new EngineVpn(scope, ClientTally.NOBODY);
+        return new EngineVpn(scope, ClientCounters.ANONYMOUS);
     }
 
     @Override
@@ -48,7 +48,7 @@ public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
 
     @Override
     public void subscribe(Caller caller, DurableSubscription subscription) {
-        new DurableSubscriptions(endpoints(caller)).provide(subscription);
+        new DurableSubscriptions(endpoints(caller)).subscribe(subscription);
     }
 
     @Override

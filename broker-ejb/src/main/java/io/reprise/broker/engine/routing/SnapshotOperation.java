@@ -17,10 +17,10 @@ import java.util.function.Consumer;
 /** Stores retained direct messages as the snapshots of their subjects. */
 final class SnapshotOperation extends Operation {
     private final List<Item> items;
-    private final Consumer<List<Item>> inVain;
+    private final Consumer<List<Item>> onNotStored;
     private final int entryBytes;
     /** Used only by the committer thread. */
-    private final List<Item> leftOut = new ArrayList<>(0);
+    private final List<Item> skipped = new ArrayList<>(0);
 
     /** A snapshot and its encoded form. */
     record Item(DirectSnapshot snapshot, EncodedMessage encoded) {}
@@ -28,10 +28,10 @@ final class SnapshotOperation extends Operation {
     /**
      * @param onNotStored receives the items that were definitely not stored; must not block
      */
-    SnapshotOperation(List<Item> items, Consumer<List<Item>> inVain, long timeoutMillis) {
+    SnapshotOperation(List<Item> items, Consumer<List<Item>> onNotStored, long timeoutMillis) {
         super(timeoutMillis);
         this.items = items;
-        this.inVain = inVain;
+        this.onNotStored = onNotStored;
         this.entryBytes = 64
                 + items.stream().mapToInt(item -> item.encoded().entryBytes()).sum();
     }
@@ -42,11 +42,11 @@ final class SnapshotOperation extends Operation {
     }
 
     @Override
-    protected void settled(CommitOutcome how) {
-        if (how instanceof CommitOutcome.Rejected) {
-            inVain.accept(items);
-        } else if (how instanceof CommitOutcome.Stored) {
-            inVain.accept(leftOut);
+    protected void onSettled(CommitOutcome outcome) {
+        if (outcome instanceof CommitOutcome.Rejected) {
+            onNotStored.accept(items);
+        } else if (outcome instanceof CommitOutcome.Stored) {
+            onNotStored.accept(skipped);
         }
     }
 
@@ -58,18 +58,18 @@ final class SnapshotOperation extends Operation {
             DirectSnapshot snapshot = item.snapshot();
             Head head = draft.subjects().head(snapshot.message().topic().text());
             if (head.retainedMsgId() <= snapshot.afterMsgId()) {
-                draft.place(template(item, draft));
+                draft.place(buildSlot(item, draft));
                 draft.subjects().applyDeletion(item.snapshot().message(), draft);
                 stored++;
             } else {
-                leftOut.add(item);
+                skipped.add(item);
             }
         }
         draft.include(this, new Stored(0, stored));
         return true;
     }
 
-    private static MessageSlot template(Item item, Draft draft) {
+    private static MessageSlot buildSlot(Item item, Draft draft) {
         DirectSnapshot snapshot = item.snapshot();
         EncodedMessage encoded = item.encoded();
         Message message = snapshot.message();
@@ -80,11 +80,11 @@ final class SnapshotOperation extends Operation {
                 message.priority(),
                 false,
                 false,
-                snapshot.takenInMillis(),
+                snapshot.receivedMillis(),
                 snapshot.expirationMillis(),
                 snapshot.position(),
                 DraftSubjects.snapshotOnly(),
-                Acceptance.body(encoded, draft),
+                PublishAcceptor.storeBody(encoded, draft),
                 message.dmqEligible(),
                 0,
                 true,

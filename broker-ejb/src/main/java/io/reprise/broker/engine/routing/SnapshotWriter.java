@@ -3,7 +3,7 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.Intake;
 import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
-import io.reprise.broker.engine.live.LiveStore.Ready;
+import io.reprise.broker.engine.live.LiveStore.PreparedSnapshots;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.routing.SnapshotOperation.Item;
 import io.reprise.broker.engine.store.VpnStore;
@@ -43,12 +43,12 @@ final class SnapshotWriter {
         this.timeoutMillis = timeoutMillis;
     }
 
-    Ready ready(List<DirectSnapshot> snapshots) {
-        List<Item> items = snapshots.stream().map(this::item).toList();
-        return isWanted -> offer(items, isWanted);
+    PreparedSnapshots ready(List<DirectSnapshot> snapshots) {
+        List<Item> items = snapshots.stream().map(this::toItem).toList();
+        return isCurrent -> offer(items, isCurrent);
     }
 
-    private Item item(DirectSnapshot snapshot) {
+    private Item toItem(DirectSnapshot snapshot) {
         EncodedMessage encoded = EncodedMessage.of(snapshot.message());
         if (encoded.content().length <= BATCH_BYTES) {
             return new Item(snapshot, encoded);
@@ -57,14 +57,14 @@ final class SnapshotWriter {
         return new Item(snapshot, encoded.uploaded(upload, 0));
     }
 
-    private PendingOutcome offer(List<Item> items, Predicate<DirectSnapshot> isWanted) {
+    private PendingOutcome offer(List<Item> items, Predicate<DirectSnapshot> isCurrent) {
         List<PendingOutcome> batches = new ArrayList<>(1);
-        List<Item> unwanted = new ArrayList<>(0);
+        List<Item> stale = new ArrayList<>(0);
         List<Item> batch = new ArrayList<>();
         long bytes = 0;
         for (Item item : items) {
-            if (!isWanted.test(item.snapshot())) {
-                unwanted.add(item);
+            if (!isCurrent.test(item.snapshot())) {
+                stale.add(item);
                 continue;
             }
             if (!batch.isEmpty() && bytes + item.encoded().entryBytes() > BATCH_BYTES) {
@@ -76,12 +76,12 @@ final class SnapshotWriter {
             bytes += item.encoded().entryBytes();
         }
         batches.add(offer(batch));
-        inVain(unwanted);
-        return batches.size() == 1 ? batches.get(0) : new Together(batches);
+        deleteUploadsOf(stale);
+        return batches.size() == 1 ? batches.get(0) : new CombinedOutcome(batches);
     }
 
     private PendingOutcome offer(List<Item> batch) {
-        SnapshotOperation operation = new SnapshotOperation(batch, this::inVain, timeoutMillis);
+        SnapshotOperation operation = new SnapshotOperation(batch, this::deleteUploadsOf, timeoutMillis);
         intake.offer(operation, timeoutMillis);
         return operation;
     }
@@ -90,7 +90,7 @@ final class SnapshotWriter {
      * Deletes the uploads of items that were not stored. Uploads that a failure leaves behind are deleted at the next
      * start.
      */
-    private void inVain(List<Item> items) {
+    private void deleteUploadsOf(List<Item> items) {
         List<UploadRef> uploads = new ArrayList<>(0);
         for (Item item : items) {
             UploadRef upload = item.encoded().upload();
@@ -110,15 +110,15 @@ final class SnapshotWriter {
     }
 
     /** The combined outcome of several batches, which is stored only if all of them are. */
-    private record Together(List<PendingOutcome> batches) implements PendingOutcomeSpi {
+    private record CombinedOutcome(List<PendingOutcome> batches) implements PendingOutcomeSpi {
         @Override
         public CommitOutcome await() {
             int stored = 0;
             CommitOutcome failure = null;
             for (PendingOutcome batch : batches) {
                 CommitOutcome outcome = batch.await();
-                if (outcome instanceof Stored some) {
-                    stored += some.messages();
+                if (outcome instanceof Stored batchStored) {
+                    stored += batchStored.messages();
                 } else if (failure == null || outcome instanceof Unknown) {
                     failure = outcome;
                 }

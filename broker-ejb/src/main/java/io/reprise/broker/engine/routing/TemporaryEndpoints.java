@@ -4,7 +4,7 @@ import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.EndpointSteps;
 import io.reprise.broker.engine.commit.ConfigurationPlan;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.duty.Duty;
+import io.reprise.broker.engine.duty.BackgroundTask;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.match.RoutingTable;
@@ -37,7 +37,7 @@ import java.util.function.Consumer;
  * when their last owner closes. Those left by a crash are hidden when the VPN is recovered, and deleted by the first
  * entry after that. Failed deletions are retried in the background. Thread-safe.
  */
-public final class TemporaryEndpoints implements Duty {
+public final class TemporaryEndpoints implements BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(TemporaryEndpoints.class);
 
     final TemporaryTopics topics = new TemporaryTopics();
@@ -46,7 +46,7 @@ public final class TemporaryEndpoints implements Duty {
     /** The owners by endpoint id. Used only by the committer thread. */
     private final Map<Long, Set<Owner>> owners = new HashMap<>();
 
-    private final ConcurrentLinkedQueue<Owner> gone = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Owner> pendingReleases = new ConcurrentLinkedQueue<>();
     private volatile List<EndpointConfig> leftOver;
 
     /**
@@ -62,7 +62,7 @@ public final class TemporaryEndpoints implements Duty {
      * Removes the temporary endpoints of an earlier epoch from the loaded configuration, and returns them. Call it
      * before serving clients.
      */
-    public static List<EndpointConfig> takeOut(EndpointDirectory directory, RoutingTable routing) {
+    public static List<EndpointConfig> removeLeftOver(EndpointDirectory directory, RoutingTable routing) {
         List<EndpointConfig> temporary =
                 directory.all().stream().filter(EndpointConfig::isTemporary).toList();
         temporary.forEach(endpoint -> {
@@ -98,12 +98,12 @@ public final class TemporaryEndpoints implements Duty {
         EndpointSteps.requireSelector(settings);
         List<TopicFilter> filters = topics(request);
         try {
-            core.configure(state -> arrival(state, owner, settings, filters))
+            core.configure(state -> planAcquire(state, owner, settings, filters))
                     .await()
                     .orThrow();
         } catch (BrokerException e) {
             if (e.code() == ErrorCode.OUTCOME_UNKNOWN) {
-                gone.add(owner);
+                pendingReleases.add(owner);
             }
             throw e;
         }
@@ -112,15 +112,15 @@ public final class TemporaryEndpoints implements Duty {
     }
 
     private static String name(TemporaryRequest request) {
-        String rest = request instanceof SharedSubscription shared
+        String suffix = request instanceof SharedSubscription shared
                 ? "shared/" + shared.sharedName()
                 : UUID.randomUUID().toString();
-        return EndpointName.ofTemporary(rest).text();
+        return EndpointName.ofTemporary(suffix).text();
     }
 
     private static EndpointSettings settings(TemporaryRequest request) {
-        if (request instanceof Subscription own) {
-            return EndpointSettings.temporary(request.kind(), false, own.selector());
+        if (request instanceof Subscription subscription) {
+            return EndpointSettings.temporary(request.kind(), false, subscription.selector());
         }
         return request instanceof SharedSubscription shared
                 ? EndpointSettings.temporary(request.kind(), true, shared.selector())
@@ -131,20 +131,20 @@ public final class TemporaryEndpoints implements Duty {
         if (request instanceof Queue || request instanceof TemporaryRequest.Topic) {
             return List.of();
         }
-        return List.of(request instanceof Subscription own ? own.topic() : ((SharedSubscription) request).topic());
+        return List.of(request instanceof Subscription subscription ? subscription.topic() : ((SharedSubscription) request).topic());
     }
 
-    private ConfigurationPlan arrival(
+    private ConfigurationPlan planAcquire(
             VpnState state, Owner owner, EndpointSettings settings, List<TopicFilter> topics) {
         EndpointConfig existing = core.directory().byName(owner.kind, owner.name);
         if (existing != null) {
             requireSame(existing, settings, topics);
-            return new ConfigurationPlan(List.of(), writes -> {}, () -> own(owner));
+            return new ConfigurationPlan(List.of(), writes -> {}, () -> addOwner(owner));
         }
-        return plan(state, steps -> steps.create(owner.kind, owner.name, settings, topics), () -> own(owner));
+        return plan(state, steps -> steps.create(owner.kind, owner.name, settings, topics), () -> addOwner(owner));
     }
 
-    private void own(Owner owner) {
+    private void addOwner(Owner owner) {
         EndpointConfig owned = core.endpoint(owner.kind, owner.name);
         owners.computeIfAbsent(owned.id(), none -> new HashSet<>()).add(owner);
     }
@@ -161,14 +161,14 @@ public final class TemporaryEndpoints implements Duty {
         }
     }
 
-    private ConfigurationPlan departure(VpnState state, Owner owner) {
+    private ConfigurationPlan planRelease(VpnState state, Owner owner) {
         EndpointConfig owned = core.directory().byName(owner.kind, owner.name);
-        Set<Owner> all = owned == null ? Set.of() : owners.getOrDefault(owned.id(), Set.of());
-        if (owned == null || !all.contains(owner)) {
+        Set<Owner> currentOwners = owned == null ? Set.of() : owners.getOrDefault(owned.id(), Set.of());
+        if (owned == null || !currentOwners.contains(owner)) {
             return new ConfigurationPlan(List.of(), writes -> {}, () -> {});
         }
-        if (all.size() > 1) {
-            return new ConfigurationPlan(List.of(), writes -> {}, () -> all.remove(owner));
+        if (currentOwners.size() > 1) {
+            return new ConfigurationPlan(List.of(), writes -> {}, () -> currentOwners.remove(owner));
         }
         return plan(state, steps -> steps.delete(List.of(owned)), () -> owners.remove(owned.id()));
     }
@@ -180,16 +180,16 @@ public final class TemporaryEndpoints implements Duty {
                 List.of(draft.plan(core), new ConfigurationPlan(List.of(), writes -> {}, afterCommit)));
     }
 
-    private void leave(Owner owner) {
-        core.configure(state -> departure(state, owner)).await().orThrow();
+    private void removeOwner(Owner owner) {
+        core.configure(state -> planRelease(state, owner)).await().orThrow();
     }
 
     @Override
     public void runOnce() {
         deleteLeftOver();
-        for (Owner owner = gone.peek(); owner != null; owner = gone.peek()) {
-            leave(owner);
-            gone.remove(owner);
+        for (Owner owner = pendingReleases.peek(); owner != null; owner = pendingReleases.peek()) {
+            removeOwner(owner);
+            pendingReleases.remove(owner);
         }
     }
 
@@ -223,9 +223,9 @@ public final class TemporaryEndpoints implements Duty {
             releaseTopic.run();
             try {
                 core.requireDatabase();
-                leave(this);
+                removeOwner(this);
             } catch (BrokerException e) {
-                gone.add(this);
+                pendingReleases.add(this);
                 LOG.log(
                         System.Logger.Level.DEBUG,
                         EndpointConfig.label(kind, name) + " is not deleted yet: " + e.getMessage());

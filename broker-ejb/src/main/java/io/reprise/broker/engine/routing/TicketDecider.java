@@ -63,7 +63,7 @@ final class TicketDecider {
     }
 
     private static void record(String channel, long sequence, Draft draft) {
-        draft.publisher(new PublisherAccepted(channel, sequence));
+        draft.acceptSequence(new PublisherAccepted(channel, sequence));
         if (draft.state().publisher(channel) == null) {
             evictIdleChannels(draft);
         }
@@ -72,8 +72,8 @@ final class TicketDecider {
     private static void evictIdleChannels(Draft draft) {
         for (String idle : draft.state().excessChannels(MAX_CHANNELS, MAX_EVICTIONS)) {
             if (!idle.equals(EVICTED) && draft.highestSequence(idle) < 0) {
-                draft.publisher(new PublisherAccepted(EVICTED, highest(idle, draft)));
-                draft.effect(new PublisherForgotten(idle));
+                draft.acceptSequence(new PublisherAccepted(EVICTED, highest(idle, draft)));
+                draft.addEffect(new PublisherForgotten(idle));
             }
         }
     }

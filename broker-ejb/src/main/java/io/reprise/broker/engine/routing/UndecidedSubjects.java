@@ -23,11 +23,11 @@ final class UndecidedSubjects {
         forEachSubject(messages, this::remove);
     }
 
-    private static void forEachSubject(List<EncodedMessage> messages, Consumer<String> each) {
+    private static void forEachSubject(List<EncodedMessage> messages, Consumer<String> action) {
         for (EncodedMessage encoded : messages) {
             TopicName topic = encoded.message().topic();
             if (!topic.isQueueTopic()) {
-                each.accept(topic.text());
+                action.accept(topic.text());
             }
         }
     }
@@ -37,7 +37,7 @@ final class UndecidedSubjects {
     }
 
     void remove(String subject) {
-        counts.computeIfPresent(subject, (same, count) -> count == 1 ? null : count - 1);
+        counts.computeIfPresent(subject, (key, count) -> count == 1 ? null : count - 1);
     }
 
     boolean contains(String subject) {

@@ -4,7 +4,7 @@ import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
-import io.reprise.broker.engine.commit.Planned;
+import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Atomically publishes the messages of a work unit and acknowledges its deliveries. */
 final class UnitOperation extends Operation {
-    private final Acceptance acceptance;
+    private final PublishAcceptor acceptor;
     private final EncodedUnit work;
     private final List<SessionChange> sessionChanges;
     private final @Nullable CommitTicket ticket;
@@ -31,10 +31,10 @@ final class UnitOperation extends Operation {
 
     /** @param unit the unit from which the work was encoded */
     UnitOperation(
-            EncodedUnit work, WorkUnit unit, UndecidedSubjects undecided, Acceptance acceptance, long timeoutMillis) {
+            EncodedUnit work, WorkUnit unit, UndecidedSubjects undecided, PublishAcceptor acceptor, long timeoutMillis) {
 
         super(timeoutMillis);
-        this.acceptance = acceptance;
+        this.acceptor = acceptor;
         this.work = work;
         this.undecided = undecided;
         this.answeredAtAdmission = unit.isAnsweredAtAdmission();
@@ -92,15 +92,15 @@ final class UnitOperation extends Operation {
     }
 
     @Override
-    protected void settled(CommitOutcome how) {
-        work.settled(how);
-        if (!(how instanceof CommitOutcome.Admitted)) {
-            over();
+    protected void onSettled(CommitOutcome outcome) {
+        work.settled(outcome);
+        if (!(outcome instanceof CommitOutcome.Admitted)) {
+            onDraftFinished();
         }
     }
 
     @Override
-    protected void over() {
+    protected void onDraftFinished() {
         if (!isDecided) {
             isDecided = true;
             undecided.remove(work.messages());
@@ -113,29 +113,29 @@ final class UnitOperation extends Operation {
             settle(TicketDecider.CANCELLED);
             return true;
         }
-        List<AckRef> acks = acceptance.acknowledgeable(work.acknowledgements(), draft);
-        Acceptance.Plan plan = acceptance.plan(this, work.right(), work.messages(), acks, draft);
-        List<Planned> planned = plan.accepted();
+        List<AckRef> acks = acceptor.effectiveAcks(work.acknowledgements(), draft);
+        PublishAcceptor.Plan plan = acceptor.plan(this, work.right(), work.messages(), acks, draft);
+        List<RoutingDecision> planned = plan.accepted();
         if (planned == null) {
             return plan.isDecided();
         }
         long firstMsgId = 0;
         int stored = 0;
-        for (Planned next : planned) {
-            if (next instanceof Planned.Accepted accepted) {
-                MessageSlot slot = acceptance.place(acceptance.template(accepted, draft), draft);
+        for (RoutingDecision next : planned) {
+            if (next instanceof RoutingDecision.Accepted accepted) {
+                MessageSlot slot = acceptor.place(acceptor.buildSlot(accepted, draft), draft);
                 firstMsgId = firstMsgId == 0 ? slot.msgId() : firstMsgId;
                 stored++;
                 draft.subjects().applyDeletion(accepted.message().message(), draft);
                 if (accepted.publisher() != null) {
-                    draft.publisher(accepted.publisher());
+                    draft.acceptSequence(accepted.publisher());
                 }
-            } else if (next instanceof Planned.Duplicate duplicate) {
-                draft.duplicate(duplicate.message());
+            } else if (next instanceof RoutingDecision.Duplicate duplicate) {
+                draft.addDuplicate(duplicate.message());
             }
         }
         acks.forEach(ack -> acknowledge(ack, draft));
-        sessionChanges.forEach(change -> draft.effect(new Effect.SessionChanged(change)));
+        sessionChanges.forEach(change -> draft.addEffect(new Effect.SessionChanged(change)));
         if (ticket != null) {
             TicketDecider.commit(ticket, draft);
         }

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * properties [JMS 3.1 §3.8.1.1]. A missing field is null, which a selector treats as unknown.
  */
 record MessageFields(
-        Message message, int deliveryCount, @Nullable DeadLetter death) implements Expression.Fields {
+        Message message, int deliveryCount, @Nullable DeadLetter deadLetter) implements Expression.Fields {
     @Override
     public @Nullable Object value(String name) {
-        return name.startsWith("JMS") ? reserved(name) : message.properties().get(name);
+        return name.startsWith("JMS") ? reservedField(name) : message.properties().get(name);
     }
 
-    private @Nullable Object reserved(String name) {
+    private @Nullable Object reservedField(String name) {
         return switch (name) {
             case "JMSDeliveryMode" ->
                 message.deliveryMode() == DeliveryMode.PERSISTENT ? "PERSISTENT" : "NON_PERSISTENT";
@@ -35,22 +35,22 @@ record MessageFields(
             case "JMS_Reprise_Origin" -> message.origin();
             case "JMS_Reprise_Closure" -> message.closure();
             case "JMS_Reprise_ContentType" -> message.contentType();
-            case "JMS_Reprise_DeathReason" -> death(letter -> letter.reason().text());
-            case "JMS_Reprise_DeathQueue" -> death(DeadLetter::endpointName);
-            case "JMS_Reprise_DeathTime" -> death(DeadLetter::timeMillis);
-            case "JMS_Reprise_DeathCount" -> death(DeadLetter::deliveryCount);
-            case "JMS_Reprise_PublisherId" -> stamp(PublisherStamp::publisherId);
-            case "JMS_Reprise_PublisherSequence" -> stamp(PublisherStamp::sequence);
+            case "JMS_Reprise_DeathReason" -> deadLetterField(letter -> letter.reason().text());
+            case "JMS_Reprise_DeathQueue" -> deadLetterField(DeadLetter::endpointName);
+            case "JMS_Reprise_DeathTime" -> deadLetterField(DeadLetter::timeMillis);
+            case "JMS_Reprise_DeathCount" -> deadLetterField(DeadLetter::deliveryCount);
+            case "JMS_Reprise_PublisherId" -> publisherField(PublisherStamp::publisherId);
+            case "JMS_Reprise_PublisherSequence" -> publisherField(PublisherStamp::sequence);
             default -> message.properties().get(name);
         };
     }
 
-    private @Nullable Object death(Function<DeadLetter, Object> part) {
-        return death == null ? null : part.apply(death);
+    private @Nullable Object deadLetterField(Function<DeadLetter, Object> getter) {
+        return deadLetter == null ? null : getter.apply(deadLetter);
     }
 
-    private @Nullable Object stamp(Function<PublisherStamp, Object> part) {
+    private @Nullable Object publisherField(Function<PublisherStamp, Object> getter) {
         PublisherStamp stamp = message.publisher();
-        return stamp == null ? null : part.apply(stamp);
+        return stamp == null ? null : getter.apply(stamp);
     }
 }

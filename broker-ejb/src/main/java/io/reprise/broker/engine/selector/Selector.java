@@ -53,9 +53,9 @@ public final class Selector {
      * @param deliveryCount the number of the next delivery attempt, starting at 1
      * @param deadLetter its dead-letter details; null if it is not a dead letter
      */
-    public boolean matches(Message message, int deliveryCount, @Nullable DeadLetter death) {
+    public boolean matches(Message message, int deliveryCount, @Nullable DeadLetter deadLetter) {
         try {
-            return Boolean.TRUE.equals(expression.evaluate(new MessageFields(message, deliveryCount, death)));
+            return Boolean.TRUE.equals(expression.evaluate(new MessageFields(message, deliveryCount, deadLetter)));
         } catch (StackOverflowError e) {
             return false;
         }

@@ -54,15 +54,15 @@ public final class SelectorIndex<C> {
     }
 
     /** Takes the arguments of {@link Selector#matches(Message, int, DeadLetter)}. */
-    public Set<C> matching(Message message, int deliveryCount, @Nullable DeadLetter death) {
+    public Set<C> matching(Message message, int deliveryCount, @Nullable DeadLetter deadLetter) {
         Set<C> matching = new LinkedHashSet<>();
         Consumer<C> test = consumer -> {
-            if (selectorOf.apply(consumer).matches(message, deliveryCount, death)) {
+            if (selectorOf.apply(consumer).matches(message, deliveryCount, deadLetter)) {
                 matching.add(consumer);
             }
         };
         unindexed.forEach(test);
-        MessageFields fields = new MessageFields(message, deliveryCount, death);
+        MessageFields fields = new MessageFields(message, deliveryCount, deadLetter);
         byField.forEach((field, all) -> {
             Object value = fields.value(field);
             if (value instanceof Float) {

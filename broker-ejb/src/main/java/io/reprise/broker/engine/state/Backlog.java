@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.collection.LaneBounds;
-import io.reprise.broker.engine.state.UnitKey.ChunkKey;
-import io.reprise.broker.engine.state.UnitKey.NoteKey;
+import io.reprise.broker.engine.state.CheckpointKey.ChunkKey;
+import io.reprise.broker.engine.state.CheckpointKey.NoteKey;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -16,21 +16,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class Backlog {
     /** Up to this many lanes are searched one by one. A partitioned queue has a lane per partition. */
-    private static final int FEW_LANES = 8;
+    private static final int MAX_LANES_FOR_LINEAR_SEARCH = 8;
 
     final int number;
     private final long endpointId;
     private final TreeMap<Integer, Lane> lanes = new TreeMap<>();
     private final Notes notes;
-    private final Consumer<UnitKey> dirty;
+    private final Consumer<CheckpointKey> markDirty;
     private @Nullable LaneBounds bounds;
     private long messages;
 
-    Backlog(long endpointId, int number, Consumer<UnitKey> dirty) {
+    Backlog(long endpointId, int number, Consumer<CheckpointKey> markDirty) {
         this.endpointId = endpointId;
         this.number = number;
-        this.dirty = dirty;
-        this.notes = new Notes(msgId -> dirty.accept(new NoteKey(endpointId, number, msgId)));
+        this.markDirty = markDirty;
+        this.notes = new Notes(msgId -> markDirty.accept(new NoteKey(endpointId, number, msgId)));
     }
 
     long messages() {
@@ -77,9 +77,9 @@ final class Backlog {
         return last;
     }
 
-    void forEach(LaneVisitor each) {
+    void forEach(LaneVisitor visitor) {
         lanes.forEach((number, lane) -> lane.forEachFrom(0, id -> {
-            each.visit(number, id);
+            visitor.visit(number, id);
             return true;
         }));
     }
@@ -88,20 +88,20 @@ final class Backlog {
      * Visits a lane's ids in ascending order, starting at {@code from}, until the visitor returns false. Returns
      * whether it reached the end.
      */
-    boolean forEachInLane(int lane, long from, IdVisitor each) {
+    boolean forEachInLane(int lane, long from, IdVisitor visitor) {
         Lane found = lanes.get(lane);
-        boolean[] goesOn = {true};
+        boolean[] reachedEnd = {true};
         if (found != null) {
-            found.forEachFrom(from, id -> goesOn[0] = each.visit(id));
+            found.forEachFrom(from, id -> reachedEnd[0] = visitor.visit(id));
         }
-        return goesOn[0];
+        return reachedEnd[0];
     }
 
     /** Visits the number of every non-empty lane. */
-    void forEachLane(Consumer<Integer> each) {
+    void forEachLane(Consumer<Integer> visitor) {
         lanes.forEach((number, lane) -> {
             if (lane.size() > 0) {
-                each.accept(number);
+                visitor.accept(number);
             }
         });
     }
@@ -110,12 +110,12 @@ final class Backlog {
      * Adds a message, and returns the number added. That is 0 if it is already present, or a checkpoint shows that it
      * was removed later.
      */
-    long place(int lane, long msgId, long commitNo) {
-        Lane in = lane(lane);
-        long before = in.size();
-        in.add(msgId, commitNo, base -> dirtyChunk(lane, base));
-        resized(lane, in.size() - before);
-        return in.size() - before;
+    long add(int lane, long msgId, long commitNo) {
+        Lane target = lane(lane);
+        long before = target.size();
+        target.add(msgId, commitNo, base -> dirtyChunk(lane, base));
+        resized(lane, target.size() - before);
+        return target.size() - before;
     }
 
     boolean remove(long msgId, long commitNo) {
@@ -149,7 +149,7 @@ final class Backlog {
     }
 
     private void dirtyChunk(int lane, long base) {
-        dirty.accept(new ChunkKey(endpointId, number, lane, base));
+        markDirty.accept(new ChunkKey(endpointId, number, lane, base));
     }
 
     private Lane lane(int lane) {
@@ -160,19 +160,19 @@ final class Backlog {
         messages += added;
         if (bounds != null) {
             updateBounds(bounds, lane);
-        } else if (lanes.size() > FEW_LANES) {
-            LaneBounds all = new LaneBounds();
-            forEachLane(each -> updateBounds(all, each));
-            bounds = all;
+        } else if (lanes.size() > MAX_LANES_FOR_LINEAR_SEARCH) {
+            LaneBounds laneBounds = new LaneBounds();
+            forEachLane(laneNumber -> updateBounds(laneBounds, laneNumber));
+            bounds = laneBounds;
         }
     }
 
-    private void updateBounds(LaneBounds all, int lane) {
+    private void updateBounds(LaneBounds laneBounds, int lane) {
         Lane ids = lane(lane);
         if (ids.size() == 0) {
-            all.remove(lane);
+            laneBounds.remove(lane);
         } else {
-            all.put(lane, ids.first(), ids.last());
+            laneBounds.put(lane, ids.first(), ids.last());
         }
     }
 }

@@ -22,9 +22,9 @@ public final class BacklogAudit {
 
     /** Copies the ids of a backlog and of those that share its byte count. Call it on the thread that owns the state. */
     public BacklogAudit(EndpointState endpoint, int generation) {
-        endpoint.generationsLike(generation)
+        endpoint.generationsOfRole(generation)
                 .forEach(like -> endpoint.forEach(like, (lane, msgId) -> msgIds.addLong(msgId)));
-        countedBytes = endpoint.bytesLike(generation);
+        countedBytes = endpoint.bytesOfRole(generation);
     }
 
     /**

@@ -30,7 +30,7 @@ final class BacklogRoles {
     }
 
     private static final int FIRST = 1;
-    private static final int NOBODY = 0;
+    private static final int DROPPED = 0;
 
     private final TreeMap<Integer, Role> roles = new TreeMap<>(Map.of(FIRST, Role.LIVE));
     /** Maps the first id of each range to the backlog that receives it, or to {@link #DROPPED}. */
@@ -41,12 +41,12 @@ final class BacklogRoles {
 
     /** Returns a backlog's role, or null if it does not exist. */
     @Nullable
-    Role of(int number) {
+    Role roleOf(int number) {
         return roles.get(number);
     }
 
     /** Returns the backlog to which a message with this id is published, or 0 if that backlog was dropped. */
-    int receiving(long msgId) {
+    int backlogFor(long msgId) {
         Map.Entry<Long, Integer> from = receiving.floorEntry(msgId);
         return from == null ? 0 : from.getValue();
     }
@@ -61,10 +61,10 @@ final class BacklogRoles {
         return last;
     }
 
-    List<Integer> with(Role role) {
+    List<Integer> withRole(Role role) {
         List<Integer> result = new ArrayList<>(2);
-        roles.forEach((number, has) -> {
-            if (has == role) {
+        roles.forEach((number, actual) -> {
+            if (actual == role) {
                 result.add(number);
             }
         });
@@ -110,20 +110,20 @@ final class BacklogRoles {
      * copies.
      */
     int fail() {
-        int gone = replayed;
-        drop(gone);
+        int dropped = replayed;
+        drop(dropped);
         roles.replaceAll((number, role) -> Role.LIVE);
         replayed = 0;
-        return gone;
+        return dropped;
     }
 
     /** Completes the replay, and returns the numbers of the dropped backlogs. */
     List<Integer> complete() {
-        List<Integer> gone = with(Role.SET_ASIDE);
-        gone.add(replayed);
-        gone.forEach(this::drop);
+        List<Integer> dropped = withRole(Role.SET_ASIDE);
+        dropped.add(replayed);
+        dropped.forEach(this::drop);
         replayed = 0;
-        return gone;
+        return dropped;
     }
 
     /**
@@ -132,14 +132,14 @@ final class BacklogRoles {
      */
     private void drop(int number) {
         roles.remove(number);
-        receiving.replaceAll((from, receives) -> receives == number ? NOBODY : receives);
-        Integer before = null;
-        for (Iterator<Integer> all = receiving.values().iterator(); all.hasNext(); ) {
-            Integer receives = all.next();
-            if (receives == NOBODY && before != null && before == NOBODY) {
-                all.remove();
+        receiving.replaceAll((from, receiver) -> receiver == number ? DROPPED : receiver);
+        Integer previous = null;
+        for (Iterator<Integer> receivers = receiving.values().iterator(); receivers.hasNext(); ) {
+            Integer receiver = receivers.next();
+            if (receiver == DROPPED && previous != null && previous == DROPPED) {
+                receivers.remove();
             }
-            before = receives;
+            previous = receiver;
         }
     }
 

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.state.BacklogRoles.Role;
-import io.reprise.broker.engine.state.UnitKey.DroppedBacklogKey;
+import io.reprise.broker.engine.state.CheckpointKey.DroppedBacklogKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,11 +20,11 @@ final class Backlogs {
     private final long endpointId;
     private final TreeMap<Integer, Backlog> backlogs = new TreeMap<>();
     private final BacklogRoles roles = new BacklogRoles();
-    private final Consumer<UnitKey> dirty;
+    private final Consumer<CheckpointKey> markDirty;
 
-    Backlogs(long endpointId, Consumer<UnitKey> dirty) {
+    Backlogs(long endpointId, Consumer<CheckpointKey> markDirty) {
         this.endpointId = endpointId;
-        this.dirty = dirty;
+        this.markDirty = markDirty;
     }
 
     BacklogRoles roles() {
@@ -32,21 +32,21 @@ final class Backlogs {
     }
 
     /** Returns the backlog with this number, creating it if necessary. */
-    Backlog of(int number) {
-        return backlogs.computeIfAbsent(number, none -> new Backlog(endpointId, none, dirty));
+    Backlog getOrCreate(int number) {
+        return backlogs.computeIfAbsent(number, key -> new Backlog(endpointId, key, markDirty));
     }
 
     /** Returns the backlog with this number, or null if it has no role. */
     @Nullable
     Backlog existing(int number) {
-        return roles.of(number) == null ? null : of(number);
+        return roles.roleOf(number) == null ? null : getOrCreate(number);
     }
 
     /** Returns the backlog with this number if it has a role and contains the message, otherwise null. */
     @Nullable
     Backlog holding(int number, long msgId) {
-        Backlog in = existing(number);
-        return in != null && in.contains(msgId) ? in : null;
+        Backlog backlog = existing(number);
+        return backlog != null && backlog.contains(msgId) ? backlog : null;
     }
 
     Collection<Backlog> all() {
@@ -54,15 +54,15 @@ final class Backlogs {
     }
 
     Backlog drop(int number) {
-        Backlog gone = backlogs.remove(number);
-        dirty.accept(new DroppedBacklogKey(endpointId, number));
-        return gone == null ? new Backlog(endpointId, number, dirty) : gone;
+        Backlog removed = backlogs.remove(number);
+        markDirty.accept(new DroppedBacklogKey(endpointId, number));
+        return removed == null ? new Backlog(endpointId, number, markDirty) : removed;
     }
 
     /** Drops the backlogs that have no role. */
     void dropUnknown() {
         for (int number : List.copyOf(backlogs.keySet())) {
-            if (roles.of(number) == null) {
+            if (roles.roleOf(number) == null) {
                 drop(number);
             }
         }
@@ -70,24 +70,24 @@ final class Backlogs {
 
     long messages(Role role) {
         long sum = 0;
-        for (int number : roles.with(role)) {
-            sum += of(number).messages();
+        for (int number : roles.withRole(role)) {
+            sum += getOrCreate(number).messages();
         }
         return sum;
     }
 
     /** Returns the number of copies from a running replay. */
     long replayedMessages() {
-        return roles.replayed() == 0 ? 0 : of(roles.replayed()).messages();
+        return roles.replayed() == 0 ? 0 : getOrCreate(roles.replayed()).messages();
     }
 
     boolean isCopy(long msgId) {
-        return roles.replayed() != 0 && of(roles.replayed()).contains(msgId);
+        return roles.replayed() != 0 && getOrCreate(roles.replayed()).contains(msgId);
     }
 
     /** Returns the number of the backlog that holds, or would hold, the message. */
     int generationOf(long msgId) {
-        return isCopy(msgId) ? roles.replayed() : roles.receiving(msgId);
+        return isCopy(msgId) ? roles.replayed() : roles.backlogFor(msgId);
     }
 
     /** Returns a message's note from the backlog that holds, or would hold, it. */
@@ -97,13 +97,13 @@ final class Backlogs {
 
     /** Returns a message's note from a given backlog. */
     Note note(int number, long msgId) {
-        Backlog in = backlogs.get(number);
-        return in == null ? Note.NONE : in.notes().of(msgId);
+        Backlog backlog = backlogs.get(number);
+        return backlog == null ? Note.NONE : backlog.notes().get(msgId);
     }
 
     boolean isLive(long msgId) {
-        for (int number : roles.with(Role.LIVE)) {
-            if (of(number).contains(msgId)) {
+        for (int number : roles.withRole(Role.LIVE)) {
+            if (getOrCreate(number).contains(msgId)) {
                 return true;
             }
         }
@@ -112,13 +112,13 @@ final class Backlogs {
 
     /** Returns whether the backlog has this role and contains the message. */
     boolean contains(Role role, int number, long msgId) {
-        return roles.of(number) == role && of(number).contains(msgId);
+        return roles.roleOf(number) == role && getOrCreate(number).contains(msgId);
     }
 
     /** Returns whether any backlog contains the message, whatever its role. */
-    boolean hold(long msgId) {
+    boolean containsInAny(long msgId) {
         for (Backlog backlog : backlogs.values()) {
-            if (roles.of(backlog.number) != null && backlog.contains(msgId)) {
+            if (roles.roleOf(backlog.number) != null && backlog.contains(msgId)) {
                 return true;
             }
         }
@@ -128,8 +128,8 @@ final class Backlogs {
     /** Returns the lowest id in the backlogs with this role, or 0 if they are empty. */
     long firstMsgId(Role role) {
         long first = 0;
-        for (int number : roles.with(role)) {
-            long lowest = of(number).firstMsgId();
+        for (int number : roles.withRole(role)) {
+            long lowest = getOrCreate(number).firstMsgId();
             first = first == 0 ? lowest : lowest == 0 ? first : Math.min(first, lowest);
         }
         return first;
@@ -138,27 +138,27 @@ final class Backlogs {
     /** Returns the highest live id, or 0 if there is none. */
     long lastMsgId() {
         long last = 0;
-        for (int number : roles.with(Role.LIVE)) {
-            last = Math.max(last, of(number).lastMsgId());
+        for (int number : roles.withRole(Role.LIVE)) {
+            last = Math.max(last, getOrCreate(number).lastMsgId());
         }
         return last;
     }
 
-    void forEachLive(LaneVisitor each) {
-        roles.with(Role.LIVE).forEach(number -> of(number).forEach(each));
+    void forEachLive(LaneVisitor visitor) {
+        roles.withRole(Role.LIVE).forEach(number -> getOrCreate(number).forEach(visitor));
     }
 
-    void forEach(int number, LaneVisitor each) {
+    void forEach(int number, LaneVisitor visitor) {
         Backlog backlog = backlogs.get(number);
         if (backlog != null) {
-            backlog.forEach(each);
+            backlog.forEach(visitor);
         }
     }
 
     /** Visits a lane's live ids in ascending order, starting at {@code from}, until the visitor returns false. */
-    void forEachInLane(int lane, long from, IdVisitor each) {
-        for (int number : roles.with(Role.LIVE)) {
-            if (!of(number).forEachInLane(lane, from, each)) {
+    void forEachInLane(int lane, long from, IdVisitor visitor) {
+        for (int number : roles.withRole(Role.LIVE)) {
+            if (!getOrCreate(number).forEachInLane(lane, from, visitor)) {
                 return;
             }
         }
@@ -167,7 +167,7 @@ final class Backlogs {
     /** Returns the numbers of the lanes that have live messages. */
     int[] laneNumbers() {
         TreeSet<Integer> numbers = new TreeSet<>();
-        roles.with(Role.LIVE).forEach(number -> of(number).forEachLane(numbers::add));
+        roles.withRole(Role.LIVE).forEach(number -> getOrCreate(number).forEachLane(numbers::add));
         return numbers.stream().mapToInt(Integer::intValue).toArray();
     }
 
@@ -181,12 +181,12 @@ final class Backlogs {
         return aliases;
     }
 
-    void forEachPresented(PresentedVisitor each) {
+    void forEachPresented(PresentedVisitor visitor) {
         backlogs.forEach((number, backlog) -> {
-            if (roles.of(number) != null) {
+            if (roles.roleOf(number) != null) {
                 backlog.notes().forEach((msgId, note) -> {
                     if (note.presented() > 0) {
-                        each.visit(number, msgId, note.presented());
+                        visitor.visit(number, msgId, note.presented());
                     }
                 });
             }
@@ -197,7 +197,7 @@ final class Backlogs {
     List<Integer> published() {
         List<Integer> result = new ArrayList<>(2);
         for (Role role : Role.values()) {
-            roles.with(role).stream()
+            roles.withRole(role).stream()
                     .filter(number -> number != roles.replayed())
                     .forEach(result::add);
         }

@@ -23,7 +23,7 @@ final class CandidateBlocks {
     }
 
     /** Returns up to {@code max} matching entries from {@code from} and before {@code tailFrom}, in order. Drops the blocks that have no match. */
-    List<Long> select(long from, long tailFrom, int max, EntryTest wanted) {
+    List<Long> select(long from, long tailFrom, int max, EntryTest filter) {
         List<Long> selected = new ArrayList<>();
         lastAdded = null;
         Iterator<IndexBlock> candidates = blocks.subMap(
@@ -34,7 +34,7 @@ final class CandidateBlocks {
             IndexBlock block = candidates.next();
             boolean matched = false;
             for (int slot = 0; slot < block.filled && selected.size() < max; slot++) {
-                if (wanted.test(block, slot)) {
+                if (filter.test(block, slot)) {
                     matched = true;
                     if (block.firstCommitNo + slot >= from && block.firstCommitNo + slot < tailFrom) {
                         selected.add(block.firstCommitNo + slot);

@@ -108,7 +108,7 @@ final class Chunk {
      * Visits the ids in ascending order, starting at {@code from}, until the visitor returns false. Returns whether it
      * reached the end.
      */
-    boolean forEachFrom(long from, IdVisitor each) {
+    boolean forEachFrom(long from, IdVisitor visitor) {
         PeekableIntIterator iterator = bits.getIntIterator();
         if (from > base) {
             if (from - base >= MAX_SPAN) {
@@ -117,7 +117,7 @@ final class Chunk {
             iterator.advanceIfNeeded((int) (from - base));
         }
         while (iterator.hasNext()) {
-            if (!each.visit(base + iterator.next())) {
+            if (!visitor.visit(base + iterator.next())) {
                 return false;
             }
         }

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.collection.PackedTable;
-import io.reprise.broker.engine.state.UnitKey.NoteKey;
+import io.reprise.broker.engine.state.CheckpointKey.NoteKey;
 import java.util.Map;
 
 /** The notes that wait for a checkpoint, oldest change first. A burst of delayed messages can leave millions of them. */
@@ -32,7 +32,7 @@ final class DirtyNotes {
     }
 
     /** Moves the notes that changed before a commit to a batch, until the batch has {@code max} keys. */
-    void takeBefore(long commitNo, Map<UnitKey, Long> batch, int max) {
+    void takeBefore(long commitNo, Map<CheckpointKey, Long> batch, int max) {
         for (long[] row = byCommit.first();
                 row != null && row[0] < commitNo && batch.size() < max;
                 row = byCommit.first()) {

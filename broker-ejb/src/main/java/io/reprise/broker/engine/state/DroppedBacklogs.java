@@ -11,62 +11,62 @@ import java.util.List;
  */
 final class DroppedBacklogs {
     /** The number of messages released per slice. */
-    static final int AT_ONCE = 10_000;
+    static final int SLICE_SIZE = 10_000;
 
-    private final References references;
-    private final ArrayDeque<Remains> remains = new ArrayDeque<>();
+    private final EntryReferences references;
+    private final ArrayDeque<PendingBacklog> pending = new ArrayDeque<>();
 
-    DroppedBacklogs(References references) {
+    DroppedBacklogs(EntryReferences references) {
         this.references = references;
     }
 
     /** The progress in releasing one backlog. */
-    private static final class Remains {
+    private static final class PendingBacklog {
         final Backlog backlog;
         final List<Integer> lanes = new ArrayList<>();
         int lane;
         long from;
 
-        Remains(Backlog backlog) {
+        PendingBacklog(Backlog backlog) {
             this.backlog = backlog;
             backlog.forEachLane(lanes::add);
         }
     }
 
-    void add(Backlog gone) {
-        remains.add(new Remains(gone));
-        if (remains.size() == 1) {
-            letGo(AT_ONCE);
+    void add(Backlog dropped) {
+        pending.add(new PendingBacklog(dropped));
+        if (pending.size() == 1) {
+            releaseReferences(SLICE_SIZE);
         }
     }
 
     /** Discards the pending backlogs, because all references are being recounted. */
     void clear() {
-        remains.clear();
+        pending.clear();
     }
 
     /** Releases up to {@code max} messages, and returns whether more remain. */
-    boolean letGo(int max) {
-        int[] left = {max};
-        while (!remains.isEmpty() && left[0] > 0) {
-            Remains first = remains.element();
+    boolean releaseReferences(int max) {
+        int[] budget = {max};
+        while (!pending.isEmpty() && budget[0] > 0) {
+            PendingBacklog first = pending.element();
             if (first.lane == first.lanes.size()) {
-                remains.remove();
-            } else if (letGo(first, left)) {
+                pending.remove();
+            } else if (releaseReferences(first, budget)) {
                 first.lane++;
                 first.from = 0;
             }
         }
-        return !remains.isEmpty();
+        return !pending.isEmpty();
     }
 
     /** Releases messages of the current lane, and returns whether it is finished. */
-    private boolean letGo(Remains of, int[] left) {
-        return of.backlog.forEachInLane(of.lanes.get(of.lane), of.from, msgId -> {
-            references.release(msgId, of.backlog.notes().of(msgId).rootMsgId());
-            of.from = msgId + 1;
-            left[0]--;
-            return left[0] > 0;
+    private boolean releaseReferences(PendingBacklog current, int[] budget) {
+        return current.backlog.forEachInLane(current.lanes.get(current.lane), current.from, msgId -> {
+            references.release(msgId, current.backlog.notes().get(msgId).rootMsgId());
+            current.from = msgId + 1;
+            budget[0]--;
+            return budget[0] > 0;
         });
     }
 }

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.state;
 
-import io.reprise.broker.engine.log.Effect.Fed;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.model.message.MalformedWireException;
@@ -51,18 +51,18 @@ public record EndpointReplay(
         ReplayFailure failure,
         long fedMillis,
         long suspectMsgId,
-        List<String> spentIds) {
+        List<String> usedReplayIds) {
     /** The number of replay ids that an endpoint remembers. */
-    public static final int SPENT_IDS = 1_000;
+    public static final int MAX_USED_REPLAY_IDS = 1_000;
 
     /** The state of an endpoint that was never replayed. */
     public static final EndpointReplay NONE = new EndpointReplay(
             ReplayState.NONE, 0, 0, 0, 0, 0, 0, 0, 0, List.of(), 0, 0, 0, 0, ReplayFailure.NONE, 0, 0, List.of());
 
     EndpointReplay started(ReplayStarted start) {
-        List<String> spent = new ArrayList<>(spentIds);
-        if (!start.replayId().isEmpty() && !spent.contains(start.replayId())) {
-            spent.add(start.replayId());
+        List<String> used = new ArrayList<>(usedReplayIds);
+        if (!start.replayId().isEmpty() && !used.contains(start.replayId())) {
+            used.add(start.replayId());
         }
         return new EndpointReplay(
                 ReplayState.INITIALIZING,
@@ -82,10 +82,10 @@ public record EndpointReplay(
                 failure,
                 0,
                 0,
-                spent.size() > SPENT_IDS ? List.copyOf(spent.subList(1, spent.size())) : List.copyOf(spent));
+                used.size() > MAX_USED_REPLAY_IDS ? List.copyOf(used.subList(1, used.size())) : List.copyOf(used));
     }
 
-    EndpointReplay fed(Fed fed) {
+    EndpointReplay fed(ReplayFed fed) {
         return with(
                 ReplayState.ACTIVE,
                 fed.cursorMsgId(),
@@ -122,7 +122,7 @@ public record EndpointReplay(
                 failure,
                 fedAt,
                 suspect,
-                spentIds);
+                usedReplayIds);
     }
 
     EndpointReplay ended(ReplayEnded end) {
@@ -145,7 +145,7 @@ public record EndpointReplay(
                 complete ? failure : end.failure(),
                 fedMillis,
                 suspectMsgId,
-                spentIds);
+                usedReplayIds);
     }
 
     void serialize(WireWriter out) {
@@ -164,7 +164,7 @@ public record EndpointReplay(
                 .writeByte(failure.ordinal())
                 .writeVarLong(fedMillis)
                 .writeVarLong(suspectMsgId);
-        writeTexts(out, spentIds);
+        writeTexts(out, usedReplayIds);
     }
 
     private static void writeTexts(WireWriter out, List<String> texts) {
@@ -197,10 +197,10 @@ public record EndpointReplay(
                 readTexts(in));
     }
 
-    private static int ordinal(WireReader in, int values, String what) {
+    private static int ordinal(WireReader in, int values, String description) {
         int ordinal = in.readByte();
         if (ordinal >= values) {
-            throw new MalformedWireException(what + " " + ordinal + ", allowed 0-" + (values - 1));
+            throw new MalformedWireException(description + " " + ordinal + ", allowed 0-" + (values - 1));
         }
         return ordinal;
     }

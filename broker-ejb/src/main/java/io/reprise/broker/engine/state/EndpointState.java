@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.state;
 
-import io.reprise.broker.engine.log.Effect.Fed;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.state.BacklogRoles.Role;
-import io.reprise.broker.engine.state.UnitKey.TotalKey;
+import io.reprise.broker.engine.state.CheckpointKey.TotalKey;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -30,7 +30,7 @@ public final class EndpointState {
     private final SpoolBytes bytes = new SpoolBytes();
     private final Horizons horizons = new Horizons();
     private final SpoolTotals totals;
-    private final Consumer<UnitKey> dirty;
+    private final Consumer<CheckpointKey> markDirty;
     private EndpointReplay replay = EndpointReplay.NONE;
     private long replaySkippedMessages;
     private long totalAsOf;
@@ -39,11 +39,11 @@ public final class EndpointState {
     /** Whether the endpoint has changed since {@link #takeSummary} was last called. */
     private boolean changed;
 
-    EndpointState(long id, SpoolTotals totals, Consumer<UnitKey> dirty) {
+    EndpointState(long id, SpoolTotals totals, Consumer<CheckpointKey> markDirty) {
         this.id = id;
-        this.backlogs = new Backlogs(id, dirty);
+        this.backlogs = new Backlogs(id, markDirty);
         this.totals = totals;
-        this.dirty = dirty;
+        this.markDirty = markDirty;
     }
 
     public long id() {
@@ -79,7 +79,7 @@ public final class EndpointState {
     }
 
     /** Returns the number of live and held-back messages, which count towards the VPN's total. */
-    long owedMessages() {
+    long spooledMessages() {
         return messages() + heldBackMessages();
     }
 
@@ -184,8 +184,8 @@ public final class EndpointState {
      * Visits every message that the log marks as presented, including set-aside ones, with its generation and attempt
      * number.
      */
-    public void forEachPresented(PresentedVisitor each) {
-        backlogs.forEachPresented(each);
+    public void forEachPresented(PresentedVisitor visitor) {
+        backlogs.forEachPresented(visitor);
     }
 
     public boolean contains(long msgId) {
@@ -207,12 +207,12 @@ public final class EndpointState {
 
     /** Returns whether any backlog contains the message, whatever its role. If so, its entry is still needed. */
     public boolean holds(long msgId) {
-        return backlogs.hold(msgId);
+        return backlogs.containsInAny(msgId);
     }
 
     /** Returns the generation in which a message is set aside, or 0 if it is not. */
     public int setAsideIn(long msgId) {
-        int number = backlogs.roles().receiving(msgId);
+        int number = backlogs.roles().backlogFor(msgId);
         return number != 0 && isSetAside(number, msgId) ? number : 0;
     }
 
@@ -232,13 +232,13 @@ public final class EndpointState {
     }
 
     /** Visits every message with its lane, in ascending id order within each lane. */
-    public void forEach(LaneVisitor each) {
-        backlogs.forEachLive(each);
+    public void forEach(LaneVisitor visitor) {
+        backlogs.forEachLive(visitor);
     }
 
     /** Visits the messages of one backlog. */
-    public void forEach(int generation, LaneVisitor each) {
-        backlogs.forEach(generation, each);
+    public void forEach(int generation, LaneVisitor visitor) {
+        backlogs.forEach(generation, visitor);
     }
 
     /** Returns the generations of all backlogs except that of a replay's copies, whatever their role. */
@@ -247,12 +247,12 @@ public final class EndpointState {
     }
 
     /** Returns the backlogs whose bytes are counted together with this one's; see {@link #bytesOfRole}. */
-    List<Integer> generationsLike(int generation) {
+    List<Integer> generationsOfRole(int generation) {
         return isReplayed(generation)
                 ? List.of(generation)
                 : publishedGenerations().stream()
                         .filter(other ->
-                                backlogs.roles().of(other) == backlogs.roles().of(generation))
+                                backlogs.roles().roleOf(other) == backlogs.roles().roleOf(generation))
                         .toList();
     }
 
@@ -260,14 +260,14 @@ public final class EndpointState {
      * Returns the total bytes of the backlogs that have the same role as this one. A replay's copies are counted
      * separately.
      */
-    public long bytesLike(int generation) {
-        Role role = backlogs.roles().of(generation);
-        return role == null ? 0 : bytes.of(role, isReplayed(generation));
+    public long bytesOfRole(int generation) {
+        Role role = backlogs.roles().roleOf(generation);
+        return role == null ? 0 : bytes.bytesOf(role, isReplayed(generation));
     }
 
     /** Visits a lane's ids in ascending order, starting at {@code from}, until the visitor returns false. */
-    public void forEachInLane(int number, long from, IdVisitor each) {
-        backlogs.forEachInLane(number, from, each);
+    public void forEachInLane(int number, long from, IdVisitor visitor) {
+        backlogs.forEachInLane(number, from, visitor);
     }
 
     /** Returns the numbers of the non-empty lanes. */
@@ -288,7 +288,7 @@ public final class EndpointState {
      */
     public List<Integer> emptyBacklogs() {
         return backlogs.published().stream()
-                .filter(number -> backlogs.of(number).messages() == 0)
+                .filter(number -> backlogs.getOrCreate(number).messages() == 0)
                 .toList();
     }
 
@@ -299,21 +299,21 @@ public final class EndpointState {
         bytes.load(loadedBytes);
         totalAsOf = asOf;
         if (loadedReplay.length > 0) {
-            WireReader in = new WireReader(loadedReplay);
-            int format = in.readByte();
+            WireReader backlog = new WireReader(loadedReplay);
+            int format = backlog.readByte();
             if (format != FORMAT) {
                 throw new MalformedWireException("replay of format " + format + ", known: " + FORMAT);
             }
-            backlogs.roles().load(in);
-            replay = EndpointReplay.load(in);
-            bytes.load(in);
-            replaySkippedMessages = in.hasMore() ? in.readVarLong() : 0;
-            in.requireEnd();
+            backlogs.roles().load(backlog);
+            replay = EndpointReplay.load(backlog);
+            bytes.load(backlog);
+            replaySkippedMessages = backlog.hasMore() ? backlog.readVarLong() : 0;
+            backlog.requireEnd();
         }
     }
 
     /** Serialises the replay state for the checkpoint row. The result is empty if the endpoint was never replayed. */
-    byte[] replayBytes() {
+    byte[] serializeReplay() {
         if (replay == EndpointReplay.NONE) {
             return new byte[0];
         }
@@ -333,7 +333,7 @@ public final class EndpointState {
      * end of recovery.
      */
     Backlog backlogForLoad(int number) {
-        return backlogs.of(number);
+        return backlogs.getOrCreate(number);
     }
 
     /** Drops the backlogs that were loaded from stale rows, which the checkpoint had not yet deleted. */
@@ -343,17 +343,17 @@ public final class EndpointState {
 
     // ---- applying effects ----
 
-    private void change() {
+    private void markChanged() {
         if (!changed) {
             changed = true;
-            totals.changed(this);
+            totals.markChanged(this);
         }
     }
 
     /** Returns the current summary, and resets the changed flag. */
-    EndpointFigures takeFigures() {
+    EndpointSummary takeSummary() {
         changed = false;
-        return EndpointFigures.of(this);
+        return EndpointSummary.of(this);
     }
 
     /**
@@ -362,12 +362,12 @@ public final class EndpointState {
      * @return false if its backlog has since been dropped, which the checkpointed totals already reflect
      */
     boolean place(int lane, long msgId, int messageBytes, long commitNo) {
-        int number = backlogs.roles().receiving(msgId);
+        int number = backlogs.roles().backlogFor(msgId);
         if (number == 0) {
             return false;
         }
-        long added = backlogs.of(number).place(lane, msgId, commitNo);
-        if (backlogs.roles().of(number) != Role.SET_ASIDE) {
+        long added = backlogs.getOrCreate(number).add(lane, msgId, commitNo);
+        if (backlogs.roles().roleOf(number) != Role.SET_ASIDE) {
             totals.addMessages(added);
         }
         addBytes(number, messageBytes, commitNo);
@@ -379,8 +379,8 @@ public final class EndpointState {
         if (backlog == null || !backlog.remove(msgId, commitNo)) {
             return false;
         }
-        change();
-        if (backlogs.roles().of(generation) != Role.SET_ASIDE) {
+        markChanged();
+        if (backlogs.roles().roleOf(generation) != Role.SET_ASIDE) {
             totals.addMessages(-1);
         }
         return true;
@@ -388,40 +388,40 @@ public final class EndpointState {
 
     /** Adds a signed number of bytes to a backlog's usage. */
     void addBytes(int generation, long added, long commitNo) {
-        change();
-        Role role = backlogs.roles().of(generation);
+        markChanged();
+        Role role = backlogs.roles().roleOf(generation);
         if (commitNo > totalAsOf && role != null) {
             bytes.add(role, isReplayed(generation), added);
             totals.addBytes(role == Role.SET_ASIDE ? 0 : added);
         }
-        dirty.accept(new TotalKey(id));
+        markDirty.accept(new TotalKey(id));
     }
 
-    void count(int generation, long msgId, int attempts, long delayedUntilMillis, long commitNo) {
-        Backlog in = backlogs.holding(generation, msgId);
-        if (in != null) {
-            in.notes().change(msgId, commitNo, note -> note.counted(attempts, delayedUntilMillis));
+    void setAttempts(int generation, long msgId, int attempts, long delayedUntilMillis, long commitNo) {
+        Backlog backlog = backlogs.holding(generation, msgId);
+        if (backlog != null) {
+            backlog.notes().change(msgId, commitNo, note -> note.withAttempts(attempts, delayedUntilMillis));
         }
     }
 
-    void present(int generation, long msgId, int attempt, long commitNo) {
-        Backlog in = backlogs.holding(generation, msgId);
-        if (in != null) {
-            in.notes().change(msgId, commitNo, note -> note.presented(attempt));
+    void setPresented(int generation, long msgId, int attempt, long commitNo) {
+        Backlog backlog = backlogs.holding(generation, msgId);
+        if (backlog != null) {
+            backlog.notes().change(msgId, commitNo, note -> note.presented(attempt));
         }
     }
 
     void delay(int generation, long msgId, long untilMillis, long commitNo) {
-        Backlog in = backlogs.holding(generation, msgId);
-        if (in != null) {
-            in.notes().change(msgId, commitNo, note -> note.delayed(untilMillis));
+        Backlog backlog = backlogs.holding(generation, msgId);
+        if (backlog != null) {
+            backlog.notes().change(msgId, commitNo, note -> note.withDelay(untilMillis));
         }
     }
 
-    void doubt(int generation, long msgId, int strikes, long commitNo) {
-        Backlog in = backlogs.holding(generation, msgId);
-        if (in != null) {
-            in.notes().change(msgId, commitNo, note -> note.doubted(strikes));
+    void setStrikes(int generation, long msgId, int strikes, long commitNo) {
+        Backlog backlog = backlogs.holding(generation, msgId);
+        if (backlog != null) {
+            backlog.notes().change(msgId, commitNo, note -> note.withStrikes(strikes));
         }
     }
 
@@ -432,44 +432,44 @@ public final class EndpointState {
     }
 
     /** Records that a moved message shares the body of an original. */
-    void root(long msgId, long rootMsgId, long commitNo) {
-        Backlog in = backlogs.holding(backlogs.roles().receiving(msgId), msgId);
-        if (in != null) {
-            in.notes().change(msgId, commitNo, note -> note.rooted(rootMsgId));
+    void setRoot(long msgId, long rootMsgId, long commitNo) {
+        Backlog backlog = backlogs.holding(backlogs.roles().backlogFor(msgId), msgId);
+        if (backlog != null) {
+            backlog.notes().change(msgId, commitNo, note -> note.withRoot(rootMsgId));
         }
     }
 
     void reserveHorizon(int priority, long msgId, long commitNo) {
         if (commitNo > totalAsOf) {
             horizons.reserve(priority, msgId);
-            dirty.accept(new TotalKey(id));
+            markDirty.accept(new TotalKey(id));
         }
     }
 
     /** Handles a takeover: any message within a horizon, and any replayed copy, may have been presented. */
-    void suspectReserved(long commitNo) {
+    void markHorizonsSuspect(long commitNo) {
         if (commitNo <= totalAsOf) {
             return;
         }
-        if (horizons.suspectReserved()) {
-            dirty.accept(new TotalKey(id));
+        if (horizons.markReservedSuspect()) {
+            markDirty.accept(new TotalKey(id));
         }
         if (replay.state().isRunning() && replay.suspectMsgId() != replay.cursorMsgId()) {
             replay = replay.suspected();
-            change();
-            dirty.accept(new TotalKey(id));
+            markChanged();
+            markDirty.accept(new TotalKey(id));
         }
     }
 
     /** Handles a clean stop, at which no delivery was in flight. */
-    void giveBackHorizon(long commitNo) {
-        if (commitNo > totalAsOf && horizons.giveBackReserved()) {
-            dirty.accept(new TotalKey(id));
+    void resetHorizons(long commitNo) {
+        if (commitNo > totalAsOf && horizons.resetReserved()) {
+            markDirty.accept(new TotalKey(id));
         }
     }
 
     void reserve(long messages, long sizeBytes) {
-        change();
+        markChanged();
         reservedMessages += messages;
         reservedBytes += sizeBytes;
         totals.addReservedBytes(sizeBytes);
@@ -489,35 +489,35 @@ public final class EndpointState {
         start.emptied().forEach(backlogs::drop);
         bytes.start();
         replaySkippedMessages = 0;
-        becomeReplay(replay.started(start));
-        dirty.accept(new TotalKey(id));
+        setReplay(replay.started(start));
+        markDirty.accept(new TotalKey(id));
     }
 
-    void skip(long messages, long commitNo) {
+    void addSkipped(long messages, long commitNo) {
         if (commitNo > totalAsOf) {
             replaySkippedMessages += messages;
-            change();
-            dirty.accept(new TotalKey(id));
+            markChanged();
+            markDirty.accept(new TotalKey(id));
         }
     }
 
     /** Adds a batch of replayed copies. */
-    void feed(Fed fed, long commitNo) {
-        Backlog in = existing(fed.generation());
-        if (in == null) {
+    void addCopies(ReplayFed fed, long commitNo) {
+        Backlog backlog = existing(fed.generation());
+        if (backlog == null) {
             return;
         }
         long[] ids = fed.msgIds();
         for (int i = 0; i < ids.length; i++) {
-            totals.addMessages(in.place(fed.lanes()[i], ids[i], commitNo));
+            totals.addMessages(backlog.add(fed.lanes()[i], ids[i], commitNo));
             long expirationMillis = fed.expirationMillis()[i];
-            if (expirationMillis != 0 && in.contains(ids[i])) {
-                in.notes().change(ids[i], commitNo, note -> note.expiring(expirationMillis));
+            if (expirationMillis != 0 && backlog.contains(ids[i])) {
+                backlog.notes().change(ids[i], commitNo, note -> note.withExpiration(expirationMillis));
             }
         }
         addBytes(fed.generation(), fed.sizeBytes(), commitNo);
         if (commitNo > totalAsOf) {
-            becomeReplay(replay.fed(fed));
+            setReplay(replay.fed(fed));
         }
     }
 
@@ -528,8 +528,8 @@ public final class EndpointState {
         }
         backlogs.roles().join();
         bytes.join();
-        becomeReplay(replay.joined());
-        dirty.accept(new TotalKey(id));
+        setReplay(replay.joined());
+        markDirty.accept(new TotalKey(id));
     }
 
     /** Ends the replay, and returns the dropped backlogs, whose references the caller must release. */
@@ -537,27 +537,27 @@ public final class EndpointState {
         if (commitNo <= totalAsOf) {
             return List.of();
         }
-        List<Backlog> gone = new ArrayList<>(2);
+        List<Backlog> dropped = new ArrayList<>(2);
         if (end.failure() == ReplayFailure.NONE) {
             if (replay.state().holdsBack()) { // A log repair discarded the join.
                 joinReplay(commitNo);
             }
-            backlogs.roles().complete().forEach(number -> gone.add(backlogs.drop(number)));
+            backlogs.roles().complete().forEach(number -> dropped.add(backlogs.drop(number)));
             totals.addBytes(bytes.complete());
         } else {
             long setAside = setAsideMessages();
             Backlog copies = backlogs.drop(backlogs.roles().fail());
-            gone.add(copies);
+            dropped.add(copies);
             totals.addMessages(setAside - copies.messages());
             totals.addBytes(bytes.fail());
         }
-        becomeReplay(replay.ended(end));
-        dirty.accept(new TotalKey(id));
-        return gone;
+        setReplay(replay.ended(end));
+        markDirty.accept(new TotalKey(id));
+        return dropped;
     }
 
-    private void becomeReplay(EndpointReplay next) {
-        change();
+    private void setReplay(EndpointReplay next) {
+        markChanged();
         totals.moveReplay(replay.state(), next.state());
         replay = next;
     }

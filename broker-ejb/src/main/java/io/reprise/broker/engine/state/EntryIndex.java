@@ -104,7 +104,7 @@ public final class EntryIndex {
         byMsgId.merge(
                 block.firstMsgId(0),
                 block,
-                (known, loaded) -> loaded.firstCommitNo > known.firstCommitNo ? loaded : known);
+                (existing, loaded) -> loaded.firstCommitNo > existing.firstCommitNo ? loaded : existing);
         entries += block.existing;
         nextMsgId = Math.max(nextMsgId, block.nextMsgId());
     }
@@ -138,7 +138,7 @@ public final class EntryIndex {
         block.bodyBytes.set(slot, bodyBytes);
         block.references.set(slot, references);
         block.flags[slot] = (byte) (flags | IndexBlock.EXISTS);
-        block.log(slot, loggedPart);
+        block.setLogged(slot, loggedPart);
         logged.appended(block, loggedPart);
         block.filled = slot + 1;
         block.existing++;
@@ -149,7 +149,7 @@ public final class EntryIndex {
     }
 
     /** Returns whether an entry was ever appended or loaded, even if it has been deleted since. */
-    synchronized boolean knows(long commitNo) {
+    synchronized boolean wasIndexed(long commitNo) {
         IndexBlock block = blockWith(commitNo);
         return block != null && block.slot(commitNo) < block.filled;
     }
@@ -159,7 +159,7 @@ public final class EntryIndex {
      *
      * @param unreferenced how many of its messages only the history may need
      */
-    synchronized void estimated(long commitNo, EntryUsage estimate, int unreferenced) {
+    synchronized void setEstimate(long commitNo, EntryUsage estimate, int unreferenced) {
         appendedBytes += estimate.storedBytes();
         update(commitNo, (block, slot) -> {
             setUsage(block, slot, estimate);
@@ -171,26 +171,26 @@ public final class EntryIndex {
     }
 
     /** Adds a reference to the entry that holds a message. */
-    synchronized void refer(long msgId) {
-        changeEntryOf(msgId, 1);
+    synchronized void retain(long msgId) {
+        adjustReferencesOf(msgId, 1);
         if (recounting && locate(msgId)) {
-            usage.found(foundBlock, foundSlot, msgId);
+            usage.onRecounted(foundBlock, foundSlot, msgId);
         }
     }
 
     /** Releases a reference to the entry that holds a message. */
     synchronized void release(long msgId) {
-        changeEntryOf(msgId, -1);
+        adjustReferencesOf(msgId, -1);
     }
 
     /** Adds a reference to an entry. */
-    synchronized void referEntry(long commitNo) {
-        change(commitNo, 1);
+    synchronized void retainEntry(long commitNo) {
+        adjustReferences(commitNo, 1);
     }
 
     /** Releases a reference to an entry. */
     synchronized void releaseEntry(long commitNo) {
-        change(commitNo, -1);
+        adjustReferences(commitNo, -1);
     }
 
     /**
@@ -206,13 +206,13 @@ public final class EntryIndex {
                 throughMsgId,
                 messages,
                 sizeBytes,
-                (block, slot, gone) -> releases.add(() -> change(block, slot, (int) -gone)));
+                (block, slot, released) -> releases.add(() -> adjustReferences(block, slot, (int) -released)));
         releases.forEach(Runnable::run);
     }
 
-    private void changeEntryOf(long msgId, int by) {
+    private void adjustReferencesOf(long msgId, int delta) {
         if (locate(msgId)) {
-            change(foundBlock, foundSlot, by);
+            adjustReferences(foundBlock, foundSlot, delta);
         }
     }
 
@@ -235,23 +235,23 @@ public final class EntryIndex {
         return true;
     }
 
-    private void change(long commitNo, int by) {
+    private void adjustReferences(long commitNo, int delta) {
         IndexBlock block = commitNo < 0 ? null : blockWith(commitNo);
         if (block != null) {
-            change(block, block.slot(commitNo), by);
+            adjustReferences(block, block.slot(commitNo), delta);
         }
     }
 
-    private void change(IndexBlock block, int slot, int by) {
+    private void adjustReferences(IndexBlock block, int slot, int delta) {
         if ((block.flags[slot] & IndexBlock.EXISTS) == 0) {
             return;
         }
         usage.subtract(block, slot);
-        block.references.set(slot, block.references.get(slot) + by);
+        block.references.set(slot, block.references.get(slot) + delta);
         // A recount classifies at its end.
         if (!recounting) {
-            if (by < 0) {
-                block.usage.addReleases(slot, -by);
+            if (delta < 0) {
+                block.usage.addReleases(slot, -delta);
             }
             classify(block, slot);
         }
@@ -259,7 +259,7 @@ public final class EntryIndex {
 
     private void classify(IndexBlock block, int slot) {
         usage.add(block, slot);
-        if (block.isDead(slot)) {
+        if (block.isReclaimable(slot)) {
             reclaimable.add(block);
         }
     }
@@ -278,18 +278,18 @@ public final class EntryIndex {
      * Starts the recount after a recovery, by clearing all references except those of the replay log, which follow from
      * its totals. {@link #endRecount} must follow.
      */
-    synchronized void forgetReferences(LogTotals log) {
+    synchronized void beginRecount(LogTotals log) {
         recounting = true;
         logged.recount(byCommit.values(), log.trimmedThroughMsgId(), log.messages(), log.sizeBytes());
         for (IndexBlock block : byCommit.values()) {
             for (int slot = 0; slot < block.filled; slot++) {
-                block.references.set(slot, (int) logged.held(block, slot));
+                block.references.set(slot, (int) logged.loggedMessages(block, slot));
                 usage.beginRecount(block, slot);
             }
         }
     }
 
-    synchronized void buryUnreferenced() {
+    synchronized void endRecount() {
         recounting = false;
         for (IndexBlock block : byCommit.values()) {
             for (int slot = 0; slot < block.filled; slot++) {
@@ -300,8 +300,8 @@ public final class EntryIndex {
     }
 
     /** Returns up to {@code max} unreferenced entries below {@code tailFrom}, in ascending order. */
-    public synchronized List<Long> dead(long tailFrom, int max) {
-        return reclaimable.select(0, tailFrom, max, IndexBlock::isDead);
+    public synchronized List<Long> unreferenced(long tailFrom, int max) {
+        return reclaimable.select(0, tailFrom, max, IndexBlock::isReclaimable);
     }
 
     /** Returns whether an entry has uploads, which must be deleted with it. */
@@ -324,7 +324,7 @@ public final class EntryIndex {
     }
 
     /** Removes entries that were deleted from the database. Returns the first commit numbers of the changed blocks. */
-    synchronized Set<Long> forget(List<Long> commitNos) {
+    synchronized Set<Long> removeEntries(List<Long> commitNos) {
         Set<Long> changed = new TreeSet<>();
         for (long commitNo : commitNos) {
 
@@ -347,16 +347,16 @@ public final class EntryIndex {
     }
 
     /** Returns up to {@code max} entries of a range that are worth compacting, or may be [LOG.md L16]. */
-    public synchronized List<Long> due(long from, long tailFrom, int max) {
-        return usage.due(from, tailFrom, max);
+    public synchronized List<Long> dueForCompaction(long from, long tailFrom, int max) {
+        return usage.dueForCompaction(from, tailFrom, max);
     }
 
     /**
      * Returns up to {@code max} entries that are not {@link #dueForCompaction}, but may need fewer bytes than was last
      * measured.
      */
-    public synchronized List<Long> changed(long tailFrom, int max) {
-        return usage.changed(tailFrom, max);
+    public synchronized List<Long> changedSinceMeasured(long tailFrom, int max) {
+        return usage.changedSinceMeasured(tailFrom, max);
     }
 
     /**
@@ -368,8 +368,8 @@ public final class EntryIndex {
     }
 
     /** Returns the stored and needed bytes. Safe to call from any thread. */
-    public synchronized StorageFigures storage() {
-        return new StorageFigures(usage.storedBytes(), usage.neededBytes(), appendedBytes);
+    public synchronized StorageUsage storage() {
+        return new StorageUsage(usage.storedBytes(), usage.neededBytes(), appendedBytes);
     }
 
     /** Returns whether an entry is referenced, or is an opening entry. */
@@ -396,9 +396,9 @@ public final class EntryIndex {
      * @param measured null if the entry is damaged, in which case all of it counts as needed
      * @param releases the {@link #releases} that the measurement reflects
      */
-    synchronized boolean measured(long commitNo, @Nullable EntryUsage measured, long releases) {
-        IndexBlock known = blockWith(commitNo);
-        boolean first = known != null && known.has(known.slot(commitNo), IndexBlock.UNMEASURED);
+    synchronized boolean recordMeasurement(long commitNo, @Nullable EntryUsage measured, long releases) {
+        IndexBlock existing = blockWith(commitNo);
+        boolean first = existing != null && existing.has(existing.slot(commitNo), IndexBlock.UNMEASURED);
         update(commitNo, (block, slot) -> {
             block.set(slot, IndexBlock.UNMEASURED, false);
             block.usage.addReleases(slot, -releases);
@@ -411,7 +411,7 @@ public final class EntryIndex {
         return first;
     }
 
-    synchronized void rewritten(long commitNo, EntryUsage rewritten, boolean hasUploads) {
+    synchronized void recordRewrite(long commitNo, EntryUsage rewritten, boolean hasUploads) {
         update(commitNo, (block, slot) -> {
             block.set(slot, IndexBlock.UPLOADS, hasUploads);
             setUsage(block, slot, rewritten);
@@ -438,7 +438,7 @@ public final class EntryIndex {
     }
 
     /** Returns whether the open block should be checkpointed before it is full. */
-    synchronized boolean hasMuchUnsaved() {
+    synchronized boolean shouldSaveOpenBlock() {
         return unsavedBytes >= MAX_UNSAVED_BYTES;
     }
 

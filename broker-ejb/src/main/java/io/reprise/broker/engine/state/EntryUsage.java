@@ -21,7 +21,7 @@ public record EntryUsage(
 
     private static final int HEAD_BYTES = 24;
     private static final int SLOT_BYTES = 20;
-    private static final int LEAST_PLACEMENT_BYTES = 3;
+    private static final int MIN_PLACEMENT_BYTES = 3;
     private static final int PLACEMENT_BYTES = 8;
     private static final int MANY_PLACEMENTS = 16;
 
@@ -60,7 +60,7 @@ public record EntryUsage(
     private static long slotBytes(MessageSlot slot) {
         return SLOT_BYTES
                 + slot.topic().length()
-                + (long) LEAST_PLACEMENT_BYTES * slot.placements().size();
+                + (long) MIN_PLACEMENT_BYTES * slot.placements().size();
     }
 
     /**
@@ -72,15 +72,15 @@ public record EntryUsage(
     }
 
     static boolean isWasteful(long storedBytes, long neededBytes) {
-        return neededBytes < leastNeededBytes(storedBytes);
+        return neededBytes < minNeededBytes(storedBytes);
     }
 
     /** Returns how many references can be released before the entry may be wasteful. */
     long tolerance() {
-        return Math.max(0, neededBytes - leastNeededBytes(storedBytes)) / bytesPerRelease;
+        return Math.max(0, neededBytes - minNeededBytes(storedBytes)) / bytesPerRelease;
     }
 
-    private static long leastNeededBytes(long storedBytes) {
+    private static long minNeededBytes(long storedBytes) {
         return Math.max(0, storedBytes - NEGLIGIBLE_BYTES) * 2 / 3;
     }
 }

@@ -43,8 +43,8 @@ public final class HistoryChanges {
         return added.isEmpty() && removed.isEmpty();
     }
 
-    public void forEach(LongConsumer eachAdded, LongConsumer eachRemoved) {
-        added.forEach(eachAdded::accept);
-        removed.forEach(eachRemoved::accept);
+    public void forEach(LongConsumer onAdded, LongConsumer onRemoved) {
+        added.forEach(onAdded::accept);
+        removed.forEach(onRemoved::accept);
     }
 }

@@ -29,7 +29,7 @@ final class Horizons {
     }
 
     /** Marks all reserved ids as suspect after a takeover, and returns whether that changed anything. */
-    boolean suspectReserved() {
+    boolean markReservedSuspect() {
         boolean changed = false;
         for (int priority = 0; priority < reserved.length; priority++) {
             changed |= suspect[priority] < reserved[priority];
@@ -39,7 +39,7 @@ final class Horizons {
     }
 
     /** Cancels the reservations after a clean stop, and returns whether that changed anything. */
-    boolean giveBackReserved() {
+    boolean resetReserved() {
         boolean changed = !Arrays.equals(reserved, suspect);
         System.arraycopy(suspect, 0, reserved, 0, reserved.length);
         return changed;

@@ -49,7 +49,7 @@ final class IndexBlock {
     }
 
     static long firstCommitOfBlockWith(long commitNo) {
-        return CommitBlock.firstWith(commitNo);
+        return CommitBlock.blockStart(commitNo);
     }
 
     int slot(long commitNo) {
@@ -80,7 +80,7 @@ final class IndexBlock {
      * Returns whether an entry can be reclaimed. An opening entry never can, because it fences the former owner [LOG.md
      * L7].
      */
-    boolean isDead(int slot) {
+    boolean isReclaimable(int slot) {
         return (flags[slot] & (EXISTS | OPENING)) == EXISTS && references.get(slot) == 0;
     }
 
@@ -93,7 +93,7 @@ final class IndexBlock {
     }
 
     boolean isAlive(int slot) {
-        return has(slot, EXISTS) && !isDead(slot);
+        return has(slot, EXISTS) && !isReclaimable(slot);
     }
 
     long storedBytes(int slot) {
@@ -119,7 +119,7 @@ final class IndexBlock {
         return firstMsgId(slot) + messages.getInt(slot) - 1;
     }
 
-    void log(int slot, LoggedPart part) {
+    void setLogged(int slot, LoggedPart part) {
         if (part.messages() > 0) {
             LoggedColumns columns = logged == null ? new LoggedColumns() : logged;
             columns.set(slot, firstMsgId(slot), part);

@@ -123,7 +123,7 @@ final class IndexBlockCodec {
             long firstLogged = previousMsgId + in.readVarInt();
             long sizeBytes = in.readVarLong();
             previousTimeMillis += in.readVarLong();
-            block.log(slot, new LoggedPart(messages, sizeBytes, previousTimeMillis, firstLogged));
+            block.setLogged(slot, new LoggedPart(messages, sizeBytes, previousTimeMillis, firstLogged));
         }
         return slot;
     }

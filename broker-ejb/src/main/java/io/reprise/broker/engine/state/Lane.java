@@ -24,7 +24,7 @@ final class Lane {
      *
      * @param markDirty receives the base of each chunk whose checkpoint row is now out of date
      */
-    void add(long id, long commitNo, LongConsumer changed) {
+    void add(long id, long commitNo, LongConsumer markDirty) {
         Map.Entry<Long, Chunk> floor = chunks.floorEntry(id);
         Chunk chunk = floor == null ? null : floor.getValue();
         if (chunk != null && chunk.covers(id)) {
@@ -33,7 +33,7 @@ final class Lane {
             }
             if (chunk.isFullFor(id)) {
                 chunk.closeAt(id);
-                changed.accept(chunk.base);
+                markDirty.accept(chunk.base);
                 chunk = null;
             }
         } else {
@@ -45,7 +45,7 @@ final class Lane {
         if (chunk.add(id)) {
             size++;
         }
-        changed.accept(chunk.base);
+        markDirty.accept(chunk.base);
     }
 
     private Chunk open(long id) {
@@ -56,7 +56,7 @@ final class Lane {
     }
 
     /** Removes an id, and returns true unless it is absent or the chunk already reflects this commit. */
-    boolean remove(long id, long commitNo, LongConsumer changed) {
+    boolean remove(long id, long commitNo, LongConsumer markDirty) {
         Chunk chunk = chunkOf(id);
         if (chunk == null || commitNo <= chunk.asOf || !chunk.remove(id)) {
             return false;
@@ -65,7 +65,7 @@ final class Lane {
         if (chunk.isEmpty()) {
             chunks.remove(chunk.base);
         }
-        changed.accept(chunk.base);
+        markDirty.accept(chunk.base);
         return true;
     }
 
@@ -94,10 +94,10 @@ final class Lane {
     }
 
     /** Visits the ids in ascending order, starting at {@code from}, until the visitor returns false. */
-    void forEachFrom(long from, IdVisitor each) {
+    void forEachFrom(long from, IdVisitor visitor) {
         Long start = chunks.floorKey(from);
         for (Chunk chunk : (start == null ? chunks : chunks.tailMap(start, true)).values()) {
-            if (!chunk.forEachFrom(from, each)) {
+            if (!chunk.forEachFrom(from, visitor)) {
                 return;
             }
         }

@@ -30,11 +30,11 @@ public final class LogTotals {
 
     /** Applies a trim, and returns whether it advanced the low-water mark. */
     boolean apply(Trimmed trimmed) {
-        boolean isNews = trimmed.throughMsgId() > trimmedThroughMsgId;
+        boolean advances = trimmed.throughMsgId() > trimmedThroughMsgId;
         trimmedThroughMsgId = Math.max(trimmedThroughMsgId, trimmed.throughMsgId());
         trimmedCount = Math.max(trimmedCount, trimmed.trimmedCount());
         trimmedBytes = Math.max(trimmedBytes, trimmed.trimmedBytes());
-        return isNews;
+        return advances;
     }
 
     void load(long logged, long bytes, Trimmed trimmed, long newest) {

@@ -55,7 +55,7 @@ final class LoggedBlocks {
     }
 
     /** Returns this block and all earlier ones in descending order, or all blocks if {@code last} is null. */
-    Collection<IndexBlock> fallingFrom(@Nullable IndexBlock last) {
+    Collection<IndexBlock> descendingFrom(@Nullable IndexBlock last) {
         NavigableMap<Long, IndexBlock> before = last == null ? blocks : blocks.headMap(last.firstCommitNo, true);
         return before.descendingMap().values();
     }
@@ -65,15 +65,15 @@ final class LoggedBlocks {
      * block.
      */
     @Nullable
-    IndexBlock firstReaching(long wanted, ToLongFunction<IndexBlock> last) {
-        if (blocks.isEmpty() || last.applyAsLong(newest()) < wanted) {
+    IndexBlock firstAtLeast(long target, ToLongFunction<IndexBlock> key) {
+        if (blocks.isEmpty() || key.applyAsLong(newest()) < target) {
             return null;
         }
         long low = blocks.firstKey();
         long high = blocks.lastKey();
         while (low < high) {
             Map.Entry<Long, IndexBlock> middle = blocks.floorEntry(low + (high - low) / 2);
-            if (last.applyAsLong(middle.getValue()) >= wanted) {
+            if (key.applyAsLong(middle.getValue()) >= target) {
                 high = middle.getKey();
             } else {
                 low = blocks.higherKey(middle.getKey());

@@ -22,9 +22,9 @@ public final class LoggedIndex {
 
     private long wholeBytes;
     /** The remainder of the one entry that has been partly trimmed. */
-    private long cutMessages;
+    private long partialMessages;
 
-    private long cutBytes;
+    private long partialBytes;
 
     /**
      * An entry with messages in the replay log.
@@ -36,7 +36,7 @@ public final class LoggedIndex {
      */
     public record LoggedEntry(long commitNo, long firstMsgId, long lastMsgId, long messages) {
         /** Returns whether all of the entry's messages are in the replay log. */
-        public boolean isLoggedWhole() {
+        public boolean isFullyLogged() {
             return messages == lastMsgId - firstMsgId + 1;
         }
     }
@@ -77,8 +77,8 @@ public final class LoggedIndex {
      * @param messages their number, including those of a partly trimmed last entry
      */
     void trim(long throughMsgId, long messages, long sizeBytes, Release release) {
-        long leftMessages = wholeMessages + cutMessages - messages;
-        long leftBytes = wholeBytes + cutBytes - sizeBytes;
+        long remainingMessages = wholeMessages + partialMessages - messages;
+        long remainingBytes = wholeBytes + partialBytes - sizeBytes;
         long toRelease = messages;
         while (!blocks.isEmpty()) {
             IndexBlock block = blocks.oldest();
@@ -87,25 +87,25 @@ public final class LoggedIndex {
             if (block.firstMsgId(slot) > throughMsgId) {
                 break;
             }
-            boolean gone = block.lastMsgId(slot) <= throughMsgId;
-            long leaving = gone ? held(block, slot) : toRelease;
-            takeOut(block, slot);
-            release.release(block, slot, leaving);
-            toRelease -= leaving;
-            if (!gone) {
+            boolean fullyTrimmed = block.lastMsgId(slot) <= throughMsgId;
+            long trimmedMessages = fullyTrimmed ? loggedMessages(block, slot) : toRelease;
+            subtract(block, slot);
+            release.release(block, slot, trimmedMessages);
+            toRelease -= trimmedMessages;
+            if (!fullyTrimmed) {
                 break;
             }
             drop(block, columns);
         }
         trimmedThroughMsgId = throughMsgId;
-        cutMessages = leftMessages - wholeMessages;
-        cutBytes = leftBytes - wholeBytes;
-        dropEmptyCut();
+        partialMessages = remainingMessages - wholeMessages;
+        partialBytes = remainingBytes - wholeBytes;
+        dropEmptyPartial();
     }
 
     /** Drops a partly trimmed entry if none of its remaining messages is logged. */
-    private void dropEmptyCut() {
-        if (cutMessages == 0
+    private void dropEmptyPartial() {
+        if (partialMessages == 0
                 && !blocks.isEmpty()
                 && !isWhole(blocks.oldest(), columns(blocks.oldest()).first())) {
             drop(blocks.oldest(), columns(blocks.oldest()));
@@ -113,13 +113,13 @@ public final class LoggedIndex {
     }
 
     /** Subtracts an entry from the totals. */
-    private void takeOut(IndexBlock block, int slot) {
+    private void subtract(IndexBlock block, int slot) {
         if (isWhole(block, slot)) {
             wholeMessages -= columns(block).messages(slot);
             wholeBytes -= columns(block).sizeBytes(slot);
         } else {
-            cutMessages = 0;
-            cutBytes = 0;
+            partialMessages = 0;
+            partialBytes = 0;
         }
     }
 
@@ -140,8 +140,8 @@ public final class LoggedIndex {
         trimmedThroughMsgId = throughMsgId;
         wholeMessages = 0;
         wholeBytes = 0;
-        cutMessages = 0;
-        boolean cut = false;
+        partialMessages = 0;
+        boolean hasPartial = false;
         for (IndexBlock block : all) {
             LoggedColumns columns = block.logged;
             while (columns != null
@@ -155,27 +155,27 @@ public final class LoggedIndex {
             blocks.add(block);
             for (int slot = columns.first(); slot <= columns.last(); slot++) {
                 boolean whole = isWhole(block, slot);
-                cut |= !whole && columns.messages(slot) > 0;
+                hasPartial |= !whole && columns.messages(slot) > 0;
                 wholeMessages += whole ? columns.messages(slot) : 0;
                 wholeBytes += whole ? columns.sizeBytes(slot) : 0;
             }
         }
-        cutMessages = cut ? messages - wholeMessages : 0;
-        cutBytes = cut ? sizeBytes - wholeBytes : 0;
-        dropEmptyCut();
+        partialMessages = hasPartial ? messages - wholeMessages : 0;
+        partialBytes = hasPartial ? sizeBytes - wholeBytes : 0;
+        dropEmptyPartial();
     }
 
     /** Returns how many of an entry's messages are in the replay log. */
-    long held(IndexBlock block, int slot) {
+    long loggedMessages(IndexBlock block, int slot) {
         LoggedColumns columns = block.logged;
         if (columns == null || columns.messages(slot) == 0 || block.lastMsgId(slot) <= trimmedThroughMsgId) {
             return 0;
         }
-        return isWhole(block, slot) ? columns.messages(slot) : cutMessages;
+        return isWhole(block, slot) ? columns.messages(slot) : partialMessages;
     }
 
-    private long heldBytes(IndexBlock block, int slot) {
-        return isWhole(block, slot) ? columns(block).sizeBytes(slot) : cutBytes;
+    private long loggedBytes(IndexBlock block, int slot) {
+        return isWhole(block, slot) ? columns(block).sizeBytes(slot) : partialBytes;
     }
 
     private boolean isWhole(IndexBlock block, int slot) {
@@ -192,14 +192,14 @@ public final class LoggedIndex {
     /** Returns the number of messages in the replay log. */
     public long messages() {
         synchronized (monitor) {
-            return wholeMessages + cutMessages;
+            return wholeMessages + partialMessages;
         }
     }
 
     /** Returns the replay log's quota usage. */
     public long sizeBytes() {
         synchronized (monitor) {
-            return wholeBytes + cutBytes;
+            return wholeBytes + partialBytes;
         }
     }
 
@@ -211,7 +211,7 @@ public final class LoggedIndex {
         synchronized (monitor) {
             return blocks.isEmpty()
                     ? 0
-                    : firstHeld(blocks.oldest(), columns(blocks.oldest()).first());
+                    : firstLoggedMsgId(blocks.oldest(), columns(blocks.oldest()).first());
         }
     }
 
@@ -235,7 +235,7 @@ public final class LoggedIndex {
     /** Returns the id from which logged messages were spooled at or after this time, or 0 if there is none. */
     public long firstMsgIdAtOrAfter(long timeMillis) {
         synchronized (monitor) {
-            IndexBlock block = blocks.firstReaching(timeMillis, LoggedBlocks::lastTimeMillis);
+            IndexBlock block = blocks.firstAtLeast(timeMillis, LoggedBlocks::lastTimeMillis);
             if (block == null) {
                 return 0;
             }
@@ -244,7 +244,7 @@ public final class LoggedIndex {
             while (columns.messages(slot) == 0 || columns.timeMillis(slot) < timeMillis) {
                 slot++;
             }
-            return firstHeld(block, slot);
+            return firstLoggedMsgId(block, slot);
         }
     }
 
@@ -254,7 +254,7 @@ public final class LoggedIndex {
      */
     public long count(long fromMsgIdExclusive, long throughMsgId) {
         synchronized (monitor) {
-            IndexBlock first = blocks.firstReaching(fromMsgIdExclusive + 1, LoggedBlocks::lastMsgId);
+            IndexBlock first = blocks.firstAtLeast(fromMsgIdExclusive + 1, LoggedBlocks::lastMsgId);
             if (first == null) {
                 return 0;
             }
@@ -266,17 +266,17 @@ public final class LoggedIndex {
                 boolean inside =
                         block != first && block != blocks.oldest() && LoggedBlocks.lastMsgId(block) <= throughMsgId;
                 messages +=
-                        inside ? columns(block).allMessages() : countCutting(block, fromMsgIdExclusive, throughMsgId);
+                        inside ? columns(block).allMessages() : countInBlock(block, fromMsgIdExclusive, throughMsgId);
             }
             return messages;
         }
     }
 
-    private long countCutting(IndexBlock block, long fromMsgIdExclusive, long throughMsgId) {
+    private long countInBlock(IndexBlock block, long fromMsgIdExclusive, long throughMsgId) {
         long messages = 0;
         for (int slot = columns(block).first(); slot <= columns(block).last(); slot++) {
             if (block.lastMsgId(slot) > fromMsgIdExclusive && block.firstMsgId(slot) <= throughMsgId) {
-                messages += held(block, slot);
+                messages += loggedMessages(block, slot);
             }
         }
         return messages;
@@ -286,7 +286,7 @@ public final class LoggedIndex {
     public List<LoggedEntry> entries(long fromMsgIdExclusive, long throughMsgId, int max) {
         synchronized (monitor) {
             List<LoggedEntry> result = new ArrayList<>();
-            IndexBlock first = blocks.firstReaching(fromMsgIdExclusive + 1, LoggedBlocks::lastMsgId);
+            IndexBlock first = blocks.firstAtLeast(fromMsgIdExclusive + 1, LoggedBlocks::lastMsgId);
             if (first == null) {
                 return result;
             }
@@ -295,7 +295,7 @@ public final class LoggedIndex {
                     if (result.size() == max || block.firstMsgId(slot) > throughMsgId) {
                         return result;
                     }
-                    if (block.lastMsgId(slot) > fromMsgIdExclusive && held(block, slot) > 0) {
+                    if (block.lastMsgId(slot) > fromMsgIdExclusive && loggedMessages(block, slot) > 0) {
                         result.add(entry(block, slot));
                     }
                 }
@@ -308,13 +308,13 @@ public final class LoggedIndex {
     public List<LoggedEntry> entriesBelow(long msgId, int max) {
         synchronized (monitor) {
             List<LoggedEntry> result = new ArrayList<>();
-            IndexBlock last = blocks.firstReaching(msgId, LoggedBlocks::lastMsgId);
-            for (IndexBlock block : blocks.fallingFrom(last)) {
+            IndexBlock last = blocks.firstAtLeast(msgId, LoggedBlocks::lastMsgId);
+            for (IndexBlock block : blocks.descendingFrom(last)) {
                 for (int slot = columns(block).last(); slot >= columns(block).first(); slot--) {
                     if (result.size() == max) {
                         return result;
                     }
-                    if (block.firstMsgId(slot) < msgId && held(block, slot) > 0) {
+                    if (block.firstMsgId(slot) < msgId && loggedMessages(block, slot) > 0) {
                         result.add(entry(block, slot));
                     }
                 }
@@ -334,15 +334,15 @@ public final class LoggedIndex {
     }
 
     /** Returns the cut of the entries whose ids are all below this one. */
-    public Cut wholeBelow(long msgId) {
+    public Cut entirelyBelow(long msgId) {
         return cut((block, slot, before) -> block.lastMsgId(slot) < msgId);
     }
 
-    private interface Goes {
+    private interface CutCondition {
         boolean test(IndexBlock block, int slot, Cut before);
     }
 
-    private Cut cut(Goes goes) {
+    private Cut cut(CutCondition condition) {
         synchronized (monitor) {
             Cut cut = Cut.NOTHING;
             for (IndexBlock block : blocks.all()) {
@@ -350,13 +350,13 @@ public final class LoggedIndex {
                     if (columns(block).messages(slot) == 0) {
                         continue;
                     }
-                    if (!goes.test(block, slot, cut)) {
+                    if (!condition.test(block, slot, cut)) {
                         return cut;
                     }
                     cut = new Cut(
                             block.lastMsgId(slot),
-                            cut.messages() + held(block, slot),
-                            cut.sizeBytes() + heldBytes(block, slot));
+                            cut.messages() + loggedMessages(block, slot),
+                            cut.sizeBytes() + loggedBytes(block, slot));
                 }
             }
             return cut;
@@ -365,10 +365,10 @@ public final class LoggedIndex {
 
     private LoggedEntry entry(IndexBlock block, int slot) {
         return new LoggedEntry(
-                block.firstCommitNo + slot, block.firstMsgId(slot), block.lastMsgId(slot), held(block, slot));
+                block.firstCommitNo + slot, block.firstMsgId(slot), block.lastMsgId(slot), loggedMessages(block, slot));
     }
 
-    private long firstHeld(IndexBlock block, int slot) {
+    private long firstLoggedMsgId(IndexBlock block, int slot) {
         return Math.max(block.firstMsgId(slot) + columns(block).firstOffset(slot), trimmedThroughMsgId + 1);
     }
 }

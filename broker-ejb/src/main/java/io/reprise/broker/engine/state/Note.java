@@ -22,32 +22,32 @@ record Note(
         long asOf) {
     static final Note NONE = new Note(0, 0, 0, 0, 0, 0, 0);
 
-    Note counted(int nowAttempts, long delayedUntil) {
-        return new Note(nowAttempts, 0, delayedUntil, rootMsgId, expirationMillis, doubt, 0);
+    Note withAttempts(int newAttempts, long delayedUntil) {
+        return new Note(newAttempts, 0, delayedUntil, rootMsgId, expirationMillis, doubt, 0);
     }
 
     Note presented(int attempt) {
         return new Note(attempts, attempt, delayedUntilMillis, rootMsgId, expirationMillis, doubt, 0);
     }
 
-    Note delayed(long untilMillis) {
+    Note withDelay(long untilMillis) {
         return new Note(attempts, presented, untilMillis, rootMsgId, expirationMillis, doubt, 0);
     }
 
-    Note doubted(int strikes) {
+    Note withStrikes(int strikes) {
         return new Note(attempts, presented, delayedUntilMillis, rootMsgId, expirationMillis, strikes + 1, 0);
     }
 
-    Note rooted(long root) {
+    Note withRoot(long root) {
         return new Note(attempts, presented, delayedUntilMillis, root, expirationMillis, doubt, 0);
     }
 
-    Note expiring(long atMillis) {
+    Note withExpiration(long atMillis) {
         return new Note(attempts, presented, delayedUntilMillis, rootMsgId, atMillis, doubt, 0);
     }
 
     /** Returns whether all values are at their defaults, so that the note need not be stored. */
-    boolean isPlain() {
+    boolean isEmpty() {
         return attempts == 0
                 && presented == 0
                 && delayedUntilMillis == 0

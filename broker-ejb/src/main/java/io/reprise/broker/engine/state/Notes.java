@@ -11,13 +11,13 @@ import java.util.function.UnaryOperator;
  */
 final class Notes {
     private final PackedTable notes = new PackedTable(1);
-    private final LongConsumer dirty;
+    private final LongConsumer markDirty;
 
     /**
      * @param markDirty receives the id of each message whose note changes
      */
-    Notes(LongConsumer dirty) {
-        this.dirty = dirty;
+    Notes(LongConsumer markDirty) {
+        this.markDirty = markDirty;
     }
 
     void load(long msgId, Note note) {
@@ -32,7 +32,7 @@ final class Notes {
                 note.asOf());
     }
 
-    Note of(long msgId) {
+    Note get(long msgId) {
         long[] row = notes.isEmpty() ? null : notes.get(msgId);
         return row == null ? Note.NONE : note(row);
     }
@@ -41,24 +41,24 @@ final class Notes {
         notes.forEach(row -> visitor.accept(row[0], note(row)));
     }
 
-    void change(long msgId, long commitNo, UnaryOperator<Note> by) {
-        Note before = of(msgId);
+    void change(long msgId, long commitNo, UnaryOperator<Note> update) {
+        Note before = get(msgId);
         if (commitNo <= before.asOf()) {
             return;
         }
-        Note after = by.apply(before);
-        if (after.isPlain()) {
+        Note after = update.apply(before);
+        if (after.isEmpty()) {
             notes.remove(msgId);
         } else {
             load(msgId, after);
         }
-        dirty.accept(msgId);
+        markDirty.accept(msgId);
     }
 
     /** Removes the note of a message that has left the backlog. */
     void drop(long msgId, long commitNo) {
-        if (!notes.isEmpty() && commitNo > of(msgId).asOf() && notes.remove(msgId) != null) {
-            dirty.accept(msgId);
+        if (!notes.isEmpty() && commitNo > get(msgId).asOf() && notes.remove(msgId) != null) {
+            markDirty.accept(msgId);
         }
     }
 

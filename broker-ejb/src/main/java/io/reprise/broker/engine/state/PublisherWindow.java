@@ -44,7 +44,7 @@ public final class PublisherWindow {
     }
 
     /** The status of a sequence number. */
-    public enum Known {
+    public enum SequenceStatus {
         /** Not accepted yet. */
         NEW,
         /** Accepted before. */
@@ -53,14 +53,14 @@ public final class PublisherWindow {
         BELOW_WINDOW
     }
 
-    public Known known(long sequence) {
+    public SequenceStatus statusOf(long sequence) {
         if (sequence >= highest) {
-            return sequence == highest ? Known.ACCEPTED : Known.NEW;
+            return sequence == highest ? SequenceStatus.ACCEPTED : SequenceStatus.NEW;
         }
         if (sequence < highest - WIDTH) {
-            return Known.BELOW_WINDOW;
+            return SequenceStatus.BELOW_WINDOW;
         }
-        return isSet(sequence) ? Known.ACCEPTED : Known.NEW;
+        return isSet(sequence) ? SequenceStatus.ACCEPTED : SequenceStatus.NEW;
     }
 
     void accept(long sequence) {
@@ -72,19 +72,19 @@ public final class PublisherWindow {
             accepted = new long[WORDS];
         }
         if (sequence > highest) {
-            raise(sequence);
+            advanceTo(sequence);
         } else if (sequence >= highest - WIDTH && sequence < highest) {
             accepted[word(sequence)] |= bit(sequence);
         }
     }
 
-    private void raise(long sequence) {
+    private void advanceTo(long sequence) {
         // Avoid overflow here: Long.MAX_VALUE is a valid sequence.
         if (sequence - WIDTH > highest) {
             Arrays.fill(accepted, 0);
         } else {
-            for (long passed = highest; passed < sequence; passed++) {
-                accepted[word(passed)] &= ~bit(passed);
+            for (long skipped = highest; skipped < sequence; skipped++) {
+                accepted[word(skipped)] &= ~bit(skipped);
             }
             accepted[word(highest)] |= bit(highest);
         }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Recovery {
     /** A head can be a third of a 1 MB entry [LOG.md L4]. This many fit in memory even in that case. */
-    private static final int HEADS_A_READ = 128;
+    private static final int HEADS_PER_READ = 128;
 
     private final VpnStore store;
     private final @Nullable Function<LogEntry, EntryHead> substitute;
@@ -50,7 +50,7 @@ public final class Recovery {
      * @param originBits the VPN's half of each {@code replicationGroupMsgId}
      * @param appliedEntries the number of tail entries that were applied
      */
-    public record Recovered(VpnState state, long originBits, long foldedEntries) {}
+    public record Recovered(VpnState state, long originBits, long appliedEntries) {}
 
     /**
      * Recovers the state. If it fails, the VPN must not be served.
@@ -99,7 +99,7 @@ public final class Recovery {
                     null);
         }
         state.loadCommitNo(from - 1);
-        fold(from, header.tailCommitNo());
+        applyTail(from, header.tailCommitNo());
         state.endRecovery();
         return new Recovered(state, header.originBits(), header.tailCommitNo() - from + 1);
     }
@@ -112,10 +112,10 @@ public final class Recovery {
         return state.endpointForLoad(endpointId).backlogForLoad((int) generation);
     }
 
-    private void fold(long from, long tail) {
+    private void applyTail(long from, long tail) {
         long next = from;
         while (next <= tail) {
-            List<LogEntry> entries = store.readHeads(next, Math.min(tail, next + HEADS_A_READ - 1));
+            List<LogEntry> entries = store.readHeads(next, Math.min(tail, next + HEADS_PER_READ - 1));
             for (LogEntry entry : entries) {
                 if (entry.commitNo() != next) {
                     throw missing(next, entry.commitNo());
@@ -148,19 +148,19 @@ public final class Recovery {
                 "log entry " + expected + " of VPN '" + store.vpn() + "' is missing before entry " + found);
     }
 
-    private BrokerException corruptCheckpoint(String what, @Nullable Throwable cause) {
-        return new BrokerException(ErrorCode.CORRUPT_CHECKPOINT, what + ", in VPN '" + store.vpn() + "'", cause);
+    private BrokerException corruptCheckpoint(String problem, @Nullable Throwable cause) {
+        return new BrokerException(ErrorCode.CORRUPT_CHECKPOINT, problem + ", in VPN '" + store.vpn() + "'", cause);
     }
 
     private void load(Object row) {
         try {
-            loadIntact(row);
+            loadRow(row);
         } catch (MalformedWireException e) {
             throw corruptCheckpoint(row.getClass().getSimpleName() + " is damaged: " + e.getMessage(), e);
         }
     }
 
-    private void loadIntact(Object row) {
+    private void loadRow(Object row) {
         if (row instanceof BacklogRow backlog) {
             backlog(backlog.endpointId(), backlog.generation())
                     .loadChunk(

@@ -28,7 +28,7 @@ final class SpoolBytes {
      * Returns the bytes of all backlogs with a role. A replay's copies are counted separately from the other live
      * messages.
      */
-    long of(Role role, boolean copies) {
+    long bytesOf(Role role, boolean copies) {
         return switch (role) {
             case LIVE -> copies ? replayed : live - replayed;
             case SET_ASIDE -> setAside;
@@ -68,7 +68,7 @@ final class SpoolBytes {
     long complete() {
         long change = -replayed;
         live += change;
-        over();
+        clearReplay();
         return change;
     }
 
@@ -80,11 +80,11 @@ final class SpoolBytes {
     long fail() {
         long change = setAside - replayed;
         live += change + heldBack;
-        over();
+        clearReplay();
         return change;
     }
 
-    private void over() {
+    private void clearReplay() {
         replayed = 0;
         setAside = 0;
         heldBack = 0;

@@ -21,7 +21,7 @@ final class SpoolTotals {
     private List<EndpointState> changed = new ArrayList<>();
 
     /** Registers a changed endpoint. Each endpoint calls this only once until its summary is taken. */
-    void changed(EndpointState endpoint) {
+    void markChanged(EndpointState endpoint) {
         changed.add(endpoint);
     }
 
@@ -60,16 +60,16 @@ final class SpoolTotals {
 
     private static void count(Map<ReplayState, Integer> counts, ReplayState state, int change) {
         if (state != ReplayState.NONE) {
-            counts.merge(state, change, (before, more) -> before + more == 0 ? null : before + more);
+            counts.merge(state, change, (before, delta) -> before + delta == 0 ? null : before + delta);
         }
     }
 
     /** Subtracts a deleted endpoint from the totals. */
-    void leave(EndpointState gone) {
-        messages -= gone.owedMessages();
-        bytes -= gone.sizeBytes() + gone.heldBackBytes();
-        reservedBytes -= gone.reservedBytes();
-        moveReplay(gone.replay().state(), ReplayState.NONE);
+    void subtract(EndpointState deleted) {
+        messages -= deleted.spooledMessages();
+        bytes -= deleted.sizeBytes() + deleted.heldBackBytes();
+        reservedBytes -= deleted.reservedBytes();
+        moveReplay(deleted.replay().state(), ReplayState.NONE);
     }
 
     void recount(Collection<EndpointState> endpoints) {
@@ -78,7 +78,7 @@ final class SpoolTotals {
         reservedBytes = 0;
         replays = Map.of();
         for (EndpointState endpoint : endpoints) {
-            messages += endpoint.owedMessages();
+            messages += endpoint.spooledMessages();
             bytes += endpoint.sizeBytes() + endpoint.heldBackBytes();
             reservedBytes += endpoint.reservedBytes();
             moveReplay(ReplayState.NONE, endpoint.replay().state());

@@ -62,14 +62,14 @@ final class UsageIndex {
         long messages = block.neededMessages(slot);
         return block.isAlive(slot)
                 && block.usage.releases.get(slot) > 0
-                && (block.has(slot, IndexBlock.PER_REFERENCE) || (messages > 1 && logged.held(block, slot) < messages));
+                && (block.has(slot, IndexBlock.PER_REFERENCE) || (messages > 1 && logged.loggedMessages(block, slot) < messages));
     }
 
-    List<Long> due(long from, long before, int max) {
+    List<Long> dueForCompaction(long from, long before, int max) {
         return due.select(from, before, max, this::isDue);
     }
 
-    List<Long> changed(long before, int max) {
+    List<Long> changedSinceMeasured(long before, int max) {
         return changed.select(0, before, max, (block, slot) -> hasChanged(block, slot) && !isDue(block, slot));
     }
 
@@ -84,7 +84,7 @@ final class UsageIndex {
     }
 
     /** Records that a recount found a reference to a message. */
-    void found(IndexBlock block, int slot, long msgId) {
+    void onRecounted(IndexBlock block, int slot, long msgId) {
         if (block.usage.releases.get(slot) > 0 && !recounted.contains(msgId)) {
             recounted.addLong(msgId);
             block.usage.addReleases(slot, -1);

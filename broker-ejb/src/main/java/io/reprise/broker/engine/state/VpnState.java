@@ -10,17 +10,17 @@ import io.reprise.broker.engine.log.Effect.BranchResolved;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
-import io.reprise.broker.engine.log.Effect.Recounted;
+import io.reprise.broker.engine.log.Effect.BytesCorrected;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
-import io.reprise.broker.engine.state.UnitKey.BranchKey;
-import io.reprise.broker.engine.state.UnitKey.DeletedEndpointKey;
-import io.reprise.broker.engine.state.UnitKey.PublisherKey;
-import io.reprise.broker.engine.state.UnitKey.TotalKey;
+import io.reprise.broker.engine.state.CheckpointKey.BranchKey;
+import io.reprise.broker.engine.state.CheckpointKey.DeletedEndpointKey;
+import io.reprise.broker.engine.state.CheckpointKey.PublisherKey;
+import io.reprise.broker.engine.state.CheckpointKey.TotalKey;
 import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.replay.ReplayState;
@@ -53,13 +53,13 @@ public final class VpnState {
 
     private final Publishers publishers = new Publishers();
     private final SessionTable sessions = new SessionTable();
-    private final Branches branches = new Branches(endpoints);
+    private final PreparedBranchTable branches = new PreparedBranchTable(endpoints);
     private final Map<BranchId, TransactionView> heuristics = new HashMap<>();
     private final SpoolTotals totals = new SpoolTotals();
     private final LogTotals log = new LogTotals();
-    private final References references = new References();
+    private final EntryReferences references = new EntryReferences();
     private final DroppedBacklogs dropped = new DroppedBacklogs(references);
-    private final DirtyUnits dirty = new DirtyUnits();
+    private final DirtyRows dirty = new DirtyRows();
     /** Has its own totals, so that snapshots count against no quota. */
     private final EndpointState snapshots =
             new EndpointState(SNAPSHOTS, new SpoolTotals(), key -> dirty.mark(key, lastCommitNo()));
@@ -97,7 +97,7 @@ public final class VpnState {
             for (Placement placement : slot.placements()) {
                 EndpointState endpoint = endpoints.get(placement.endpointId());
                 if (endpoint != null && endpoint.place(placement.lane(), slot.msgId(), slot.sizeBytes(), commitNo)) {
-                    alias(endpoint, slot, commitNo);
+                    linkAlias(endpoint, slot, commitNo);
                 }
             }
         }
@@ -111,12 +111,12 @@ public final class VpnState {
         apply(commitNo, head, EntryCodec.encode(head).length, bodyBytes);
     }
 
-    private void alias(EndpointState endpoint, MessageSlot slot, long commitNo) {
+    private void linkAlias(EndpointState endpoint, MessageSlot slot, long commitNo) {
         Alias alias = slot.alias();
         if (alias != null) {
-            endpoint.root(slot.msgId(), alias.rootMsgId(), commitNo);
+            endpoint.setRoot(slot.msgId(), alias.rootMsgId(), commitNo);
             if (countsReferences) {
-                references.referRoot(alias.rootMsgId());
+                references.retainRoot(alias.rootMsgId());
             }
         }
     }
@@ -126,7 +126,7 @@ public final class VpnState {
             remove(removed, commitNo);
         } else if (effect instanceof Effect.SessionChanged changed) {
             sessions.apply(changed.change());
-            dirty.mark(new UnitKey.SessionKey(changed.change().sessionId()), commitNo);
+            dirty.mark(new CheckpointKey.SessionKey(changed.change().sessionId()), commitNo);
         } else if (effect instanceof PublisherAccepted accepted) {
             publishers.accept(accepted, commitNo);
             dirty.mark(new PublisherKey(accepted.publisherId()), commitNo);
@@ -134,8 +134,8 @@ public final class VpnState {
             publishers.forget(forgotten.publisherId(), commitNo);
             dirty.mark(new PublisherKey(forgotten.publisherId()), commitNo);
         } else if (effect instanceof BranchPrepared prepared) {
-            BranchState known = branches.get(prepared.branch());
-            if (known == null || commitNo > known.asOf()) {
+            BranchState existing = branches.get(prepared.branch());
+            if (existing == null || commitNo > existing.asOf()) {
                 addBranch(new BranchState(prepared.branch(), commitNo, prepared.work(), 0));
                 if (countsReferences) {
                     dirty.markCreated(new BranchKey(prepared.branch()), commitNo);
@@ -144,14 +144,14 @@ public final class VpnState {
                 }
             }
         } else if (effect instanceof BranchDecided decided) {
-            decide(decided.branch(), commitNo);
+            completeBranch(decided.branch(), commitNo);
         } else if (effect instanceof BranchResolved resolved) {
             addHeuristic(resolved.outcome());
             dirty.mark(new BranchKey(resolved.outcome().xid()), commitNo);
         } else if (effect instanceof BranchForgotten forgotten) {
             heuristics.remove(forgotten.branch());
             dirty.mark(new BranchKey(forgotten.branch()), commitNo);
-        } else if (effect instanceof Recounted recounted) {
+        } else if (effect instanceof BytesCorrected recounted) {
             EndpointState endpoint = endpoints.get(recounted.endpointId());
             if (endpoint != null) {
                 endpoint.addBytes(recounted.generation(), recounted.addedBytes(), commitNo);
@@ -163,8 +163,8 @@ public final class VpnState {
         } else if (effect instanceof Trimmed trimmed) {
             trim(trimmed);
         } else {
-            DeliveryFold.apply(effect, endpoints, commitNo);
-            ReplayFold.apply(effect, endpoints, commitNo, this::copied, this::letGo);
+            DeliveryEffectApplier.apply(effect, endpoints, commitNo);
+            ReplayEffectApplier.apply(effect, endpoints, commitNo, this::onCopied, this::onBacklogDropped);
         }
     }
 
@@ -193,26 +193,26 @@ public final class VpnState {
     }
 
     /** Adds the reference for a copy that a replay put on an endpoint. */
-    private void copied(long msgId) {
+    private void onCopied(long msgId) {
         if (countsReferences) {
-            references.refer(msgId, 0);
+            references.retain(msgId, 0);
         }
     }
 
-    private void letGo(Backlog gone) {
+    private void onBacklogDropped(Backlog backlog) {
         if (countsReferences) {
-            dropped.add(gone);
+            dropped.add(backlog);
         }
     }
 
     /**
      * Releases the entry references of up to {@code max} messages of dropped backlogs, and returns whether more remain.
      */
-    public boolean letGoOfDropped(int max) {
-        return dropped.letGo(max);
+    public boolean releaseDropped(int max) {
+        return dropped.releaseReferences(max);
     }
 
-    private void decide(BranchId branch, long commitNo) {
+    private void completeBranch(BranchId branch, long commitNo) {
         BranchState decided = branches.get(branch);
         if (decided == null || commitNo <= decided.asOf()) {
             return;
@@ -245,15 +245,15 @@ public final class VpnState {
 
     private void deleteEndpoint(long endpointId, long commitNo) {
         nextEndpointId = Math.max(nextEndpointId, endpointId + 1); // A log repair may have discarded its creation.
-        EndpointState gone = endpoints.remove(endpointId);
-        if (gone != null) {
-            totals.leave(gone);
-            gone.backlogs().forEach(this::letGo);
+        EndpointState deleted = endpoints.remove(endpointId);
+        if (deleted != null) {
+            totals.subtract(deleted);
+            deleted.backlogs().forEach(this::onBacklogDropped);
         }
         dirty.mark(new DeletedEndpointKey(endpointId), commitNo);
     }
 
-    References references() {
+    EntryReferences references() {
         return references;
     }
 
@@ -266,20 +266,20 @@ public final class VpnState {
     /** Recounts all references from the recovered state, so that they are exact whatever the checkpoint contained. */
     void endRecovery() {
         countsReferences = true;
-        references.forget(log);
+        references.beginRecount(log);
         dropped.clear();
         for (EndpointState endpoint : endpoints.values()) {
             endpoint.dropUnknownBacklogs();
             for (Backlog backlog : endpoint.backlogs()) {
                 backlog.forEach((lane, msgId) ->
-                        references.refer(msgId, backlog.notes().of(msgId).rootMsgId()));
+                        references.retain(msgId, backlog.notes().get(msgId).rootMsgId()));
             }
         }
         for (BranchState branch : branches.all()) {
-            references.referEntry(branch.prepareCommitNo());
+            references.retainEntry(branch.prepareCommitNo());
             branches.hold(branch);
         }
-        references.buryUnreferenced();
+        references.endRecount();
         totals.recount(endpoints());
     }
 
@@ -289,9 +289,9 @@ public final class VpnState {
     }
 
     /** Passes the summary of each endpoint that has changed since the last call to the listener. */
-    public void tellChanged(BiConsumer<Long, EndpointFigures> told) {
+    public void reportChanged(BiConsumer<Long, EndpointSummary> listener) {
         for (EndpointState changed : totals.takeChanged()) {
-            told.accept(changed.id(), changed.takeFigures());
+            listener.accept(changed.id(), changed.takeSummary());
         }
     }
 
@@ -428,7 +428,7 @@ public final class VpnState {
         return nextEndpointId;
     }
 
-    DirtyUnits dirty() {
+    DirtyRows dirty() {
         return dirty;
     }
 

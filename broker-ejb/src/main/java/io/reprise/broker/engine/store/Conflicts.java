@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 /** Repeats work that lost against a concurrent writer. Galera aborts such work where a single server would make it wait. */
 final class Conflicts {
-    private static final int TRIES = 12;
+    private static final int MAX_ATTEMPTS = 12;
 
     private Conflicts() {}
 
@@ -15,13 +15,13 @@ final class Conflicts {
     }
 
     static <T> T retry(Predicate<RuntimeException> isConflict, Supplier<T> work) {
-        try (Patience backoff = new Patience(new CountDownLatch(1))) {
+        try (RetryBackoff backoff = new RetryBackoff(new CountDownLatch(1))) {
             for (int tries = 1; ; tries++) {
-                backoff.goOn();
+                backoff.awaitNextAttempt();
                 try {
                     return work.get();
                 } catch (RuntimeException failure) {
-                    if (!isConflict.test(failure) || tries == TRIES) {
+                    if (!isConflict.test(failure) || tries == MAX_ATTEMPTS) {
                         throw failure;
                     }
                 }

@@ -14,7 +14,7 @@ final class Connections {
      * Aborts a connection, so that a call blocked on it fails and the pool detects it as dead. May be called from any
      * thread.
      */
-    static void cut(Connection connection) {
+    static void abort(Connection connection) {
         try {
             connection.abort(Runnable::run);
         } catch (SQLException failure) {
@@ -33,12 +33,12 @@ final class Connections {
 
     /** Aborts a connection that is broken or in an unknown state, and returns it to its pool, which drops it. */
     static void discard(Connection connection) {
-        cut(connection);
-        giveBack(connection);
+        abort(connection);
+        closeQuietly(connection);
     }
 
     /** Returns a connection to its pool. A failure is only logged. */
-    static void giveBack(Connection connection) {
+    static void closeQuietly(Connection connection) {
         try {
             connection.close();
         } catch (SQLException failure) {

@@ -26,13 +26,13 @@ import org.hibernate.jpa.HibernatePersistenceProvider;
  */
 public final class Database implements VpnCatalog {
     private static final System.Logger LOG = SafeLogger.of(Database.class);
-    private static final String UNIT = "reprise";
+    private static final String PERSISTENCE_UNIT = "reprise";
 
     private final DataSource dataSource;
-    private final VpnOpening opening;
+    private final VpnOpener opener;
     private final OwnerTable owners;
     private final SessionFactory factory;
-    private final Sessions sessions;
+    private final SessionRunner sessions;
     private final VpnRows rows;
     private final String schema;
     private final List<String> warnings;
@@ -44,26 +44,26 @@ public final class Database implements VpnCatalog {
         this.closePool = closePool;
         boolean galera;
         try (Connection connection =
-                new PreparedDataSource(pool, new SessionSettings(options, false)).getConnection()) {
+                new ConfiguredDataSource(pool, new SessionSettings(options, false)).getConnection()) {
             galera = ServerCheck.isGalera(connection);
             warnings = ServerCheck.run(connection);
             schema = connection.getCatalog();
         } catch (SQLException failure) {
-            throw DatabaseFailures.unusable(failure);
+            throw DatabaseFailures.toBrokerException(failure);
         }
         warnings.forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
-        dataSource = new PreparedDataSource(pool, new SessionSettings(options, galera));
+        dataSource = new ConfiguredDataSource(pool, new SessionSettings(options, galera));
         SchemaMigration.run(dataSource, galera);
         factory = sessionFactory(dataSource);
-        sessions = new Sessions(factory);
+        sessions = new SessionRunner(factory);
         rows = new VpnRows(sessions);
-        opening = new VpnOpening(dataSource, factory, options, schema, galera);
-        owners = new JpaOwnerTable(dataSource, opening, options.ownerSilence(), galera);
+        opener = new VpnOpener(dataSource, factory, options, schema, galera);
+        owners = new JpaOwnerTable(dataSource, opener, options.ownerSilence(), galera);
         try {
-            rows.make(Broker.DEFAULT_VPN, VpnSettings.DEFAULTS);
+            rows.createIfAbsent(Broker.DEFAULT_VPN, VpnSettings.DEFAULTS);
         } catch (RuntimeException failure) {
             factory.close();
-            throw DatabaseFailures.translated(failure);
+            throw DatabaseFailures.translate(failure);
         }
     }
 
@@ -74,7 +74,7 @@ public final class Database implements VpnCatalog {
      * @throws BrokerException if the database is unreachable, rejects the user, or has settings that could lose
      *     messages
      */
-    public static Database over(DataSource pool, DatabaseOptions options) {
+    public static Database fromDataSource(DataSource pool, DatabaseOptions options) {
         return new Database(pool, options, PoolSize::ofServer, () -> {});
     }
 
@@ -84,7 +84,7 @@ public final class Database implements VpnCatalog {
      * @throws BrokerException in the same cases as {@link #fromDataSource}
      */
     public static Database connect(String jdbcUrl, String user, String password, DatabaseOptions options) {
-        PlainPool pool = PlainPool.open(jdbcUrl, user, password, options);
+        StandalonePool pool = StandalonePool.open(jdbcUrl, user, password, options);
         try {
             return new Database(pool.dataSource(), options, pool::size, pool::close);
         } catch (RuntimeException failure) {
@@ -103,7 +103,7 @@ public final class Database implements VpnCatalog {
         try {
             return rows.names();
         } catch (StoreUnavailableException failure) {
-            throw DatabaseFailures.unusable(failure);
+            throw DatabaseFailures.toBrokerException(failure);
         }
     }
 
@@ -119,7 +119,7 @@ public final class Database implements VpnCatalog {
                 ResultSet row = statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Innodb_history_list_length'")) {
             return row.next() ? row.getLong(2) : 0;
         } catch (SQLException failure) {
-            throw DatabaseFailures.unusable(failure);
+            throw DatabaseFailures.toBrokerException(failure);
         }
     }
 
@@ -131,33 +131,33 @@ public final class Database implements VpnCatalog {
     @Override
     public void createVpn(VpnName name, VpnSettings settings) {
         try {
-            clearRemains(name.text());
-        } catch (FencedException othersToo) {
+            cleanUpDeletedVpn(name.text());
+        } catch (FencedException concurrent) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,
                     "VPN '" + name + "' is being created or deleted by another broker",
-                    othersToo);
+                    concurrent);
         } catch (StoreUnavailableException failure) {
-            throw DatabaseFailures.unusable(failure);
+            throw DatabaseFailures.toBrokerException(failure);
         }
-        if (!rows.make(name.text(), settings)) {
+        if (!rows.createIfAbsent(name.text(), settings)) {
             throw new BrokerException(ErrorCode.ALREADY_EXISTS, "VPN '" + name + "' already exists");
         }
     }
 
     @Override
-    public void clearRemains(String vpn) {
-        new VpnRemains(sessions, vpn).clear();
+    public void cleanUpDeletedVpn(String vpn) {
+        new DeletedVpnCleaner(sessions, vpn).clear();
     }
 
     @Override
     public VpnStore openVpn(String vpn, String node) {
-        return opening.open(vpn, node);
+        return opener.open(vpn, node);
     }
 
     @Override
     public Optional<VpnStore> rehearseTakeover() {
-        return Optional.of(opening.rehearse());
+        return Optional.of(opener.rehearse());
     }
 
     @Override
@@ -180,7 +180,7 @@ public final class Database implements VpnCatalog {
         ClassLoader loader = Database.class.getClassLoader();
         return new HibernatePersistenceProvider()
                 .createEntityManagerFactory(
-                        UNIT,
+                        PERSISTENCE_UNIT,
                         Map.of(
                                 AvailableSettings.JAKARTA_NON_JTA_DATASOURCE,
                                 dataSource,

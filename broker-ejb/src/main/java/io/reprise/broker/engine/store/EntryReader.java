@@ -16,10 +16,10 @@ final class EntryReader {
                 e.firstTime, e.lastTime, e.bodyBytes, e.head)
             from LogEntry e where e.vpn = :vpn and e.commitNo\s""";
 
-    private final Sessions sessions;
+    private final SessionRunner sessions;
     private final String vpn;
 
-    EntryReader(Sessions sessions, String vpn) {
+    EntryReader(SessionRunner sessions, String vpn) {
         this.sessions = sessions;
         this.vpn = vpn;
     }
@@ -35,20 +35,20 @@ final class EntryReader {
 
     /** Queries the sizes first, so that heads beyond the caller's byte limit are not transferred. */
     List<LogEntry> heads(List<Long> commitNos, long maxBytes) {
-        List<Long> wanted = within(commitNos, maxBytes);
-        if (wanted.isEmpty()) {
+        List<Long> selected = limitByHeadSize(commitNos, maxBytes);
+        if (selected.isEmpty()) {
             return List.of();
         }
         Map<Long, LogEntry> found = new HashMap<>();
         sessions.call(session -> session.createSelectionQuery(HEADS + "in (:commitNos)", LogEntry.class)
                         .setParameter("vpn", vpn)
-                        .setParameterList("commitNos", wanted)
+                        .setParameterList("commitNos", selected)
                         .getResultList())
                 .forEach(entry -> found.put(entry.commitNo(), entry));
-        return wanted.stream().map(found::get).filter(Objects::nonNull).toList();
+        return selected.stream().map(found::get).filter(Objects::nonNull).toList();
     }
 
-    private List<Long> within(List<Long> commitNos, long maxBytes) {
+    private List<Long> limitByHeadSize(List<Long> commitNos, long maxBytes) {
         if (commitNos.isEmpty()) {
             return List.of();
         }
@@ -85,7 +85,7 @@ final class EntryReader {
                 return List.of(entry);
             }
         }
-        long to = lastWithin(fromCommitNo, maxEntries, maxBytes);
+        long to = lastCommitWithinLimits(fromCommitNo, maxEntries, maxBytes);
         if (to < fromCommitNo) {
             return List.of();
         }
@@ -116,7 +116,7 @@ final class EntryReader {
         return new RangeReader(sessions, vpn).read(ranges);
     }
 
-    private long lastWithin(long fromCommitNo, int maxEntries, long maxBytes) {
+    private long lastCommitWithinLimits(long fromCommitNo, int maxEntries, long maxBytes) {
         List<Object[]> sizes = sessions.call(session -> session.createNativeQuery(
                         "SELECT commit_no, body_bytes + LENGTH(head) FROM log_entry"
                                 + " WHERE vpn = :vpn AND commit_no >= :from ORDER BY commit_no LIMIT :most",

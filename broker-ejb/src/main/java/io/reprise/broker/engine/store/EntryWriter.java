@@ -16,74 +16,74 @@ import org.jspecify.annotations.Nullable;
  * #abandon()}.
  */
 final class EntryWriter {
-    private final PinnedLink link;
-    private final CountDownLatch givenUp = new CountDownLatch(1);
+    private final CommitterConnection connection;
+    private final CountDownLatch abandoned = new CountDownLatch(1);
     private final OwnerWrites writes;
-    private @Nullable AppendResult end;
+    private @Nullable AppendResult terminalResult;
 
-    EntryWriter(PinnedLink link, OwnerWrites writes) {
-        this.link = link;
+    EntryWriter(CommitterConnection connection, OwnerWrites writes) {
+        this.connection = connection;
         this.writes = writes;
     }
 
-    AppendResult write(LogEntry entry, Attempt attempt) {
-        if (end != null) {
-            return end;
+    AppendResult write(LogEntry entry, AppendAction action) {
+        if (terminalResult != null) {
+            return terminalResult;
         }
-        SlotMark last = writes.lastEntry();
+        EntryIdentity last = writes.lastEntry();
         if (entry.commitNo() != last.commitNo() + 1) {
             throw new IllegalArgumentException("Entry " + entry.commitNo() + " after " + last.commitNo());
         }
-        StatelessSession session = link.session();
-        if (session == null || !fits(entry) || SlotContest.isUnsafe(entry, writes.status())) {
-            return contest(entry, attempt, null);
+        StatelessSession session = connection.session();
+        if (session == null || !fits(entry) || AppendRetry.isUnsafe(entry, writes.status())) {
+            return retry(entry, action, null);
         }
         try {
-            attempt.run(session, entry);
+            action.run(session, entry);
         } catch (RuntimeException failure) {
-            return contest(entry, attempt, failure);
+            return retry(entry, action, failure);
         }
-        writes.appended(SlotMark.of(entry));
+        writes.appended(EntryIdentity.of(entry));
         return AppendResult.committed();
     }
 
     /** Opens the connection before the first entry, so that the size limit is known. */
     void open() throws SQLException {
-        link.open();
+        connection.open();
     }
 
     /** Stops waiting for the database. The writer writes nothing more. May be called from any thread. */
-    void giveUp() {
-        givenUp.countDown();
-        link.cut();
+    void abandon() {
+        abandoned.countDown();
+        connection.abort();
     }
 
     /** Closes the connection. Must be called only after the committer has stopped. */
     void close() {
-        givenUp.countDown();
-        link.close();
+        abandoned.countDown();
+        connection.close();
     }
 
-    private AppendResult contest(LogEntry entry, Attempt attempt, @Nullable RuntimeException failure) {
-        SlotContest contest = new SlotContest(link, writes, entry, attempt);
+    private AppendResult retry(LogEntry entry, AppendAction action, @Nullable RuntimeException failure) {
+        AppendRetry retry = new AppendRetry(connection, writes, entry, action);
         if (!fits(entry)) {
-            contest.refuse("Entry of " + size(entry) + " bytes; max_allowed_packet allows " + link.maxRowBytes());
+            retry.refuse("Entry of " + size(entry) + " bytes; max_allowed_packet allows " + connection.maxRowBytes());
         }
-        AppendResult result = failure == null ? null : contest.failed(failure);
+        AppendResult result = failure == null ? null : retry.onFailure(failure);
         if (result == null) {
-            result = contest.settle(givenUp);
+            result = retry.retryUntilDecided(abandoned);
         }
         if (result.kind() == Kind.COMMITTED || result.kind() == Kind.REFUSED) {
-            writes.appended(contest.settled(result));
+            writes.appended(retry.storedEntry(result));
             writes.status().writeFailure("");
         } else {
-            end = result;
+            terminalResult = result;
         }
         return result;
     }
 
     private boolean fits(LogEntry entry) {
-        return size(entry) <= link.maxRowBytes();
+        return size(entry) <= connection.maxRowBytes();
     }
 
     private static long size(LogEntry entry) {

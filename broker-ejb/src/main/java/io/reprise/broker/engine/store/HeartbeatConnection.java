@@ -59,7 +59,7 @@ final class HeartbeatConnection {
     /**
      * Releases the lock, runs the given work and returns the connection to its pool. Does nothing while disconnected.
      */
-    void close(Work last) {
+    void close(Work finalWork) {
         Connection connection = pooled;
         if (connection == null) {
             return;
@@ -68,9 +68,9 @@ final class HeartbeatConnection {
             if (locked) {
                 execute(connection, "DO RELEASE_ALL_LOCKS()");
             }
-            last.execute(connection);
+            finalWork.execute(connection);
             execute(connection, "SET SESSION wait_timeout = DEFAULT");
-            giveBack();
+            returnToPool();
         } catch (SQLException | RuntimeException failure) {
             SafeLogger.of(HeartbeatConnection.class).log(System.Logger.Level.DEBUG, "Cannot release a VPN", failure);
             discard();
@@ -79,17 +79,17 @@ final class HeartbeatConnection {
 
     void discard() {
         if (physical != null) {
-            Connections.cut(physical);
+            Connections.abort(physical);
         }
         if (pooled != null) {
-            Connections.cut(pooled);
+            Connections.abort(pooled);
         }
-        giveBack();
+        returnToPool();
     }
 
-    private void giveBack() {
+    private void returnToPool() {
         if (pooled != null) {
-            Connections.giveBack(pooled);
+            Connections.closeQuietly(pooled);
         }
         pooled = null;
         physical = null;

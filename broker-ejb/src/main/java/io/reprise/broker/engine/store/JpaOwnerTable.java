@@ -20,13 +20,13 @@ final class JpaOwnerTable implements OwnerTable {
                        LEFT JOIN vpn_takeover t ON t.vpn = o.vpn AND t.epoch = o.epoch""";
 
     private final DataSource dataSource;
-    private final VpnOpening opening;
+    private final VpnOpener opener;
     private final Duration ownerSilence;
     private final boolean galera;
 
-    JpaOwnerTable(DataSource dataSource, VpnOpening opening, Duration ownerSilence, boolean galera) {
+    JpaOwnerTable(DataSource dataSource, VpnOpener opener, Duration ownerSilence, boolean galera) {
         this.dataSource = dataSource;
-        this.opening = opening;
+        this.opener = opener;
         this.ownerSilence = ownerSilence;
         this.galera = galera;
     }
@@ -66,7 +66,7 @@ final class JpaOwnerTable implements OwnerTable {
 
     @Override
     public VpnStore takeOver(OwnerRow observed, String node, String address) {
-        return opening.openWithHeartbeat(observed, node, session -> claim(session, observed, address));
+        return opener.openWithHeartbeat(observed, node, session -> claim(session, observed, address));
     }
 
     /** The comparison is part of a write, because Galera detects conflicts only between writes. */

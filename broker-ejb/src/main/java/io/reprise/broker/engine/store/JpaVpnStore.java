@@ -12,30 +12,30 @@ import org.jspecify.annotations.Nullable;
 
 /** The MariaDB store of one VPN for one ownership epoch. It delegates each operation to a specialised class. */
 class JpaVpnStore implements VpnStore {
-    private final SlotMark opening;
+    private final EntryIdentity openingEntry;
     private final String vpn;
-    private final Sessions sessions;
-    private final PinnedLink link;
+    private final SessionRunner sessions;
+    private final CommitterConnection connection;
     private final StoreStatus status;
     private final Liveness liveness;
     private final EntryWriter writer;
     private final EntryReader reader;
     private final Uploads uploads;
-    private final Reclaim reclaim;
-    private final Checkpoints checkpoints;
+    private final EntryCleaner cleaner;
+    private final CheckpointStore checkpoints;
 
-    JpaVpnStore(OwnerWrites writes, Set<Long> openings, Sessions sessions, PinnedLink link, Liveness liveness) {
+    JpaVpnStore(OwnerWrites writes, Set<Long> openingCommitNos, SessionRunner sessions, CommitterConnection connection, Liveness liveness) {
         this.vpn = writes.vpn();
-        this.opening = writes.opening();
+        this.openingEntry = writes.opening();
         this.status = writes.status();
         this.sessions = sessions;
-        this.link = link;
+        this.connection = connection;
         this.liveness = liveness;
-        writer = new EntryWriter(link, writes);
+        writer = new EntryWriter(connection, writes);
         reader = new EntryReader(sessions, vpn);
         uploads = new Uploads(sessions, writes);
-        reclaim = new Reclaim(writes, openings);
-        checkpoints = new Checkpoints(sessions, writes);
+        cleaner = new EntryCleaner(writes, openingCommitNos);
+        checkpoints = new CheckpointStore(sessions, writes);
     }
 
     @Override
@@ -45,12 +45,12 @@ class JpaVpnStore implements VpnStore {
 
     @Override
     public long epoch() {
-        return opening.epoch();
+        return openingEntry.epoch();
     }
 
     @Override
     public long openingCommitNo() {
-        return opening.commitNo();
+        return openingEntry.commitNo();
     }
 
     @Override
@@ -63,22 +63,22 @@ class JpaVpnStore implements VpnStore {
 
     @Override
     public long maxRowBytes() {
-        return link.maxRowBytes();
+        return connection.maxRowBytes();
     }
 
     @Override
     public AppendResult append(LogEntry entry) {
-        return writer.write(entry, Attempt.INSERT);
+        return writer.write(entry, AppendAction.INSERT);
     }
 
     @Override
     public void interruptAppend() {
-        writer.giveUp();
+        writer.abandon();
     }
 
     @Override
     public AppendResult appendWithConfiguration(LogEntry entry, Consumer<ConfigurationWrites> change) {
-        return writer.write(entry, Attempt.withConfiguration(change));
+        return writer.write(entry, AppendAction.withConfiguration(change));
     }
 
     @Override
@@ -122,18 +122,18 @@ class JpaVpnStore implements VpnStore {
     }
 
     @Override
-    public void deleteUploads(List<UploadRef> dead) {
-        uploads.delete(dead);
+    public void deleteUploads(List<UploadRef> unreferenced) {
+        uploads.delete(unreferenced);
     }
 
     @Override
     public void deleteEntries(List<Long> commitNos) {
-        reclaim.delete(commitNos);
+        cleaner.delete(commitNos);
     }
 
     @Override
     public void rewriteEntries(List<LogEntry> compacted) {
-        reclaim.rewrite(compacted);
+        cleaner.rewrite(compacted);
     }
 
     @Override
@@ -143,12 +143,12 @@ class JpaVpnStore implements VpnStore {
 
     @Override
     public CheckpointHeader loadCheckpoint(Consumer<Object> rows) {
-        return checkpoints.load(opening.commitNo(), rows);
+        return checkpoints.load(openingEntry.commitNo(), rows);
     }
 
     @Override
     public List<Object> loadConfiguration() {
-        return checkpoints.configuration();
+        return checkpoints.loadConfiguration();
     }
 
     @Override

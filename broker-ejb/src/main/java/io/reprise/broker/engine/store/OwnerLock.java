@@ -21,18 +21,18 @@ import org.jspecify.annotations.Nullable;
  * <p>The lock is only advisory. The log's primary key is what prevents two writers. Thread-safe.
  */
 final class OwnerLock implements AutoCloseable {
-    private static final Pattern PLAIN = Pattern.compile("[a-z0-9._-]+");
+    private static final Pattern SAFE_NAME = Pattern.compile("[a-z0-9._-]+");
 
     private final DataSource dataSource;
     private final String name;
     private final DatabaseOptions options;
-    private @Nullable Holder holder;
+    private @Nullable LockConnection holder;
     private boolean closed;
 
     /** A pool that is shutting down invalidates its wrappers and may leave the driver's connection open, with the lock. */
-    private record Holder(Connection pooled, Connection physical) {
+    private record LockConnection(Connection pooled, Connection physical) {
         void discard() {
-            Connections.cut(physical);
+            Connections.abort(physical);
             Connections.discard(pooled);
         }
     }
@@ -44,12 +44,12 @@ final class OwnerLock implements AutoCloseable {
     }
 
     static String name(String schema, String vpn) {
-        return "reprise:" + schema + ":" + unmistakable(vpn);
+        return "reprise:" + schema + ":" + encodeVpnName(vpn);
     }
 
     /** Hashes names that could collide, because lock names are case-insensitive and limited in length. */
-    private static String unmistakable(String vpn) {
-        return PLAIN.matcher(vpn).matches() ? vpn : "#" + UUID.nameUUIDFromBytes(vpn.getBytes(StandardCharsets.UTF_8));
+    private static String encodeVpnName(String vpn) {
+        return SAFE_NAME.matcher(vpn).matches() ? vpn : "#" + UUID.nameUUIDFromBytes(vpn.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -57,15 +57,15 @@ final class OwnerLock implements AutoCloseable {
      *
      * @return null if another broker held it throughout {@link DatabaseOptions#liveOwnerWait()}
      */
-    static @Nullable OwnerLock take(DataSource dataSource, String schema, String vpn, DatabaseOptions options)
+    static @Nullable OwnerLock tryAcquire(DataSource dataSource, String schema, String vpn, DatabaseOptions options)
             throws SQLException {
         OwnerLock lock = new OwnerLock(dataSource, vpn, schema, options);
-        return lock.hold(options.liveOwnerWait()) ? lock : null;
+        return lock.acquire(options.liveOwnerWait()) ? lock : null;
     }
 
     /** Runs the work on the lock's connection, which resets the database's idle timer. Returns false if the lock is not held. */
-    synchronized boolean ifHeld(Work work) throws SQLException {
-        Holder connection = holder;
+    synchronized boolean runIfHeld(Work work) throws SQLException {
+        LockConnection connection = holder;
         if (connection == null) {
             return false;
         }
@@ -78,18 +78,18 @@ final class OwnerLock implements AutoCloseable {
         return true;
     }
 
-    private boolean isHeldBy(Holder connection) {
+    private boolean isHeldBy(LockConnection connection) {
         try {
-            return ask(connection.pooled(), "SELECT IS_USED_LOCK(?) = CONNECTION_ID()");
+            return queryBoolean(connection.pooled(), "SELECT IS_USED_LOCK(?) = CONNECTION_ID()");
         } catch (SQLException lost) {
             return false;
         }
     }
 
     /** Takes the lock again after its connection was lost, if it is free. Does nothing after {@link #close}. */
-    synchronized void retake() throws SQLException {
+    synchronized void reacquire() throws SQLException {
         if (!closed && holder == null) {
-            hold(Duration.ZERO);
+            acquire(Duration.ZERO);
         }
     }
 
@@ -100,33 +100,33 @@ final class OwnerLock implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        Holder connection = holder;
+        LockConnection connection = holder;
         holder = null;
         if (connection == null) {
             return;
         }
         try (Statement statement = connection.pooled().createStatement()) {
             // In this order: until the lock is released, the short wait_timeout must stay in force.
-            ask(connection.pooled(), "SELECT RELEASE_LOCK(?)");
+            queryBoolean(connection.pooled(), "SELECT RELEASE_LOCK(?)");
             statement.execute("SET SESSION wait_timeout = DEFAULT");
         } catch (SQLException | RuntimeException failure) {
             connection.discard();
             return;
         }
-        Connections.giveBack(connection.pooled());
+        Connections.closeQuietly(connection.pooled());
     }
 
-    private boolean hold(Duration wait) throws SQLException {
+    private boolean acquire(Duration wait) throws SQLException {
         Connection connection = dataSource.getConnection();
-        Holder candidate = new Holder(connection, connection);
+        LockConnection candidate = new LockConnection(connection, connection);
         boolean held = false;
         try (Statement statement = connection.createStatement()) {
-            candidate = new Holder(connection, Connections.physical(connection));
+            candidate = new LockConnection(connection, Connections.physical(connection));
             statement.execute(
                     "SET SESSION wait_timeout = " + options.ownerSilence().toSeconds());
-            answerWithin(connection, wait.plus(options.answerTimeout()));
-            boolean granted = ask(connection, "SELECT GET_LOCK(?, " + wait.toMillis() / 1000.0 + ")");
-            answerWithin(connection, options.answerTimeout());
+            setNetworkTimeout(connection, wait.plus(options.answerTimeout()));
+            boolean granted = queryBoolean(connection, "SELECT GET_LOCK(?, " + wait.toMillis() / 1000.0 + ")");
+            setNetworkTimeout(connection, options.answerTimeout());
             held = granted;
             return held;
         } finally {
@@ -138,15 +138,15 @@ final class OwnerLock implements AutoCloseable {
         }
     }
 
-    private static void answerWithin(Connection connection, Duration timeout) throws SQLException {
+    private static void setNetworkTimeout(Connection connection, Duration timeout) throws SQLException {
         connection.setNetworkTimeout(Runnable::run, Math.toIntExact(timeout.toMillis()));
     }
 
-    private boolean ask(Connection connection, String question) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(question)) {
+    private boolean queryBoolean(Connection connection, String sql) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setString(1, name);
-            try (ResultSet answer = statement.executeQuery()) {
-                return answer.next() && answer.getInt(1) == 1;
+            try (ResultSet result = statement.executeQuery()) {
+                return result.next() && result.getInt(1) == 1;
             }
         }
     }

@@ -27,12 +27,12 @@ final class OwnerWrites {
 
     private static final long HEARTBEAT_WAIT_MILLIS = 500;
 
-    private final Sessions sessions;
+    private final SessionRunner sessions;
     private final String vpn;
-    private final SlotMark opening;
+    private final EntryIdentity opening;
     private final StoreStatus status;
     private final AtomicLong lastTouch = new AtomicLong();
-    private volatile SlotMark lastEntry;
+    private volatile EntryIdentity lastEntry;
 
     /** Replaces the row lock on Galera, where this owner's connections may lead to different members. */
     private final ReentrantLock galeraWrites = new ReentrantLock(true);
@@ -47,9 +47,9 @@ final class OwnerWrites {
      * @param continued whether a later owner began after the last entry, and so was entitled to delete it
      * @param marked whether a former owner or an administrator has reported a rollback
      */
-    private record Stored(long epoch, long touch, boolean hasLastEntry, boolean continued, boolean marked) {}
+    private record StoredState(long epoch, long touch, boolean hasLastEntry, boolean continued, boolean marked) {}
 
-    OwnerWrites(Sessions sessions, String vpn, SlotMark opening, StoreStatus status) {
+    OwnerWrites(SessionRunner sessions, String vpn, EntryIdentity opening, StoreStatus status) {
         this.sessions = sessions;
         this.vpn = vpn;
         this.opening = opening;
@@ -61,7 +61,7 @@ final class OwnerWrites {
         return vpn;
     }
 
-    SlotMark opening() {
+    EntryIdentity opening() {
         return opening;
     }
 
@@ -69,11 +69,11 @@ final class OwnerWrites {
         return status;
     }
 
-    SlotMark lastEntry() {
+    EntryIdentity lastEntry() {
         return lastEntry;
     }
 
-    void appended(SlotMark entry) {
+    void appended(EntryIdentity entry) {
         lastEntry = entry;
     }
 
@@ -90,7 +90,7 @@ final class OwnerWrites {
         galeraWrites.lock();
         try {
             // A member is only known to have the entries that were committed before the transaction began.
-            SlotMark expected = lastEntry;
+            EntryIdentity expected = lastEntry;
             Conflicts.retry(() -> {
                 inTransaction(() -> expected, work);
                 return true;
@@ -125,11 +125,11 @@ final class OwnerWrites {
         }
     }
 
-    private void inTransaction(Supplier<SlotMark> expected, Consumer<StatelessSession> work) {
+    private void inTransaction(Supplier<EntryIdentity> expected, Consumer<StatelessSession> work) {
         AtomicLong touch = new AtomicLong();
-        sessions.guarded(vpn, opening.epoch(), session -> {
+        sessions.inOwnerTransaction(vpn, opening.epoch(), session -> {
             // The owner's row is locked and incremented, so the reclaimer cannot delete the entry meanwhile.
-            Stored stored = session.doReturningWork(connection -> read(connection, expected.get()));
+            StoredState stored = session.doReturningWork(connection -> read(connection, expected.get()));
             if (!stored.hasLastEntry() || stored.touch() <= lastTouch.get()) {
                 throw new FencedException(describeLoss());
             }
@@ -142,9 +142,9 @@ final class OwnerWrites {
     /** Reports a rollback only after recording it in the database, so that whichever broker opens the VPN takes a new origin. */
     Verdict verify(Connection connection) throws SQLException {
         while (status.rollback().isEmpty()) {
-            SlotMark entry = lastEntry;
+            EntryIdentity entry = lastEntry;
             long touch = lastTouch.get();
-            Stored stored = read(connection, entry);
+            StoredState stored = read(connection, entry);
             if (stored.touch() >= touch && (stored.hasLastEntry() || stored.continued())) {
                 if (stored.epoch() != opening.epoch()) {
                     return Verdict.TAKEN_OVER;
@@ -166,7 +166,7 @@ final class OwnerWrites {
                 + lastEntry.commitNo();
     }
 
-    private Stored read(Connection connection, SlotMark entry) throws SQLException {
+    private StoredState read(Connection connection, EntryIdentity entry) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(QUERY)) {
             query.setLong(1, entry.commitNo());
             query.setLong(2, entry.nonce());
@@ -177,9 +177,9 @@ final class OwnerWrites {
             query.setString(7, vpn);
             try (ResultSet row = query.executeQuery()) {
                 return row.next()
-                        ? new Stored(
+                        ? new StoredState(
                                 row.getLong(1), row.getLong(2), row.getBoolean(3), row.getBoolean(4), row.getBoolean(5))
-                        : new Stored(0, 0, false, false, false);
+                        : new StoredState(0, 0, false, false, false);
             }
         }
     }

@@ -8,12 +8,12 @@ import java.sql.SQLException;
  * exhausted pool cannot cause a takeover. Thread-safe.
  */
 final class OwnershipCheck implements Liveness {
-    private final Sessions sessions;
+    private final SessionRunner sessions;
     private final OwnerLock lock;
     private final OwnerWrites writes;
     private final StoreStatus status;
 
-    OwnershipCheck(Sessions sessions, OwnerLock lock, OwnerWrites writes) {
+    OwnershipCheck(SessionRunner sessions, OwnerLock lock, OwnerWrites writes) {
         this.sessions = sessions;
         this.lock = lock;
         this.writes = writes;
@@ -28,7 +28,7 @@ final class OwnershipCheck implements Liveness {
     @Override
     public boolean renew() {
         try {
-            if (!lock.ifHeld(this::confirm)) {
+            if (!lock.runIfHeld(this::confirm)) {
                 retakeLock();
             }
             return true;
@@ -48,8 +48,8 @@ final class OwnershipCheck implements Liveness {
             session.doWork(this::requireOwner);
             return true;
         });
-        lock.retake();
-        if (!lock.ifHeld(this::confirm)) {
+        lock.reacquire();
+        if (!lock.runIfHeld(this::confirm)) {
             throw new SQLException("Another connection holds the lock of VPN '" + writes.vpn() + "'");
         }
     }

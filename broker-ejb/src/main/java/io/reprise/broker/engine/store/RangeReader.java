@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** Reads many ranges with one statement for the log and one for each upload. Only those bytes leave the database. Any thread. */
 final class RangeReader {
-    private final Sessions sessions;
+    private final SessionRunner sessions;
     private final String vpn;
 
     /** @param filter selects the rows of one upload; empty for the log */
@@ -32,7 +32,7 @@ final class RangeReader {
     /** @param offset in the row's data */
     private record Piece(ContentRange range, int offset, int length) {}
 
-    RangeReader(Sessions sessions, String vpn) {
+    RangeReader(SessionRunner sessions, String vpn) {
         this.sessions = sessions;
         this.vpn = vpn;
     }

@@ -19,7 +19,7 @@ import org.flywaydb.core.api.resolver.MigrationResolver;
  * depend on each server's class loader. If two nodes start together, one waits for the other.
  */
 final class SchemaMigration {
-    private static final String HISTORY = "reprise_schema_history";
+    private static final String HISTORY_TABLE = "reprise_schema_history";
     private static final List<String> MIGRATIONS = List.of(
             "V1__the_log_and_its_checkpoints.sql",
             "V2__deliveries_presented_and_moved.sql",
@@ -57,8 +57,8 @@ final class SchemaMigration {
         try {
             forgetFailedAttempts(dataSource);
             Flyway.configure(SchemaMigration.class.getClassLoader())
-                    .dataSource(recording(dataSource, borrowed))
-                    .table(HISTORY)
+                    .dataSource(trackingConnections(dataSource, borrowed))
+                    .table(HISTORY_TABLE)
                     .baselineOnMigrate(true)
                     .baselineVersion("0")
                     .locations(new String[0])
@@ -68,7 +68,7 @@ final class SchemaMigration {
                     .migrate();
         } catch (FlywayException | SQLException failure) {
             // Flyway does not return a connection that broke, and repeated attempts would exhaust the pool.
-            borrowed.forEach(Connections::giveBack);
+            borrowed.forEach(Connections::closeQuietly);
             throw new BrokerException(
                     SqlFailure.of(failure) == SqlFailure.UNCLEAR
                             ? ErrorCode.DATABASE_UNAVAILABLE
@@ -78,7 +78,7 @@ final class SchemaMigration {
         }
     }
 
-    private static DataSource recording(DataSource pool, List<Connection> borrowed) {
+    private static DataSource trackingConnections(DataSource pool, List<Connection> borrowed) {
         return (DataSource) Proxy.newProxyInstance(
                 SchemaMigration.class.getClassLoader(),
                 new Class<?>[] {DataSource.class},
@@ -97,17 +97,17 @@ final class SchemaMigration {
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement()) {
             String exists = "SELECT COUNT(*) FROM information_schema.tables"
-                    + " WHERE table_schema = DATABASE() AND table_name = '" + HISTORY + "'";
-            if (number(connection, exists) > 0) {
+                    + " WHERE table_schema = DATABASE() AND table_name = '" + HISTORY_TABLE + "'";
+            if (queryLong(connection, exists) > 0) {
                 requireSupported(connection);
-                statement.execute("DELETE FROM " + HISTORY + " WHERE NOT success");
+                statement.execute("DELETE FROM " + HISTORY_TABLE + " WHERE NOT success");
             }
         }
     }
 
     /** Flyway only warns about migrations newer than those it knows. */
     static void requireSupported(Connection connection) throws SQLException {
-        long version = number(connection, "SELECT MAX(CAST(version AS SIGNED)) FROM " + HISTORY);
+        long version = queryLong(connection, "SELECT MAX(CAST(version AS SIGNED)) FROM " + HISTORY_TABLE);
         String last = MIGRATIONS.get(MIGRATIONS.size() - 1);
         int latest = Integer.parseInt(last.substring(1, last.indexOf("__")));
         if (version > latest) {
@@ -118,7 +118,7 @@ final class SchemaMigration {
         }
     }
 
-    private static long number(Connection connection, String query) throws SQLException {
+    private static long queryLong(Connection connection, String query) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(query)) {
             row.next();

@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 /** Checks all database settings at start-up, and afterwards those that affect durability [LOG.md L1, L9]. */
 final class ServerCheck {
     /** An entry has up to 1 MB, or more for a single large message. An upload chunk has 1 MiB. */
-    private static final long LEAST_PACKET_BYTES = 4L << 20;
+    private static final long MIN_PACKET_BYTES = 4L << 20;
 
-    private static final long AMPLE_REDO_LOG_BYTES = 1_000_000_000L;
+    private static final long RECOMMENDED_REDO_LOG_BYTES = 1_000_000_000L;
     private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+).*MariaDB.*", Pattern.CASE_INSENSITIVE);
     private static final Pattern FAILOVER_URL =
             Pattern.compile("jdbc:mariadb:(sequential|replication|loadbalance|load-balance-read):.*");
@@ -40,11 +40,11 @@ final class ServerCheck {
     static List<String> run(Connection connection) throws SQLException {
         ServerCheck check = new ServerCheck();
         check.readVariables(connection);
-        check.version();
-        check.durability();
-        check.sizes();
-        check.engine(connection);
-        check.driver(connection.getMetaData());
+        check.checkVersion();
+        check.checkDurability();
+        check.checkSizes();
+        check.checkStorageEngine(connection);
+        check.checkDriver(connection.getMetaData());
         if (!check.problems.isEmpty()) {
             throw new BrokerException(ErrorCode.BAD_DATABASE_SETTINGS, String.join("; ", check.problems));
         }
@@ -61,10 +61,10 @@ final class ServerCheck {
     static void requireSafeMember(Connection connection) throws SQLException {
         ServerCheck check = new ServerCheck();
         check.readVariables(connection);
-        check.version();
-        check.durability();
-        check.sizes();
-        check.cluster(true);
+        check.checkVersion();
+        check.checkDurability();
+        check.checkSizes();
+        check.checkGaleraMode(true);
         if (!check.problems.isEmpty()) {
             throw new SQLException("Galera member '" + check.value("wsrep_node_name") + "' is refused: "
                     + String.join("; ", check.problems));
@@ -75,8 +75,8 @@ final class ServerCheck {
     static String durabilityProblems(Connection connection, boolean galera) throws SQLException {
         ServerCheck check = new ServerCheck();
         check.readVariables(connection);
-        check.durability();
-        check.cluster(galera);
+        check.checkDurability();
+        check.checkGaleraMode(galera);
         return String.join("; ", check.problems);
     }
 
@@ -102,33 +102,33 @@ final class ServerCheck {
         }
     }
 
-    private void version() {
+    private void checkVersion() {
         Matcher version = VERSION.matcher(value("version"));
         if (!version.matches()
                 || Integer.parseInt(version.group(1)) * 100 + Integer.parseInt(version.group(2)) < 10 * 100 + 11) {
-            problem("version", value("version"), "MariaDB 10.11 or later");
+            addProblem("version", value("version"), "MariaDB 10.11 or later");
         }
     }
 
-    private void durability() {
+    private void checkDurability() {
         if (!value("innodb_flush_log_at_trx_commit").equals("1")) {
-            problem("innodb_flush_log_at_trx_commit", value("innodb_flush_log_at_trx_commit"), "1");
+            addProblem("innodb_flush_log_at_trx_commit", value("innodb_flush_log_at_trx_commit"), "1");
         }
         if (isOn("log_bin")) {
             if (!value("sync_binlog").equals("1")) {
-                problem("sync_binlog", value("sync_binlog"), "1 while log_bin is on");
+                addProblem("sync_binlog", value("sync_binlog"), "1 while log_bin is on");
             }
             if (value("binlog_format").equals("STATEMENT")) {
-                problem("binlog_format", "STATEMENT", "ROW or MIXED");
+                addProblem("binlog_format", "STATEMENT", "ROW or MIXED");
             }
         }
     }
 
-    private void sizes() {
-        if (number("max_allowed_packet") < LEAST_PACKET_BYTES) {
-            problem("max_allowed_packet", value("max_allowed_packet"), "at least " + LEAST_PACKET_BYTES);
+    private void checkSizes() {
+        if (number("max_allowed_packet") < MIN_PACKET_BYTES) {
+            addProblem("max_allowed_packet", value("max_allowed_packet"), "at least " + MIN_PACKET_BYTES);
         }
-        if (number("innodb_log_file_size") < AMPLE_REDO_LOG_BYTES) {
+        if (number("innodb_log_file_size") < RECOMMENDED_REDO_LOG_BYTES) {
             warnings.add("innodb_log_file_size = " + value("innodb_log_file_size")
                     + ": below 1 GB the slowest commits take several times as long");
         }
@@ -138,31 +138,31 @@ final class ServerCheck {
      * The ownership mechanism is chosen at start-up, and a Galera member with replication switched off would not
      * replicate its commits.
      */
-    private void cluster(boolean galera) {
+    private void checkGaleraMode(boolean galera) {
         if (isOn("wsrep_on") != galera) {
-            problem("wsrep_on", value("wsrep_on"), (galera ? "ON" : "OFF") + ", as when the broker started");
+            addProblem("wsrep_on", value("wsrep_on"), (galera ? "ON" : "OFF") + ", as when the broker started");
         }
     }
 
-    private void engine(Connection connection) throws SQLException {
+    private void checkStorageEngine(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(
                         "SELECT support FROM information_schema.engines WHERE engine = 'InnoDB'")) {
             String support = rows.next() ? rows.getString(1) : "NO";
             if (!support.equals("YES") && !support.equals("DEFAULT")) {
-                problem("storage engine InnoDB", support, "YES");
+                addProblem("storage engine InnoDB", support, "YES");
             }
         }
     }
 
-    private void driver(DatabaseMetaData driver) throws SQLException {
+    private void checkDriver(DatabaseMetaData driver) throws SQLException {
         if (!driver.getDriverName().contains("MariaDB")) {
-            problem("JDBC driver", driver.getDriverName(), "MariaDB Connector/J");
+            addProblem("JDBC driver", driver.getDriverName(), "MariaDB Connector/J");
             return;
         }
         String url = driver.getURL();
         if (FAILOVER_URL.matcher(url).matches()) {
-            problem(
+            addProblem(
                     "JDBC URL",
                     url,
                     "one server, without the driver's failover"
@@ -173,7 +173,7 @@ final class ServerCheck {
                     "galeraAllowedState=2,4 is missing from the JDBC URL: the driver will keep connecting to a Galera member that has lost its cluster");
         }
         if (url.contains("transactionReplay=true")) {
-            problem("transactionReplay", "true", "false, because the broker retries statements itself");
+            addProblem("transactionReplay", "true", "false, because the broker retries statements itself");
         }
         if (!url.contains("useServerPrepStmts=true")) {
             warnings.add(
@@ -181,7 +181,7 @@ final class ServerCheck {
         }
     }
 
-    private void problem(String setting, String actual, String allowed) {
+    private void addProblem(String setting, String actual, String allowed) {
         problems.add(setting + " = " + actual + ", allowed: " + allowed);
     }
 

@@ -58,25 +58,25 @@ public final class SettingsJson {
 
     /** Parses an endpoint's settings as stored by any version. Missing attributes get their defaults. */
     public static EndpointSettings read(EndpointKind kind, String json) {
-        return EndpointSettings.defaults(kind).with(values(json));
+        return EndpointSettings.defaults(kind).with(parse(json));
     }
 
     /** Parses a VPN's settings as stored by any version. Missing attributes get their defaults. */
     public static VpnSettings readVpn(String json) {
-        return VpnSettings.DEFAULTS.with(values(json));
+        return VpnSettings.DEFAULTS.with(parse(json));
     }
 
     /** Parses a replay log's settings as stored by any version. Missing attributes get their defaults. */
     public static ReplayLogSettings readReplayLog(String json) {
-        return ReplayLogSettings.DEFAULTS.with(values(json));
+        return ReplayLogSettings.DEFAULTS.with(parse(json));
     }
 
     /** Parses attributes as stored by any version. Missing ones are taken from {@code defaults}. */
     public static AttributeValues readInto(AttributeValues defaults, String json) {
-        return defaults.with(values(json));
+        return defaults.with(parse(json));
     }
 
-    private static Map<String, @Nullable Object> values(String json) {
+    private static Map<String, @Nullable Object> parse(String json) {
         return StrictJson.toMap(StrictJson.parseTrusted(json));
     }
 }

@@ -22,7 +22,7 @@ enum SqlFailure {
      * 3100) and statement timeout (1969). A full or failing disk (1021, 1026, 1030, 1114) also counts, because an empty
      * filler entry could not be written either.
      */
-    private static final Set<Integer> PASSING =
+    private static final Set<Integer> TRANSIENT_CODES =
             Set.of(1021, 1026, 1030, 1040, 1047, 1053, 1114, 1203, 1205, 1213, 1290, 1317, 1836, 1927, 1969, 3100);
 
     static SqlFailure of(Throwable failure) {
@@ -33,7 +33,7 @@ enum SqlFailure {
         if (cause.getErrorCode() == DUPLICATE_ENTRY) {
             return DUPLICATE_KEY;
         }
-        return isAnswer(cause) && !PASSING.contains(cause.getErrorCode()) ? REFUSED : UNCLEAR;
+        return isServerError(cause) && !TRANSIENT_CODES.contains(cause.getErrorCode()) ? REFUSED : UNCLEAR;
     }
 
     /** Whether the transaction was rolled back by a deadlock, which is also how Galera reports a write conflict. */
@@ -49,8 +49,8 @@ enum SqlFailure {
     static @Nullable SQLException sqlCause(Throwable failure) {
         SQLException found = null;
         int depth = 0;
-        for (Throwable each = failure; each != null && depth < 20; each = each.getCause(), depth++) {
-            if (each instanceof SQLException sql) {
+        for (Throwable cause = failure; cause != null && depth < 20; cause = cause.getCause(), depth++) {
+            if (cause instanceof SQLException sql) {
                 found = sql;
             }
         }
@@ -70,7 +70,7 @@ enum SqlFailure {
     }
 
     /** Whether the server answered with an error; a lost connection has state 08 or no error number. */
-    private static boolean isAnswer(SQLException failure) {
+    private static boolean isServerError(SQLException failure) {
         String state = failure.getSQLState();
         return failure.getErrorCode() > 0 && state != null && !state.startsWith("08");
     }

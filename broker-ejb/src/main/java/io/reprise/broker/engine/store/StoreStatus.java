@@ -73,8 +73,8 @@ public final class StoreStatus {
     }
 
     /** Takes the time from before the request that the database confirmed, because its answer may have been delayed. */
-    void renewLease(long askedNanos) {
-        leaseEndNanos = askedNanos + lease.toNanos();
+    void renewLease(long requestStartNanos) {
+        leaseEndNanos = requestStartNanos + lease.toNanos();
     }
 
     void endLease() {

@@ -12,7 +12,7 @@ public final class StoreUnavailableException extends RuntimeException {
     }
 
     /** Returns the error for a caller that failed to read the named resource. */
-    public BrokerException readFailure(String what) {
-        return new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, what + " could not be read: " + getMessage(), this);
+    public BrokerException readFailure(String resource) {
+        return new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, resource + " could not be read: " + getMessage(), this);
     }
 }

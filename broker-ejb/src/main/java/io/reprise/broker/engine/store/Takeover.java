@@ -35,25 +35,25 @@ final class Takeover {
      */
     LogEntry run() {
         VpnRows.require(session, vpn);
-        return take();
+        return runWithoutExistenceCheck();
     }
 
     /** Takes over without checking that the VPN exists, as is needed for the remaining rows of a deleted VPN. */
-    LogEntry take() {
-        raiseEpoch();
+    LogEntry runWithoutExistenceCheck() {
+        incrementEpoch();
         Object[] owner = session.createNativeQuery(
                         "SELECT epoch, since FROM vpn_owner WHERE vpn = :vpn", Object[].class)
                 .setParameter("vpn", vpn)
                 .getSingleResult();
         long epoch = ((Number) owner[0]).longValue();
-        LogEntry opening = opening(epoch);
+        LogEntry opening = openingEntry(epoch);
         session.insert(opening);
         session.insert(new VpnTakeover(vpn, epoch, opening.commitNo(), node, ((Number) owner[1]).longValue()));
         return opening;
     }
 
     /** The row stays locked until the commit, which serialises concurrent takeovers. */
-    private void raiseEpoch() {
+    private void incrementEpoch() {
         session.createNativeMutationQuery(
                         "INSERT INTO vpn_owner (vpn, epoch, touch, node, since) VALUES (:vpn, 1, 0, :node, "
                                 + NOW_MILLIS + ") ON DUPLICATE KEY UPDATE epoch = epoch + 1, node = :node, since = "
@@ -64,7 +64,7 @@ final class Takeover {
     }
 
     /** Uses a locking read, in order to wait for an entry that the former owner is still inserting. */
-    private LogEntry opening(long epoch) {
+    private LogEntry openingEntry(long epoch) {
         List<Object[]> tail = session.createNativeQuery(
                         "SELECT commit_no, last_time FROM log_entry WHERE vpn = :vpn ORDER BY commit_no DESC LIMIT 1"
                                 + " LOCK IN SHARE MODE",
@@ -73,19 +73,19 @@ final class Takeover {
                 .getResultList();
         long tailCommitNo = tail.isEmpty() ? 0 : ((Number) tail.get(0)[0]).longValue();
         long tailTime = tail.isEmpty() ? 0 : ((Number) tail.get(0)[1]).longValue();
-        return empty(vpn, tailCommitNo + 1, epoch, tailTime, EntryCodec.openingHead(epoch));
+        return entryWithoutBody(vpn, tailCommitNo + 1, epoch, tailTime, EntryCodec.openingHead(epoch));
     }
 
     /** Returns an empty entry that occupies the commit number of a rejected entry and changes nothing [LOG.md L2]. */
-    static LogEntry closing(LogEntry refused) {
-        return closing(refused.vpn(), refused.commitNo(), refused.epoch(), refused.firstTime());
+    static LogEntry fillerEntry(LogEntry refused) {
+        return fillerEntry(refused.vpn(), refused.commitNo(), refused.epoch(), refused.firstTime());
     }
 
-    static LogEntry closing(String vpn, long commitNo, long epoch, long time) {
-        return empty(vpn, commitNo, epoch, time, EntryCodec.emptyHead());
+    static LogEntry fillerEntry(String vpn, long commitNo, long epoch, long time) {
+        return entryWithoutBody(vpn, commitNo, epoch, time, EntryCodec.emptyHead());
     }
 
-    private static LogEntry empty(String vpn, long commitNo, long epoch, long time, byte[] head) {
+    private static LogEntry entryWithoutBody(String vpn, long commitNo, long epoch, long time, byte[] head) {
         return new LogEntry(vpn, commitNo, epoch, RANDOM.nextLong(), 0, 0, time, time, 0, head, null);
     }
 }

@@ -18,7 +18,7 @@ final class Uploads {
     /** All chunks of an upload but the last have this length. */
     static final int CHUNK_BYTES = 1 << 20;
 
-    private final Sessions sessions;
+    private final SessionRunner sessions;
     private final String vpn;
     private final long epoch;
     private final OwnerWrites writes;
@@ -27,7 +27,7 @@ final class Uploads {
     /** Uploads whose storing or deletion failed. Each deletion retries them. */
     private final Set<UploadRef> abandoned = ConcurrentHashMap.newKeySet();
 
-    Uploads(Sessions sessions, OwnerWrites writes) {
+    Uploads(SessionRunner sessions, OwnerWrites writes) {
         this.sessions = sessions;
         this.vpn = writes.vpn();
         this.epoch = writes.opening().epoch();
@@ -86,27 +86,27 @@ final class Uploads {
     byte @Nullable [] read(UploadRef upload, int offset, int length) {
         return sessions.call(session -> {
             byte[] result = new byte[length];
-            int done = 0;
-            while (done < length) {
-                int at = offset + done;
-                byte[] piece = piece(session, upload, at / CHUNK_BYTES, at % CHUNK_BYTES, length - done);
+            int bytesRead = 0;
+            while (bytesRead < length) {
+                int position = offset + bytesRead;
+                byte[] piece = readChunkRange(session, upload, position / CHUNK_BYTES, position % CHUNK_BYTES, length - bytesRead);
                 if (piece == null || piece.length == 0) {
-                    return done == 0 ? null : Arrays.copyOf(result, done);
+                    return bytesRead == 0 ? null : Arrays.copyOf(result, bytesRead);
                 }
-                System.arraycopy(piece, 0, result, done, piece.length);
-                done += piece.length;
+                System.arraycopy(piece, 0, result, bytesRead, piece.length);
+                bytesRead += piece.length;
             }
             return result;
         });
     }
 
-    private byte @Nullable [] piece(StatelessSession session, UploadRef upload, int chunkNo, int offset, int most) {
+    private byte @Nullable [] readChunkRange(StatelessSession session, UploadRef upload, int chunkNo, int offset, int maxBytes) {
         return session.createNativeQuery(
                         "SELECT SUBSTRING(data, :start, :most) FROM body_chunk"
                                 + " WHERE vpn = :vpn AND epoch = :epoch AND upload = :upload AND chunk_no = :chunkNo",
                         byte[].class)
                 .setParameter("start", offset + 1)
-                .setParameter("most", most)
+                .setParameter("most", maxBytes)
                 .setParameter("vpn", vpn)
                 .setParameter("epoch", upload.epoch())
                 .setParameter("upload", upload.upload())
@@ -140,14 +140,14 @@ final class Uploads {
     }
 
     int sweep(Set<UploadRef> referenced) {
-        List<UploadRef> unreferenced = ofFormerOwners().stream()
+        List<UploadRef> unreferenced = uploadsOfFormerOwners().stream()
                 .filter(upload -> !referenced.contains(upload))
                 .toList();
         delete(unreferenced);
         return unreferenced.size();
     }
 
-    private List<UploadRef> ofFormerOwners() {
+    private List<UploadRef> uploadsOfFormerOwners() {
         return sessions.call(session -> session
                 .createNativeQuery(
                         "SELECT DISTINCT epoch, upload FROM body_chunk WHERE vpn = :vpn AND epoch < :epoch",

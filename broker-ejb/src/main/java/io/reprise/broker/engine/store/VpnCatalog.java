@@ -42,7 +42,7 @@ public interface VpnCatalog extends AutoCloseable {
      * @throws FencedException if another broker cleans up or recreates the VPN at the same time
      * @throws StoreUnavailableException if the database fails; the call may be repeated
      */
-    void clearRemains(String vpn);
+    void cleanUpDeletedVpn(String vpn);
 
     /**
      * Takes over a VPN. From then on, the former owner cannot write, even if it is still running.

@@ -11,9 +11,9 @@ import org.hibernate.StatelessSession;
 
 /** Reads and creates the rows of the {@code vpn} table. May be used from any thread. */
 final class VpnRows {
-    private final Sessions sessions;
+    private final SessionRunner sessions;
 
-    VpnRows(Sessions sessions) {
+    VpnRows(SessionRunner sessions) {
         this.sessions = sessions;
     }
 
@@ -48,17 +48,17 @@ final class VpnRows {
                 .setParameter("vpn", vpn)
                 .getResultList();
         if (found.isEmpty()) {
-            throw missing(vpn);
+            throw notFound(vpn);
         }
     }
 
-    static BrokerException missing(String vpn) {
+    static BrokerException notFound(String vpn) {
         return new BrokerException(ErrorCode.NOT_FOUND, "VPN '" + vpn + "' does not exist");
     }
 
     /** Creates a VPN. Returns false if it already exists. */
-    boolean make(String vpn, VpnSettings settings) {
-        int made = Conflicts.retry(() -> sessions.inTransaction(session -> session.createNativeMutationQuery(
+    boolean createIfAbsent(String vpn, VpnSettings settings) {
+        int inserted = Conflicts.retry(() -> sessions.inTransaction(session -> session.createNativeMutationQuery(
                         "INSERT IGNORE INTO vpn (name, origin, created, settings, version, origin_mark)"
                                 + " VALUES (:vpn, :origin, UNIX_TIMESTAMP(NOW(3)) * 1000, :settings, :version, "
                                 + Origins.MARK
@@ -68,6 +68,6 @@ final class VpnRows {
                 .setParameter("settings", SettingsJson.write(settings))
                 .setParameter("version", FirstVersion.next())
                 .executeUpdate()));
-        return made == 1;
+        return inserted == 1;
     }
 }

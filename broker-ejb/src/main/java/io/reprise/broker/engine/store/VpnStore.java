@@ -88,11 +88,11 @@ public interface VpnStore extends AutoCloseable {
     default Map<ContentRange, byte[]> readRanges(List<ContentRange> ranges) {
         Map<ContentRange, byte[]> contents = new HashMap<>();
         for (ContentRange range : ranges) {
-            BodyLocation at = range.location();
-            UploadRef upload = at.upload();
+            BodyLocation location = range.location();
+            UploadRef upload = location.upload();
             byte[] content = upload == null
-                    ? readBody(range.commitNo(), range.bodyBytes(), at.offset(), at.length())
-                    : readUpload(upload, at.offset(), at.length());
+                    ? readBody(range.commitNo(), range.bodyBytes(), location.offset(), location.length())
+                    : readUpload(upload, location.offset(), location.length());
             if (content != null) {
                 contents.put(range, content);
             }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BootDefinitions implements Runnable {
     private static final System.Logger LOG = SafeLogger.of(BootDefinitions.class);
-    static final String CHECK = "definitions";
+    static final String HEALTH_CHECK_NAME = "definitions";
 
     private final Path file;
     private final OnConflict onConflict;
@@ -49,7 +49,7 @@ final class BootDefinitions implements Runnable {
 
     private volatile boolean pending = true;
     private boolean done;
-    private String told = "";
+    private String lastLoggedFailure = "";
 
     /**
      * @param health receives the current status, starting with "not applied yet"
@@ -65,11 +65,11 @@ final class BootDefinitions implements Runnable {
         this.definitions = definitions;
         this.readiness = readiness;
         this.health = health;
-        tell(false, "not applied yet");
+        reportHealth(false, "not applied yet");
     }
 
-    private void tell(boolean works, String detail) {
-        health.accept(new HealthCheck(CHECK, works, file + ": " + detail));
+    private void reportHealth(boolean healthy, String detail) {
+        health.accept(new HealthCheck(HEALTH_CHECK_NAME, healthy, file + ": " + detail));
     }
 
     /** Returns whether the file has been neither applied nor rejected. May be called from any thread. */
@@ -83,20 +83,20 @@ final class BootDefinitions implements Runnable {
             return;
         }
         try {
-            DefinitionsDocument read = document == null ? read() : document;
-            document = read;
-            apply(read);
+            DefinitionsDocument parsed = document == null ? read() : document;
+            document = parsed;
+            apply(parsed);
         } catch (BrokerException refusal) {
             if (refusal.code().retryable()
                     || refusal.code() == ErrorCode.VERSION_CONFLICT
                     || refusal.code() == ErrorCode.ALREADY_EXISTS) {
                 // The broker is starting, has no database, or another node is applying its file.
-                tell(false, String.valueOf(refusal.getMessage()));
+                reportHealth(false, String.valueOf(refusal.getMessage()));
                 return;
             }
             // An unreadable file is a permanent failure. Other failures are retried at the next run.
             done = document == null;
-            failed(String.valueOf(refusal.getMessage()));
+            onFailure(String.valueOf(refusal.getMessage()));
         }
     }
 
@@ -113,37 +113,37 @@ final class BootDefinitions implements Runnable {
         }
     }
 
-    private void apply(DefinitionsDocument read) {
-        List<VpnDefinition> rest = read.readable().vpns().stream()
+    private void apply(DefinitionsDocument parsed) {
+        List<VpnDefinition> remaining = parsed.readable().vpns().stream()
                 .filter(vpn -> !applied.contains(vpn.name()))
                 .toList();
-        List<VpnDefinition> here = new ArrayList<>();
-        for (VpnDefinition vpn : rest) {
+        List<VpnDefinition> ready = new ArrayList<>();
+        for (VpnDefinition vpn : remaining) {
             BootReadiness.State state = readiness.apply(vpn.name());
             if (state == BootReadiness.State.READY) {
-                here.add(vpn);
+                ready.add(vpn);
             } else if (state == BootReadiness.State.STARTING) {
-                tell(false, "waiting for VPN '" + vpn.name() + "'");
+                reportHealth(false, "waiting for VPN '" + vpn.name() + "'");
                 return;
             }
         }
-        if (!here.isEmpty() || !read.problems().isEmpty()) {
-            apply(here, read.problems());
+        if (!ready.isEmpty() || !parsed.problems().isEmpty()) {
+            apply(ready, parsed.problems());
         } else {
-            succeeded(rest.isEmpty());
+            onSuccess(remaining.isEmpty());
         }
     }
 
-    private void apply(List<VpnDefinition> here, List<DefinitionProblem> problems) {
+    private void apply(List<VpnDefinition> ready, List<DefinitionProblem> problems) {
         ImportPlan plan = definitions.importDocument(
-                new DefinitionsDocument(new Definitions(here), problems), ImportOptions.of(onConflict));
+                new DefinitionsDocument(new Definitions(ready), problems), ImportOptions.of(onConflict));
         if (!plan.problems().isEmpty()) {
             done = true;
-            failed("no definitions were applied: "
+            onFailure("no definitions were applied: "
                     + plan.problems().stream().map(DefinitionProblem::text).collect(Collectors.joining(" | ")));
             return;
         }
-        here.forEach(vpn -> applied.add(vpn.name()));
+        ready.forEach(vpn -> applied.add(vpn.name()));
         LOG.log(System.Logger.Level.INFO, "definitions of {0} are applied: {1}", file, summary(plan));
     }
 
@@ -154,22 +154,22 @@ final class BootDefinitions implements Runnable {
                 .toString();
     }
 
-    private void succeeded(boolean all) {
-        done = all;
+    private void onSuccess(boolean allApplied) {
+        done = allApplied;
         pending = false;
-        told = "";
-        tell(true, all ? "applied" : "applied to the VPNs that are served here");
+        lastLoggedFailure = "";
+        reportHealth(true, allApplied ? "applied" : "applied to the VPNs that are served here");
     }
 
     /** Reports a failure to the health check, and logs each cause once. */
-    private void failed(String why) {
+    private void onFailure(String reason) {
         if (done) {
             pending = false;
         }
-        tell(false, why);
-        if (!why.equals(told)) {
-            told = why;
-            LOG.log(System.Logger.Level.ERROR, "definitions of {0} are not applied: {1}", file, why);
+        reportHealth(false, reason);
+        if (!reason.equals(lastLoggedFailure)) {
+            lastLoggedFailure = reason;
+            LOG.log(System.Logger.Level.ERROR, "definitions of {0} are not applied: {1}", file, reason);
         }
     }
 }

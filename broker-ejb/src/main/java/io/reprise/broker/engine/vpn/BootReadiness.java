@@ -21,7 +21,7 @@ record BootReadiness(EngineDefinitions.Vpns vpns, @Nullable ClusterRoutes cluste
     }
 
     State of(String vpnName) {
-        VpnLife life = vpns.find(vpnName);
+        VpnSupervisor life = vpns.find(vpnName);
         if (cluster != null && !cluster.mayOwn()) {
             return State.STARTING;
         }

@@ -20,21 +20,21 @@ final class ConfirmedClock implements InstantSource {
     static final long MAX_JUMP_MILLIS = 60_000;
 
     /** The interval at which an ignored jump is checked against the database again. */
-    static final long ASK_AGAIN_NANOS = 10_000_000_000L;
+    static final long RECHECK_INTERVAL_NANOS = 10_000_000_000L;
 
     private static final System.Logger LOG = SafeLogger.of(ConfirmedClock.class);
-    private static final long MARK_EVERY_NANOS = 1_000_000_000L;
+    private static final long REFERENCE_INTERVAL_NANOS = 1_000_000_000L;
 
     private final InstantSource wallClock;
     private final LongSupplier monotonicNanos;
     private final LongSupplier databaseMillis;
-    private final AtomicBoolean asking = new AtomicBoolean();
-    private volatile Mark mark;
-    private volatile boolean refusing;
-    private volatile long askedNanos;
+    private final AtomicBoolean checkRunning = new AtomicBoolean();
+    private volatile ReferencePoint reference;
+    private volatile boolean ignoringJump;
+    private volatile long lastCheckNanos;
 
     /** The readings of the wall clock and the monotonic clock at one instant. */
-    private record Mark(long millis, long nanos) {
+    private record ReferencePoint(long millis, long nanos) {
         long millisAt(long nowNanos) {
             return millis + (nowNanos - nanos) / 1_000_000;
         }
@@ -51,7 +51,7 @@ final class ConfirmedClock implements InstantSource {
         this.wallClock = wallClock;
         this.monotonicNanos = monotonicNanos;
         this.databaseMillis = databaseMillis;
-        this.mark = new Mark(databaseMillis.getAsLong(), monotonicNanos.getAsLong());
+        this.reference = new ReferencePoint(databaseMillis.getAsLong(), monotonicNanos.getAsLong());
     }
 
     @Override
@@ -63,12 +63,12 @@ final class ConfirmedClock implements InstantSource {
     public long millis() {
         long nowNanos = monotonicNanos.getAsLong();
         long nowMillis = wallClock.millis();
-        Mark last = mark;
+        ReferencePoint last = reference;
         long expectedMillis = last.millisAt(nowNanos);
         if (Math.abs(nowMillis - expectedMillis) > MAX_JUMP_MILLIS) {
             return isConfirmed(nowMillis, expectedMillis, nowNanos) ? accept(nowMillis, nowNanos) : expectedMillis;
         }
-        if (refusing || nowNanos - last.nanos() > MARK_EVERY_NANOS) {
+        if (ignoringJump || nowNanos - last.nanos() > REFERENCE_INTERVAL_NANOS) {
             return accept(nowMillis, nowNanos);
         }
         return nowMillis;
@@ -78,49 +78,49 @@ final class ConfirmedClock implements InstantSource {
      * Returns whether a jump is being ignored. An operator should then check the clocks of this machine and the
      * database.
      */
-    boolean isRefusing() {
-        return refusing;
+    boolean isIgnoringJump() {
+        return ignoringJump;
     }
 
     private long accept(long nowMillis, long nowNanos) {
-        mark = new Mark(nowMillis, nowNanos);
-        if (refusing) {
-            refusing = false;
+        reference = new ReferencePoint(nowMillis, nowNanos);
+        if (ignoringJump) {
+            ignoringJump = false;
             LOG.log(System.Logger.Level.INFO, "the wall clock is trusted again: {0}", Instant.ofEpochMilli(nowMillis));
         }
         return nowMillis;
     }
 
     private boolean isConfirmed(long nowMillis, long expectedMillis, long nowNanos) {
-        boolean askedJustNow = refusing && nowNanos - askedNanos < ASK_AGAIN_NANOS;
-        if (askedJustNow || !asking.compareAndSet(false, true)) {
+        boolean checkedRecently = ignoringJump && nowNanos - lastCheckNanos < RECHECK_INTERVAL_NANOS;
+        if (checkedRecently || !checkRunning.compareAndSet(false, true)) {
             return false;
         }
         try {
-            askedNanos = nowNanos;
+            lastCheckNanos = nowNanos;
             long database = databaseMillis.getAsLong();
             boolean confirmed = Math.abs(nowMillis - database) <= MAX_JUMP_MILLIS;
             if (!confirmed) {
-                refuse(nowMillis, expectedMillis, "the database's clock says " + Instant.ofEpochMilli(database));
+                ignoreJump(nowMillis, expectedMillis, "the database's clock says " + Instant.ofEpochMilli(database));
             }
             return confirmed;
         } catch (StoreUnavailableException e) {
-            refuse(nowMillis, expectedMillis, "the database's clock cannot be read: " + e.getMessage());
+            ignoreJump(nowMillis, expectedMillis, "the database's clock cannot be read: " + e.getMessage());
             return false;
         } finally {
-            asking.set(false);
+            checkRunning.set(false);
         }
     }
 
-    private void refuse(long nowMillis, long expectedMillis, String why) {
-        if (!refusing) {
-            refusing = true;
+    private void ignoreJump(long nowMillis, long expectedMillis, String reason) {
+        if (!ignoringJump) {
+            ignoringJump = true;
             LOG.log(
                     System.Logger.Level.ERROR,
                     "ignoring a wall clock jump of {0} ms to {1}; {2}. Continuing from {3}",
                     String.valueOf(nowMillis - expectedMillis),
                     Instant.ofEpochMilli(nowMillis),
-                    why,
+                    reason,
                     Instant.ofEpochMilli(expectedMillis));
         }
     }

@@ -11,11 +11,11 @@ import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.metrics.EngineTraffic;
-import io.reprise.broker.engine.metrics.ReplayLogFigures;
+import io.reprise.broker.engine.metrics.ReplayLogMetrics;
 import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.routing.EngineTransactions;
 import io.reprise.broker.engine.state.EndpointState;
-import io.reprise.broker.engine.state.VpnFigures;
+import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
@@ -46,33 +46,33 @@ import java.util.function.Function;
  */
 final class EngineAdministration implements AdministrationSpi {
     private final CallScope scope;
-    private final VpnLife life;
-    private final Function<String, VpnView> stored;
+    private final VpnSupervisor supervisor;
+    private final Function<String, VpnView> storedVpn;
 
     /**
      * @param storedVpn reads a VPN from the database; used while this server does not serve it
      */
-    EngineAdministration(VpnLife life, Function<String, VpnView> stored, FeatureHost features) {
-        this.scope = features.scope(Caller.management(life.vpn()), life);
-        this.life = life;
-        this.stored = stored;
+    EngineAdministration(VpnSupervisor supervisor, Function<String, VpnView> storedVpn, FeatureHost features) {
+        this.scope = features.scope(Caller.management(supervisor.vpn()), supervisor);
+        this.supervisor = supervisor;
+        this.storedVpn = storedVpn;
     }
 
     private VpnCore core() {
-        return life.tenure().core();
+        return supervisor.epoch().core();
     }
 
     @Override
     public VpnView vpn() {
-        Tenure tenure = life.tenureOrNull();
-        return tenure == null
-                ? stored.apply(life.vpn())
-                : tenure.core().directory().vpn().view();
+        OwnedVpn ownedVpn = supervisor.epochOrNull();
+        return ownedVpn == null
+                ? storedVpn.apply(supervisor.vpn())
+                : ownedVpn.core().directory().vpn().view();
     }
 
     @Override
     public VpnView changeVpn(VpnSettings settings, long expectedVersion) {
-        return ConfigurationDraft.committed(core(), draft -> new VpnSteps(draft).change(settings, expectedVersion))
+        return ConfigurationDraft.commitAndGet(core(), draft -> new VpnSteps(draft).change(settings, expectedVersion))
                 .view();
     }
 
@@ -83,42 +83,42 @@ final class EngineAdministration implements AdministrationSpi {
 
     @Override
     public LogDamage repairLog(boolean dryRun) {
-        DamagedVpn damaged = life.damaged();
+        DamagedVpn damaged = supervisor.damaged();
         if (damaged != null) {
             return damaged.repair(dryRun);
         }
-        life.tenure(); // throws if the VPN is down for another reason
+        supervisor.epoch(); // throws if the VPN is down for another reason
         return LogDamage.NONE;
     }
 
     @Override
     public VpnTraffic traffic() {
-        return new EngineTraffic(life.tenure());
+        return new EngineTraffic(supervisor.epoch());
     }
 
     @Override
     public VpnObjects objects() {
-        return new EngineObjects(life);
+        return new EngineObjects(supervisor);
     }
 
     @Override
     public List<SnapshotView> snapshots(String afterSubject, int limit) {
-        return life.tenure().live().snapshots(afterSubject, limit);
+        return supervisor.epoch().live().snapshots(afterSubject, limit);
     }
 
     @Override
     public Optional<SnapshotView> snapshot(String subject) {
-        return life.tenure().live().snapshotView(subject);
+        return supervisor.epoch().live().snapshotView(subject);
     }
 
     /** Returns empty if the VPN has no replay log, or this server does not currently serve it. */
-    Optional<ReplayLogFigures> replayLogFigures() {
+    Optional<ReplayLogMetrics> replayLogMetrics() {
         try {
             ReplayLogAdministration logs = scope.host().instance(Replay.class).logs(scope.caller());
             return logs.replayLogView()
-                    .map(view -> new ReplayLogFigures(
+                    .map(view -> new ReplayLogMetrics(
                             logs.replayLog().status(), view.settings().maxSpoolBytes()));
-        } catch (BrokerException notNow) {
+        } catch (BrokerException unavailable) {
             return Optional.empty();
         }
     }
@@ -131,40 +131,40 @@ final class EngineAdministration implements AdministrationSpi {
 
     @Override
     public List<ClientView> clients() {
-        return life.clients().list();
+        return supervisor.clients().list();
     }
 
     @Override
     public ClientView client(String name) {
-        return life.clients().view(name);
+        return supervisor.clients().view(name);
     }
 
     @Override
     public Map<ErrorCode, Long> rejections() {
-        return life.counters().rejections();
+        return supervisor.counters().rejections();
     }
 
     @Override
     public VpnStatistics statistics() {
-        Tenure tenure = life.tenureOrNull();
-        CommitCounters counters = life.counters();
+        OwnedVpn ownedVpn = supervisor.epochOrNull();
+        CommitCounters counters = supervisor.counters();
 
-        VpnFigures figures =
-                tenure == null ? VpnFigures.of(new VpnState()) : tenure.core().figures();
-        DispatchTotals totals = tenure == null
+        VpnSummary summary =
+                ownedVpn == null ? VpnSummary.of(new VpnState()) : ownedVpn.core().summary();
+        DispatchTotals totals = ownedVpn == null
                 ? new DispatchTotals(0, 0, 0, 0, 0, new DispatchCounters())
-                : tenure.core().dispatch().totals();
+                : ownedVpn.core().dispatch().totals();
         return new VpnStatistics(
-                life.status().name(),
-                tenure == null ? 0 : tenure.store().epoch(),
-                figures.lastCommitNo(),
-                figures.lastMsgId(),
-                tenure == null ? 0 : tenure.durableTailFrom(),
-                figures.spooledMessages(),
-                figures.spooledBytes(),
-                tenure == null ? 0 : tenure.core().directory().vpn().settings().maxSpoolBytes(),
-                figures.logEntries(),
-                figures.preparedBranches(),
+                supervisor.status().name(),
+                ownedVpn == null ? 0 : ownedVpn.store().epoch(),
+                summary.lastCommitNo(),
+                summary.lastMsgId(),
+                ownedVpn == null ? 0 : ownedVpn.durableTailFrom(),
+                summary.spooledMessages(),
+                summary.spooledBytes(),
+                ownedVpn == null ? 0 : ownedVpn.core().directory().vpn().settings().maxSpoolBytes(),
+                summary.logEntries(),
+                summary.preparedBranches(),
                 counters.published(),
                 counters.rejected(),
                 counters.duplicates(),
@@ -182,14 +182,14 @@ final class EngineAdministration implements AdministrationSpi {
                 totals.counters().consumerRejected(),
                 totals.counters().overflowed(),
                 totals.counters().retried(),
-                figures.runningReplays(),
+                summary.runningReplays(),
                 counters.startedReplays(),
                 counters.completedReplays(),
                 counters.failedReplays(),
                 counters.replayedMessages(),
                 counters.voidAcks(),
-                tenure == null ? 0 : tenure.checkpointLagEntries(),
-                tenure == null ? 0 : tenure.core().committerBusy().toMillis());
+                ownedVpn == null ? 0 : ownedVpn.checkpointLagEntries(),
+                ownedVpn == null ? 0 : ownedVpn.core().committerBusyTime().toMillis());
     }
 
     @Override
@@ -202,7 +202,7 @@ final class EngineAdministration implements AdministrationSpi {
         VpnCore core = core();
         EndpointConfig queue = core.directory().byName(EndpointKind.QUEUE, queueName);
         return queue != null
-                && core.atBoundary(state -> {
+                && core.callOnCommitter(state -> {
                     EndpointState content = state.endpoint(queue.id());
                     return content != null
                             && content.contains(msgId)

@@ -8,7 +8,7 @@ import io.reprise.broker.engine.cluster.management.SingleNode;
 import io.reprise.broker.engine.cluster.route.ClusterRoutes;
 import io.reprise.broker.engine.cluster.route.RoutedBroker;
 import io.reprise.broker.engine.configuration.EngineSettings;
-import io.reprise.broker.engine.duty.SteadyDuty;
+import io.reprise.broker.engine.duty.FaultTolerantTask;
 import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.metrics.EndpointSeries;
@@ -41,7 +41,7 @@ import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
-import io.reprise.broker.model.spi.management.PushBoard;
+import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import io.reprise.broker.model.vpn.Broker;
@@ -75,34 +75,34 @@ import org.jspecify.annotations.Nullable;
 public final class EngineBroker implements BrokerSpi {
     private static final System.Logger LOG = SafeLogger.of(EngineBroker.class);
     private static final long RETRY_MILLIS = 1_000;
-    private static final long HISTORY_SECONDS = 10;
+    private static final long HISTORY_CHECK_INTERVAL_SECONDS = 10;
     /** How long committers may take at shutdown to finish their current entries. */
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     /** How long an administrator waits for a new VPN to be served. */
-    private static final Duration OPEN_LIMIT = Duration.ofSeconds(10);
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final String NOT_TRIED = "not connected yet";
+    private static final String NOT_CONNECTED_YET = "not connected yet";
 
     private final Supplier<? extends VpnCatalog> connector;
-    private final Tenure.EngineParts parts;
-    private final FeatureHost features = new FeatureHost(this::life);
+    private final OwnedVpn.EngineContext context;
+    private final FeatureHost features = new FeatureHost(this::supervisor);
     private final EngineMetrics metrics = new EngineMetrics();
-    private final Map<String, HealthCheck> reported = new ConcurrentSkipListMap<>();
+    private final Map<String, HealthCheck> reportedChecks = new ConcurrentSkipListMap<>();
     private final Map<Class<?>, Object> shared = new HashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final EngineVpns vpns;
+    private final VpnRegistry vpns;
     private final Alarms alarms = new Alarms();
     private final Events events = new Events();
-    private final HistoryWatch history;
+    private final HistoryListMonitor historyMonitor;
     private final EngineDefinitions definitions;
     private volatile @Nullable BootDefinitions definitionsFile;
-    private volatile @Nullable ScheduledFuture<?> bootDefinitions;
-    private volatile @Nullable ScheduledFuture<?> vpnWatch;
-    private volatile @Nullable ScheduledFuture<?> historyWatch;
+    private volatile @Nullable ScheduledFuture<?> bootDefinitionsTask;
+    private volatile @Nullable ScheduledFuture<?> vpnDiscoveryTask;
+    private volatile @Nullable ScheduledFuture<?> historyCheckTask;
     private volatile @Nullable ClusterRoutes routes;
     private volatile BrokerSpi forClients = this;
     private volatile @Nullable VpnCatalog database;
-    private volatile String databaseDetail = NOT_TRIED;
+    private volatile String databaseDetail = NOT_CONNECTED_YET;
 
     private EngineBroker(
             Supplier<? extends VpnCatalog> connector,
@@ -110,42 +110,42 @@ public final class EngineBroker implements BrokerSpi {
             EngineSettings settings,
             InstantSource clock) {
         this.connector = connector;
-        this.parts = new Tenure.EngineParts(threads, settings, clock, features);
-        this.vpns = new EngineVpns(this::connected, this::databaseTrouble, parts, metrics, alarms, events);
-        this.history = new HistoryWatch(() -> connected().historyListLength(), vpns::names, alarms, clock);
-        this.definitions = new EngineDefinitions(new KnownVpns(), parts.clock());
+        this.context = new OwnedVpn.EngineContext(threads, settings, clock, features);
+        this.vpns = new VpnRegistry(this::requireCatalog, this::databaseFault, context, metrics, alarms, events);
+        this.historyMonitor = new HistoryListMonitor(() -> requireCatalog().historyListLength(), vpns::names, alarms, clock);
+        this.definitions = new EngineDefinitions(new KnownVpns(), context.clock());
         shared.put(FeatureHost.class, features);
-        shared.put(MemoryBudget.class, parts.memory());
-        shared.put(ThreadFailures.class, parts.failures());
-        metrics.memoryFrom(parts.memory(), parts.failures());
+        shared.put(MemoryBudget.class, context.memory());
+        shared.put(ThreadFailures.class, context.failures());
+        metrics.registerMemory(context.memory(), context.failures());
         shared.put(Events.class, events);
         shared.put(Alarms.class, alarms);
         shared.put(VpnDefinitions.Source.class, (VpnDefinitions.Source)
                 name -> LocalDefinitions.of(name, vpns.find(name)));
         shared.put(OwnerDirectory.class, vpns.ownership().directory());
-        metrics.pushesFrom(each -> vpns.names()
+        metrics.registerPushes(sink -> vpns.names()
                 .forEach(vpn ->
-                        each.accept(vpn, shared(PushBoard.class, PushBoard::new).ofPoints(vpn))));
-        metrics.readFrom(each -> vpns.lives()
-                .forEach(life -> each.accept(life.vpn(), administration(life).statistics())));
-        metrics.rejectionsFrom(each -> vpns.lives()
-                .forEach(life -> each.accept(life.vpn(), life.counters().rejections())));
-        metrics.listenersFrom(shared(WireRegistry.class, WireRegistry::new));
-        metrics.endpointsFrom(each -> vpns.lives()
-                .forEach(life -> Optional.ofNullable(life.tenureOrNull())
-                        .ifPresent(epoch -> each.accept(life.vpn(), EndpointSeries.of(epoch)))));
-        metrics.storageFrom(each -> vpns.lives()
-                .forEach(life -> Optional.ofNullable(life.tenureOrNull())
+                        sink.accept(vpn, shared(PushCountersRegistry.class, PushCountersRegistry::new).deliveryPointStatistics(vpn))));
+        metrics.registerVpnStatistics(sink -> vpns.supervisors()
+                .forEach(supervisor -> sink.accept(supervisor.vpn(), administration(supervisor).statistics())));
+        metrics.registerRejections(sink -> vpns.supervisors()
+                .forEach(supervisor -> sink.accept(supervisor.vpn(), supervisor.counters().rejections())));
+        metrics.registerListeners(shared(WireRegistry.class, WireRegistry::new));
+        metrics.registerEndpoints(sink -> vpns.supervisors()
+                .forEach(supervisor -> Optional.ofNullable(supervisor.epochOrNull())
+                        .ifPresent(epoch -> sink.accept(supervisor.vpn(), EndpointSeries.of(epoch)))));
+        metrics.registerStorage(sink -> vpns.supervisors()
+                .forEach(supervisor -> Optional.ofNullable(supervisor.epochOrNull())
                         .ifPresent(epoch ->
-                                each.accept(life.vpn(), epoch.core().entries().storage()))));
-        metrics.databaseHistory(history::length);
-        metrics.clusterFrom(() -> forClients().cluster().nodes());
-        metrics.replayLogsFrom(each -> vpns.lives()
-                .forEach(life -> administration(life)
-                        .replayLogFigures()
-                        .ifPresent(figures -> each.accept(life.vpn(), figures))));
-        metrics.liveFrom(each -> vpns.lives().forEach(life -> each.accept(life.vpn(), life.liveStatistics())));
-        vpns.enter(Broker.DEFAULT_VPN);
+                                sink.accept(supervisor.vpn(), epoch.core().entries().storage()))));
+        metrics.registerDatabaseHistory(historyMonitor::length);
+        metrics.registerCluster(() -> forClients().cluster().nodes());
+        metrics.registerReplayLogs(sink -> vpns.supervisors()
+                .forEach(supervisor -> administration(supervisor)
+                        .replayLogMetrics()
+                        .ifPresent(logMetrics -> sink.accept(supervisor.vpn(), logMetrics))));
+        metrics.registerLive(sink -> vpns.supervisors().forEach(supervisor -> sink.accept(supervisor.vpn(), supervisor.liveStatistics())));
+        vpns.register(Broker.DEFAULT_VPN);
     }
 
     /**
@@ -164,11 +164,11 @@ public final class EngineBroker implements BrokerSpi {
         startFeatures(broker.features);
         boolean done = false;
         try {
-            List<VpnLife> others = broker.connect();
+            List<VpnSupervisor> otherVpns = broker.connect();
             broker.vpns.ownership().awaitVerdict(Broker.DEFAULT_VPN);
-            broker.life(Broker.DEFAULT_VPN).openNow();
-            others.forEach(VpnLife::tryOpen);
-            broker.watchVpns();
+            broker.supervisor(Broker.DEFAULT_VPN).openNow();
+            otherVpns.forEach(VpnSupervisor::tryOpen);
+            broker.startMonitoring();
             done = true;
             return broker;
         } finally {
@@ -186,18 +186,18 @@ public final class EngineBroker implements BrokerSpi {
     }
 
     /** Starts a broker in the background. Calls fail with {@code VPN_STARTING} until it is up and the container has started the singletons. */
-    public static EngineBroker openSoon(
+    public static EngineBroker openInBackground(
             Supplier<? extends VpnCatalog> connector,
             EngineThreads threads,
             EngineSettings settings,
             InstantSource clock) {
         EngineBroker broker = new EngineBroker(connector, threads, settings, clock);
-        broker.connectSoon(0);
+        broker.scheduleConnect(0);
         return broker;
     }
 
     /** Starts a node of a cluster in the background. Its clients must use {@link #forClients}. */
-    public static EngineBroker openSoon(
+    public static EngineBroker openInBackground(
             Supplier<? extends VpnCatalog> connector,
             EngineThreads threads,
             EngineSettings settings,
@@ -210,7 +210,7 @@ public final class EngineBroker implements BrokerSpi {
         broker.shared(Peers.class, routes::peers);
         broker.routes = routes;
         broker.forClients = new RoutedBroker(routes, broker.features);
-        broker.connectSoon(0);
+        broker.scheduleConnect(0);
         return broker;
     }
 
@@ -222,8 +222,8 @@ public final class EngineBroker implements BrokerSpi {
     /** Lets the import of definitions find and create VPNs. */
     private final class KnownVpns implements EngineDefinitions.Vpns {
         @Override
-        public @Nullable VpnLife find(String name) {
-            connected();
+        public @Nullable VpnSupervisor find(String name) {
+            requireCatalog();
             return vpns.find(name);
         }
 
@@ -249,32 +249,32 @@ public final class EngineBroker implements BrokerSpi {
         BootDefinitions boot = new BootDefinitions(
                 file, onConflict, definitions, new BootReadiness(new KnownVpns(), routes)::of, this::reportHealth);
         definitionsFile = boot;
-        long millis = parts.settings().dutyInterval().toMillis();
-        bootDefinitions = parts.threads()
-                .duties()
+        long millis = context.settings().backgroundTaskInterval().toMillis();
+        bootDefinitionsTask = context.threads()
+                .background()
                 .scheduleWithFixedDelay(
-                        new SteadyDuty("definitions at boot", boot::run), 0, millis, TimeUnit.MILLISECONDS);
+                        new FaultTolerantTask("definitions at boot", boot::run), 0, millis, TimeUnit.MILLISECONDS);
     }
 
     /** Returns a connector that opens the database through the server's datasource. */
-    public static Supplier<Database> over(DataSource dataSource, DatabaseOptions options) {
-        return () -> Database.over(dataSource, options);
+    public static Supplier<Database> databaseConnector(DataSource dataSource, DatabaseOptions options) {
+        return () -> Database.fromDataSource(dataSource, options);
     }
 
     /**
      * Starts the periodic tasks that detect VPNs created, deleted or released by other brokers, and check InnoDB's
      * history list.
      */
-    private void watchVpns() {
-        SteadyDuty watch = new SteadyDuty("VPN discovery", () -> vpns.look(STOP_LIMIT));
-        long millis = parts.settings().dutyInterval().toMillis();
+    private void startMonitoring() {
+        FaultTolerantTask task = new FaultTolerantTask("VPN discovery", () -> vpns.discover(STOP_TIMEOUT));
+        long millis = context.settings().backgroundTaskInterval().toMillis();
         try {
             vpns.watchOwners();
-            vpnWatch = parts.threads().duties().scheduleWithFixedDelay(watch, 0, millis, TimeUnit.MILLISECONDS);
-            historyWatch = parts.threads()
-                    .duties()
+            vpnDiscoveryTask = context.threads().background().scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
+            historyCheckTask = context.threads()
+                    .background()
                     .scheduleWithFixedDelay(
-                            new SteadyDuty("InnoDB history check", history), 0, HISTORY_SECONDS, TimeUnit.SECONDS);
+                            new FaultTolerantTask("InnoDB history check", historyMonitor), 0, HISTORY_CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "VPN discovery was skipped: the server is stopping", e);
         }
@@ -284,45 +284,45 @@ public final class EngineBroker implements BrokerSpi {
      * Returns why the database cannot be used. The text is empty if it can, or if the first connection attempt has not
      * finished.
      */
-    private String databaseTrouble() {
+    private String databaseFault() {
         if (database != null) {
             return vpns.databaseFault();
         }
         String detail = databaseDetail;
-        return detail.equals(NOT_TRIED) ? "" : detail;
+        return detail.equals(NOT_CONNECTED_YET) ? "" : detail;
     }
 
     /** Connects to the database and registers its VPNs. Returns those that were not registered before. */
-    private List<VpnLife> connect() {
-        VpnCatalog connected = connector.get();
-        connected.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
-        List<VpnLife> entered = List.of();
-        boolean known = false;
+    private List<VpnSupervisor> connect() {
+        VpnCatalog catalog = connector.get();
+        catalog.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        List<VpnSupervisor> added = List.of();
+        boolean listed = false;
         try {
-            entered = vpns.enterAll(connected.vpnNames());
-            known = true;
+            added = vpns.registerAll(catalog.vpnNames());
+            listed = true;
         } finally {
-            if (!known) {
-                connected.close();
+            if (!listed) {
+                catalog.close();
             }
         }
-        database = connected;
+        database = catalog;
         databaseDetail = "connected";
         if (closed.get()) {
-            connected.close();
+            catalog.close();
         }
-        return entered;
+        return added;
     }
 
-    private void connectSoon(long delayMillis) {
-        later(this::tryConnect, delayMillis);
+    private void scheduleConnect(long delayMillis) {
+        schedule(this::tryConnect, delayMillis);
     }
 
-    private void later(Runnable step, long delayMillis) {
+    private void schedule(Runnable step, long delayMillis) {
         try {
-            parts.threads()
-                    .duties()
-                    .schedule(() -> parts.failures().require("The start-up", step), delayMillis, TimeUnit.MILLISECONDS);
+            context.threads()
+                    .background()
+                    .schedule(() -> context.failures().require("The start-up", step), delayMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "not connecting: the server is stopping", e);
         }
@@ -332,57 +332,57 @@ public final class EngineBroker implements BrokerSpi {
         if (closed.get()) {
             return;
         }
-        List<VpnLife> others;
+        List<VpnSupervisor> otherVpns;
         try {
-            others = connect();
+            otherVpns = connect();
         } catch (RuntimeException e) {
             String cause = String.valueOf(e.getMessage());
             if (!cause.equals(databaseDetail)) {
                 databaseDetail = cause;
                 LOG.log(System.Logger.Level.ERROR, "the database is unavailable, retrying: " + cause, e);
             }
-            connectSoon(RETRY_MILLIS);
+            scheduleConnect(RETRY_MILLIS);
             return;
         }
         if (routes != null) {
             vpns.warmUp(); // before the node joins, and can be chosen as an owner
         }
-        joinAndOpen(others);
+        joinAndOpen(otherVpns);
     }
 
-    private void joinAndOpen(List<VpnLife> others) {
+    private void joinAndOpen(List<VpnSupervisor> otherVpns) {
         ClusterRoutes cluster = routes;
-        if (cluster != null && !cluster.tryJoin(connected()::identity)) {
-            later(() -> joinAndOpen(others), RETRY_MILLIS);
+        if (cluster != null && !cluster.tryJoin(requireCatalog()::identity)) {
+            schedule(() -> joinAndOpen(otherVpns), RETRY_MILLIS);
             return;
         }
         // The default VPN decides whether this broker serves the others.
-        life(Broker.DEFAULT_VPN).tryOpen();
-        others.forEach(life -> life.openSoon(0));
-        watchVpns();
+        supervisor(Broker.DEFAULT_VPN).tryOpen();
+        otherVpns.forEach(supervisor -> supervisor.scheduleOpen(0));
+        startMonitoring();
         if (vpns.isStandby()) {
             vpns.warmUp();
         }
     }
 
-    VpnCatalog connected() {
-        VpnCatalog connected = database;
-        if (connected == null) {
+    VpnCatalog requireCatalog() {
+        VpnCatalog catalog = database;
+        if (catalog == null) {
             throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, databaseDetail);
         }
-        return connected;
+        return catalog;
     }
 
-    VpnLife life(String name) {
-        VpnLife life = vpns.find(name);
-        if (life != null) {
-            return life;
+    VpnSupervisor supervisor(String name) {
+        VpnSupervisor supervisor = vpns.find(name);
+        if (supervisor != null) {
+            return supervisor;
         }
         if (database == null) {
             throw new BrokerException(
                     ErrorCode.VPN_STARTING, "the list of VPNs is not available yet: the database is " + databaseDetail);
         }
-        throw VpnLife.missing(name);
+        throw VpnSupervisor.notFound(name);
     }
 
     @Override
@@ -425,9 +425,9 @@ public final class EngineBroker implements BrokerSpi {
     @Override
     public void requireStarted(String vpnName) {
         requireDefinitions();
-        VpnLife life = life(vpnName);
-        life.tenure();
-        if (!life.isReady()) {
+        VpnSupervisor supervisor = supervisor(vpnName);
+        supervisor.epoch();
+        if (!supervisor.isReady()) {
             throw new BrokerException(ErrorCode.VPN_STARTING, "VPN '" + vpnName + "' is still being opened");
         }
     }
@@ -449,35 +449,35 @@ public final class EngineBroker implements BrokerSpi {
 
     @Override
     public AdministrationSpi administration(String vpnName) {
-        return administration(life(vpnName));
+        return administration(supervisor(vpnName));
     }
 
-    private EngineAdministration administration(VpnLife life) {
-        return new EngineAdministration(life, this::stored, features);
+    private EngineAdministration administration(VpnSupervisor supervisor) {
+        return new EngineAdministration(supervisor, this::storedVpn, features);
     }
 
     /** Reads a VPN from the database, whichever broker owns it. */
-    private VpnView stored(String name) {
-        return connected().vpn(name).map(VpnConfig::of).map(VpnConfig::view).orElseThrow(() -> VpnLife.missing(name));
+    private VpnView storedVpn(String name) {
+        return requireCatalog().vpn(name).map(VpnConfig::of).map(VpnConfig::view).orElseThrow(() -> VpnSupervisor.notFound(name));
     }
 
     @Override
     public VpnView createVpn(VpnName name, VpnSettings settings) {
         vpns.create(name, settings);
-        vpns.enterAll(List.of(name.text())).forEach(VpnLife::tryOpen);
+        vpns.registerAll(List.of(name.text())).forEach(VpnSupervisor::tryOpen);
         // VPN discovery may have registered it first, and may still be opening it.
-        life(name.text()).awaitTried(OPEN_LIMIT);
-        return stored(name.text());
+        supervisor(name.text()).awaitFirstAttempt(OPEN_TIMEOUT);
+        return storedVpn(name.text());
     }
 
     @Override
     public void deleteVpn(String name, long expectedVersion) {
-        VpnLife life = life(name);
-        VpnDeletion.run(life, expectedVersion);
-        vpns.forget(life, STOP_LIMIT);
+        VpnSupervisor supervisor = supervisor(name);
+        VpnDeletion.run(supervisor, expectedVersion);
+        vpns.remove(supervisor, STOP_TIMEOUT);
         shared(VpnEndListeners.class, VpnEndListeners::new).vpnDeleted(name);
         try {
-            connected().clearRemains(name);
+            requireCatalog().cleanUpDeletedVpn(name);
         } catch (FencedException | StoreUnavailableException | BrokerException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -492,12 +492,12 @@ public final class EngineBroker implements BrokerSpi {
 
     @Override
     public ClusterSpi cluster() {
-        return new SingleNode(parts.settings().node(), this::serves, shared(PushBoard.class, PushBoard::new));
+        return new SingleNode(context.settings().node(), this::serves, shared(PushCountersRegistry.class, PushCountersRegistry::new));
     }
 
     private boolean serves(String vpnName) {
-        VpnLife life = vpns.find(vpnName);
-        return life != null && life.tenureOrNull() != null;
+        VpnSupervisor supervisor = vpns.find(vpnName);
+        return supervisor != null && supervisor.epochOrNull() != null;
     }
 
     @Override
@@ -507,31 +507,31 @@ public final class EngineBroker implements BrokerSpi {
         String fault = unavailable.isEmpty() ? vpns.unsafeSettings() : unavailable;
         checks.add(new HealthCheck(
                 "database", database != null && fault.isEmpty(), fault.isEmpty() ? databaseDetail : fault));
-        for (VpnLife life : vpns.lives()) {
-            HealthCheck check = life.health(AlarmWatch.STALLED);
+        for (VpnSupervisor supervisor : vpns.supervisors()) {
+            HealthCheck check = supervisor.health(VpnAlarmMonitor.STALL_THRESHOLD);
             // A standby is about to give up any VPN that it still serves, so its failures concern the whole server.
             checks.add(vpns.isStandby() ? new HealthCheck(check.name(), check.up(), check.detail()) : check);
         }
-        parts.failures().check().ifPresent(checks::add);
-        checks.addAll(reported.values());
+        context.failures().check().ifPresent(checks::add);
+        checks.addAll(reportedChecks.values());
         return checks;
     }
 
     @Override
     public void reportHealth(HealthCheck check) {
-        reported.put(check.name(), check);
+        reportedChecks.put(check.name(), check);
     }
 
     @Override
-    public <T> T shared(Class<T> type, Supplier<T> maker) {
+    public <T> T shared(Class<T> type, Supplier<T> factory) {
         synchronized (shared) {
-            Object there = shared.get(type);
-            if (there == null) {
+            Object instance = shared.get(type);
+            if (instance == null) {
                 // Not computeIfAbsent, because the factory may request other shared instances.
-                there = maker.get();
-                shared.put(type, there);
+                instance = factory.get();
+                shared.put(type, instance);
             }
-            return type.cast(there);
+            return type.cast(instance);
         }
     }
 
@@ -540,9 +540,9 @@ public final class EngineBroker implements BrokerSpi {
         metrics.write(out);
     }
 
-    private static void cancel(@Nullable ScheduledFuture<?> watch) {
-        if (watch != null) {
-            watch.cancel(false);
+    private static void cancel(@Nullable ScheduledFuture<?> task) {
+        if (task != null) {
+            task.cancel(false);
         }
     }
 
@@ -551,17 +551,17 @@ public final class EngineBroker implements BrokerSpi {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        cancel(vpnWatch);
-        cancel(historyWatch);
-        cancel(bootDefinitions);
+        cancel(vpnDiscoveryTask);
+        cancel(historyCheckTask);
+        cancel(bootDefinitionsTask);
         Optional<ClusterRoutes> cluster = Optional.ofNullable(routes);
         cluster.ifPresent(ClusterRoutes::beginStop);
-        vpns.close(drain, () -> cluster.ifPresent(node -> node.closeLinks(STOP_LIMIT)), STOP_LIMIT);
+        vpns.close(drain, () -> cluster.ifPresent(node -> node.closeLinks(STOP_TIMEOUT)), STOP_TIMEOUT);
         cluster.ifPresent(ClusterRoutes::leave);
         shared(VpnEndListeners.class, VpnEndListeners::new).brokerStopped();
-        VpnCatalog connected = database;
-        if (connected != null) {
-            connected.close();
+        VpnCatalog catalog = database;
+        if (catalog != null) {
+            catalog.close();
         }
         LOG.log(System.Logger.Level.INFO, "broker closed");
     }

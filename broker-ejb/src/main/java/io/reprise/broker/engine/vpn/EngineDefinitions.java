@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * when it applies them. It applies either exactly the original plan or nothing [LOG.md L6, ADR 0018]. Stateless.
  */
 final class EngineDefinitions implements BrokerDefinitions {
-    private static final List<PlannedAction> WRITTEN =
+    private static final List<PlannedAction> MODIFYING_ACTIONS =
             List.of(PlannedAction.CREATE, PlannedAction.CHANGE, PlannedAction.DELETE);
 
     private final Vpns vpns;
@@ -43,7 +43,7 @@ final class EngineDefinitions implements BrokerDefinitions {
     interface Vpns {
         /** Returns null if no VPN has that name. */
         @Nullable
-        VpnLife find(String name);
+        VpnSupervisor find(String name);
 
         /** Creates a VPN, and returns when it is served. */
         void create(VpnName name, VpnSettings settings);
@@ -57,9 +57,9 @@ final class EngineDefinitions implements BrokerDefinitions {
     /**
      * @param isNew whether the VPN must be created
      */
-    private record Planned(VpnDefinition vpn, boolean isNew, VpnImportPlan plan) {
+    private record PlannedVpnImport(VpnDefinition vpn, boolean isNew, VpnImportPlan plan) {
         boolean changesAnything() {
-            return plan.changes().stream().anyMatch(change -> WRITTEN.contains(change.action()));
+            return plan.changes().stream().anyMatch(change -> MODIFYING_ACTIONS.contains(change.action()));
         }
     }
 
@@ -75,13 +75,13 @@ final class EngineDefinitions implements BrokerDefinitions {
     public ImportPlan importDocument(DefinitionsDocument document, ImportOptions options) {
         List<DefinitionProblem> problems = new ArrayList<>(document.problems());
         // The unreadable parts of the document are unknown, so nothing may be deleted for being absent from it.
-        ImportOptions planning = problems.isEmpty()
+        ImportOptions planOptions = problems.isEmpty()
                 ? options
                 : new ImportOptions(options.dryRun(), false, false, options.onConflict(), options.expected());
-        List<Planned> planned = new ArrayList<>();
+        List<PlannedVpnImport> planned = new ArrayList<>();
         for (VpnDefinition vpn : document.readable().vpns()) {
-            problems.addAll(VpnImport.problemsOf(vpn));
-            planned.add(plan(vpn, planning, problems));
+            problems.addAll(VpnImport.validate(vpn));
+            planned.add(plan(vpn, planOptions, problems));
         }
         planned.forEach(each -> problems.addAll(each.plan().problems()));
         boolean applied = problems.isEmpty() && !options.dryRun();
@@ -98,27 +98,27 @@ final class EngineDefinitions implements BrokerDefinitions {
         return new DefinitionProblem(refusal.code(), "VPN '" + vpn.name() + "': " + refusal.getMessage());
     }
 
-    private Planned plan(VpnDefinition vpn, ImportOptions options, List<DefinitionProblem> problems) {
+    private PlannedVpnImport plan(VpnDefinition vpn, ImportOptions options, List<DefinitionProblem> problems) {
         boolean isNew = vpns.find(vpn.name()) == null;
         requireExpected(vpn, isNew, options, problems);
         if (!isNew) {
-            return new Planned(vpn, false, vpns.atOwner(vpn.name()).plan(vpn, options));
+            return new PlannedVpnImport(vpn, false, vpns.atOwner(vpn.name()).plan(vpn, options));
         }
         try {
             VpnName.of(vpn.name());
-        } catch (BrokerException noName) {
-            problems.add(problem(vpn, noName));
+        } catch (BrokerException invalidName) {
+            problems.add(problem(vpn, invalidName));
         }
         VpnImportPlan plan = VpnImport.plan(ConfigurationDraft.ofNewVpn(vpn.name(), clock), vpn, options);
-        return new Planned(vpn, true, new VpnImportPlan(ofNewVpn(plan.changes()), plan.problems()));
+        return new PlannedVpnImport(vpn, true, new VpnImportPlan(markVpnAsCreated(plan.changes()), plan.problems()));
     }
 
     private static void requireExpected(
             VpnDefinition vpn, boolean isNew, ImportOptions options, List<DefinitionProblem> problems) {
         options.expected().ifPresent(expected -> {
-            boolean wasThere =
+            boolean existed =
                     expected.vpns().stream().anyMatch(each -> each.name().equals(vpn.name()));
-            if (wasThere == isNew) {
+            if (existed == isNew) {
                 problems.add(new DefinitionProblem(
                         ErrorCode.VERSION_CONFLICT,
                         "VPN '" + vpn.name() + "' was " + (isNew ? "deleted" : "created")
@@ -128,9 +128,9 @@ final class EngineDefinitions implements BrokerDefinitions {
     }
 
     /** Reports the VPN's own change as a creation, because a new VPN is created with the document's settings. */
-    private static List<PlannedChange> ofNewVpn(List<PlannedChange> changes) {
+    private static List<PlannedChange> markVpnAsCreated(List<PlannedChange> changes) {
         return changes.stream()
-                .map(change -> isVpn(change) ? with(change, PlannedAction.CREATE, 0) : change)
+                .map(change -> isVpn(change) ? withAction(change, PlannedAction.CREATE, 0) : change)
                 .toList();
     }
 
@@ -138,7 +138,7 @@ final class EngineDefinitions implements BrokerDefinitions {
         return change.collection().equals(DefinitionNames.VPNS);
     }
 
-    static PlannedChange with(PlannedChange change, PlannedAction action, long messages) {
+    static PlannedChange withAction(PlannedChange change, PlannedAction action, long messages) {
         return new PlannedChange(
                 change.vpn(),
                 change.collection(),
@@ -149,28 +149,28 @@ final class EngineDefinitions implements BrokerDefinitions {
                 messages);
     }
 
-    private void apply(List<Planned> planned, ImportOptions options) {
-        List<String> done = new ArrayList<>();
-        for (Planned each : planned) {
+    private void apply(List<PlannedVpnImport> planned, ImportOptions options) {
+        List<String> changedVpns = new ArrayList<>();
+        for (PlannedVpnImport each : planned) {
             try {
                 if (each.isNew()) {
                     vpns.create(VpnName.of(each.vpn().name()), each.vpn().settings());
-                    done.add(each.vpn().name() + " (made)");
+                    changedVpns.add(each.vpn().name() + " (made)");
                 }
                 if (each.changesAnything()) {
                     vpns.atOwner(each.vpn().name()).apply(each.vpn(), options, each.plan(), each.isNew());
-                    done.add(each.vpn().name());
+                    changedVpns.add(each.vpn().name());
                 }
             } catch (BrokerException refusal) {
-                throw done.isEmpty() ? refusal : inBetween(refusal, done);
+                throw changedVpns.isEmpty() ? refusal : partialImportError(refusal, changedVpns);
             }
         }
     }
 
-    private static BrokerException inBetween(BrokerException refusal, List<String> done) {
+    private static BrokerException partialImportError(BrokerException refusal, List<String> changedVpns) {
         return new BrokerException(
                 refusal.code(),
-                refusal.getMessage() + " | already changed: VPNs " + String.join(", ", done)
+                refusal.getMessage() + " | already changed: VPNs " + String.join(", ", changedVpns)
                         + "; repeat the import to apply the rest",
                 refusal);
     }

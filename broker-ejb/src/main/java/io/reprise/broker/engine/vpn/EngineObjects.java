@@ -17,18 +17,18 @@ import java.util.function.Function;
  * thread-safe.
  */
 final class EngineObjects implements VpnObjects {
-    private final VpnLife life;
+    private final VpnSupervisor supervisor;
 
-    EngineObjects(VpnLife life) {
-        this.life = life;
+    EngineObjects(VpnSupervisor supervisor) {
+        this.supervisor = supervisor;
     }
 
     private ObjectDirectory directory() {
-        return life.tenure().core().directory().objects();
+        return supervisor.epoch().core().directory().objects();
     }
 
-    private ObjectView committed(Function<ObjectSteps, ObjectView> step) {
-        return ConfigurationDraft.committed(life.tenure().core(), draft -> step.apply(new ObjectSteps(draft)));
+    private ObjectView commit(Function<ObjectSteps, ObjectView> step) {
+        return ConfigurationDraft.commitAndGet(supervisor.epoch().core(), draft -> step.apply(new ObjectSteps(draft)));
     }
 
     @Override
@@ -43,22 +43,22 @@ final class EngineObjects implements VpnObjects {
 
     @Override
     public int count(ObjectKind kind, String parent) {
-        return directory().of(kind, parent).size();
+        return directory().list(kind, parent).size();
     }
 
     @Override
     public ObjectView create(ObjectName name, AttributeValues values) {
         name.kind().checkName(name.name());
-        return committed(steps -> steps.create(name, values));
+        return commit(steps -> steps.create(name, values));
     }
 
     @Override
     public ObjectView change(ObjectName name, AttributeValues values, long expectedVersion) {
-        return committed(steps -> steps.change(name, values, expectedVersion));
+        return commit(steps -> steps.change(name, values, expectedVersion));
     }
 
     @Override
     public void delete(ObjectName name, long expectedVersion) {
-        ConfigurationDraft.commit(life.tenure().core(), draft -> new ObjectSteps(draft).delete(name, expectedVersion));
+        ConfigurationDraft.commit(supervisor.epoch().core(), draft -> new ObjectSteps(draft).delete(name, expectedVersion));
     }
 }

@@ -23,31 +23,31 @@ import java.util.concurrent.TimeUnit;
  */
 public record EngineThreads(
         ThreadFactory committers,
-        ScheduledExecutorService duties,
+        ScheduledExecutorService background,
         Executor wakeUps,
         DispatchTimer timer,
         OwnershipTimer ownership,
         ScheduledExecutorService alarms) {
     /** Repeats the ownership check of one VPN. */
     public interface OwnershipTimer {
-        Repetition start(long intervalMillis, Runnable check);
+        RepeatingTask start(long intervalMillis, Runnable check);
     }
 
     /** Stops a repeated task when it is closed. */
-    public interface Repetition extends AutoCloseable {
+    public interface RepeatingTask extends AutoCloseable {
         @Override
         void close();
     }
 
     /** Runs all periodic tasks on one pool. */
     public EngineThreads(
-            ThreadFactory committers, ScheduledExecutorService duties, Executor wakeUps, DispatchTimer timer) {
-        this(committers, duties, wakeUps, timer, (millis, check) -> repeat(duties, millis, check), duties);
+            ThreadFactory committers, ScheduledExecutorService background, Executor wakeUps, DispatchTimer timer) {
+        this(committers, background, wakeUps, timer, (millis, check) -> repeat(background, millis, check), background);
     }
 
     /** Runs the timer on the background pool. */
-    public EngineThreads(ThreadFactory committers, ScheduledExecutorService duties, Executor wakeUps) {
-        this(committers, duties, wakeUps, (delayMillis, task) -> after(duties, delayMillis, task));
+    public EngineThreads(ThreadFactory committers, ScheduledExecutorService background, Executor wakeUps) {
+        this(committers, background, wakeUps, (delayMillis, task) -> scheduleOrDrop(background, delayMillis, task));
     }
 
     /** Starts a separate pool for each purpose. */
@@ -57,26 +57,26 @@ public record EngineThreads(
                 pools.factory(),
                 pools.start("background", ThreadPools.WORKERS),
                 wakeUps,
-                (delayMillis, task) -> after(wakeUps, delayMillis, task),
+                (delayMillis, task) -> scheduleOrDrop(wakeUps, delayMillis, task),
                 (millis, check) -> repeatOnNewThread(pools.factory(), millis, check),
                 pools.start("alarms", 1));
     }
 
-    private static Repetition repeat(ScheduledExecutorService executor, long millis, Runnable task) {
+    private static RepeatingTask repeat(ScheduledExecutorService executor, long millis, Runnable task) {
         ScheduledFuture<?> scheduled = executor.scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
         return () -> scheduled.cancel(false);
     }
 
-    private static Repetition repeatOnNewThread(ThreadFactory factory, long millis, Runnable task) {
-        ThreadPools own = new ThreadPools(factory);
-        own.start("ownership", 1).scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
-        return own::close;
+    private static RepeatingTask repeatOnNewThread(ThreadFactory factory, long millis, Runnable task) {
+        ThreadPools pools = new ThreadPools(factory);
+        pools.start("ownership", 1).scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
+        return pools::close;
     }
 
     /** Drops the task if the server is stopping, because it is then no longer needed. */
-    private static void after(ScheduledExecutorService duties, long delayMillis, Runnable task) {
+    private static void scheduleOrDrop(ScheduledExecutorService background, long delayMillis, Runnable task) {
         try {
-            duties.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
+            background.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             SafeLogger.of(EngineThreads.class)
                     .log(System.Logger.Level.DEBUG, "timer refused: the server is stopping", e);

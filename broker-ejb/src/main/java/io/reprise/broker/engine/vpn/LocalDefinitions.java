@@ -18,33 +18,33 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Exports and imports the definitions of a VPN that this server owns. */
-record LocalDefinitions(VpnLife life) implements VpnDefinitions {
-    static VpnDefinitions of(String name, @Nullable VpnLife life) {
-        if (life == null) {
-            throw VpnLife.missing(name);
+record LocalDefinitions(VpnSupervisor supervisor) implements VpnDefinitions {
+    static VpnDefinitions of(String name, @Nullable VpnSupervisor supervisor) {
+        if (supervisor == null) {
+            throw VpnSupervisor.notFound(name);
         }
-        return new LocalDefinitions(life);
+        return new LocalDefinitions(supervisor);
     }
 
     @Override
     public VpnDefinition export() {
-        DamagedVpn damaged = life.damaged();
+        DamagedVpn damaged = supervisor.damaged();
         if (damaged != null) {
-            return VpnExport.of(life.vpn(), damaged.configuration());
+            return VpnExport.of(supervisor.vpn(), damaged.configuration());
         }
-        VpnCore core = life.tenure().core();
-        return core.atBoundary(state -> VpnExport.of(life.vpn(), core.directory()));
+        VpnCore core = supervisor.epoch().core();
+        return core.callOnCommitter(state -> VpnExport.of(supervisor.vpn(), core.directory()));
     }
 
     @Override
     public VpnImportPlan plan(VpnDefinition wanted, ImportOptions options) {
-        VpnCore core = life.tenure().core();
-        return core.atBoundary(state -> VpnImport.plan(ConfigurationDraft.of(core, state), wanted, options));
+        VpnCore core = supervisor.epoch().core();
+        return core.callOnCommitter(state -> VpnImport.plan(ConfigurationDraft.of(core, state), wanted, options));
     }
 
     @Override
     public void apply(VpnDefinition wanted, ImportOptions options, VpnImportPlan plan, boolean isNew) {
-        VpnCore core = life.tenure().core();
+        VpnCore core = supervisor.epoch().core();
         core.configure(state -> {
                     ConfigurationDraft draft = ConfigurationDraft.of(core, state);
                     requireSame(plan, VpnImport.plan(draft, wanted, options), isNew);
@@ -63,14 +63,14 @@ record LocalDefinitions(VpnLife life) implements VpnDefinitions {
         }
         if (!comparable(planned, isNew).equals(comparable(now, isNew))) {
             throw new BrokerException(
-                    ErrorCode.VERSION_CONFLICT, "VPN '" + life.vpn() + "' was changed while the import was planned");
+                    ErrorCode.VERSION_CONFLICT, "VPN '" + supervisor.vpn() + "' was changed while the import was planned");
         }
     }
 
     private static List<PlannedChange> comparable(VpnImportPlan plan, boolean isNew) {
         return plan.changes().stream()
                 .filter(change -> !isNew || !EngineDefinitions.isVpn(change))
-                .map(change -> EngineDefinitions.with(change, change.action(), 0))
+                .map(change -> EngineDefinitions.withAction(change, change.action(), 0))
                 .toList();
     }
 }

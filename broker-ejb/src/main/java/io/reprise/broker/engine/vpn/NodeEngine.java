@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.cluster.ClusterEngine;
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 import io.reprise.broker.engine.feature.FeatureHost;
@@ -17,36 +17,36 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the cluster its view of this node's engine. */
-record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) implements ClusterEngine {
-    private record Running(VpnLife life, Tenure tenure) implements OwnedEpoch {
+record NodeEngine(EngineBroker local, VpnRegistry vpns, FeatureHost features) implements ClusterEngine {
+    private record Running(VpnSupervisor supervisor, OwnedVpn ownedVpn) implements OwnedEpoch {
         @Override
         public long epoch() {
-            return tenure.store().epoch();
+            return ownedVpn.store().epoch();
         }
 
         @Override
         public long openingCommitNo() {
-            return tenure.store().openingCommitNo();
+            return ownedVpn.store().openingCommitNo();
         }
 
         @Override
         public long lastCommitNo() {
-            return tenure.core().figures().lastCommitNo();
+            return ownedVpn.core().summary().lastCommitNo();
         }
 
         @Override
         public boolean hasPreparedBranches() {
-            return tenure.core().figures().preparedBranches() > 0;
+            return ownedVpn.core().summary().preparedBranches() > 0;
         }
 
         @Override
         public boolean isEnding() {
-            return tenure.core().intake().isClosed();
+            return ownedVpn.core().intake().isClosed();
         }
 
         @Override
         public boolean isDeparting() {
-            return isEnding() || life.isHandingOver(tenure);
+            return isEnding() || supervisor.isHandingOver(ownedVpn);
         }
 
         @Override
@@ -85,20 +85,20 @@ record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) imp
 
     @Override
     public VpnSpi connection(Caller caller) {
-        return new EngineVpn(features.scope(caller), ClientTally.NOBODY);
+        return new EngineVpn(features.scope(caller), ClientCounters.ANONYMOUS);
     }
 
     @Override
     public @Nullable OwnedEpoch owned(String vpnName) {
-        VpnLife life = vpns.find(vpnName);
-        if (life == null || !features.hasStarted()) {
+        VpnSupervisor supervisor = vpns.find(vpnName);
+        if (supervisor == null || !features.hasStarted()) {
             return null;
         }
-        Tenure tenure = life.tenureOrNull();
-        if (tenure != null) {
-            return life.isReady() ? new Running(life, tenure) : null;
+        OwnedVpn ownedVpn = supervisor.epochOrNull();
+        if (ownedVpn != null) {
+            return supervisor.isReady() ? new Running(supervisor, ownedVpn) : null;
         }
-        DamagedVpn damaged = life.damaged();
+        DamagedVpn damaged = supervisor.damaged();
         return damaged == null
                 ? null
                 : new Damaged(damaged, damaged.store().epoch(), damaged.store().openingCommitNo());
@@ -111,14 +111,14 @@ record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) imp
 
     @Override
     public @Nullable BooleanSupplier deletionOf(String vpnName) {
-        VpnLife life = vpns.find(vpnName);
-        return life == null ? null : life::isGone;
+        VpnSupervisor supervisor = vpns.find(vpnName);
+        return supervisor == null ? null : supervisor::isDeleted;
     }
 
     @Override
     public void discoverVpns() {
         try {
-            vpns.look(Duration.ofSeconds(1));
+            vpns.discover(Duration.ofSeconds(1));
         } catch (StoreUnavailableException e) {
             throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "Cannot list the VPNs: " + e.getMessage(), e);
         }
@@ -131,14 +131,14 @@ record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) imp
 
     @Override
     public Duration ownerSilence() {
-        return local.connected().owners().ownerSilence();
+        return local.requireCatalog().owners().ownerSilence();
     }
 
     @Override
     public void stepDownIfReplaced(String vpnName) {
-        VpnLife life = vpns.find(vpnName);
-        if (life != null) {
-            owners().owner(vpnName).ifPresent(life::stepDownFor);
+        VpnSupervisor supervisor = vpns.find(vpnName);
+        if (supervisor != null) {
+            owners().owner(vpnName).ifPresent(supervisor::stepDownFor);
         }
     }
 
@@ -152,6 +152,6 @@ record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) imp
 
     @Override
     public void handOver(String vpnName, String node) {
-        vpns.handOver(local.life(vpnName), node);
+        vpns.handOver(local.supervisor(vpnName), node);
     }
 }

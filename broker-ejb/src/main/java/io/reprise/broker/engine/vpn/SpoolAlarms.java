@@ -21,32 +21,32 @@ import java.util.stream.Collectors;
  * thread at a time.
  */
 final class SpoolAlarms {
-    private static final QuotaLine DEAD_MESSAGE_QUEUE = new QuotaLine(80, 75);
-    private static final QuotaLine SPOOL = new QuotaLine(90, 85);
+    private static final AlarmThreshold DEAD_MESSAGE_QUEUE = new AlarmThreshold(80, 75);
+    private static final AlarmThreshold SPOOL = new AlarmThreshold(90, 85);
 
     /** A full log is trimmed to 90 % every few entries, so its usage is often just below that. */
-    private static final QuotaLine REPLAY_LOG = new QuotaLine(89, 80);
+    private static final AlarmThreshold REPLAY_LOG = new AlarmThreshold(89, 80);
 
-    private final VpnLife life;
+    private final VpnSupervisor supervisor;
     private final Alarms alarms;
     private final InstantSource clock;
 
-    SpoolAlarms(VpnLife life, Alarms alarms, InstantSource clock) {
-        this.life = life;
+    SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock) {
+        this.supervisor = supervisor;
         this.alarms = alarms;
         this.clock = clock;
     }
 
     /** Updates the alarms of a VPN that this server serves. */
-    void look(VpnCore core) {
+    void check(VpnCore core) {
         Set<Long> deadMessageQueues = deadMessageQueues(core);
         Map<String, String> held = new TreeMap<>();
-        Map<String, String> struck = new TreeMap<>();
+        Map<String, String> consumersLost = new TreeMap<>();
         Map<String, String> stalled = new TreeMap<>();
         long nowMillis = core.clock().millis();
         Map<String, String> failing = new TreeMap<>();
         Map<String, String> filling = new TreeMap<>();
-        Map<String, String> deadFilling = new TreeMap<>();
+        Map<String, String> fillingDeadMessageQueues = new TreeMap<>();
         for (EndpointConfig endpoint : core.directory().all()) {
             EndpointDispatch dispatch = core.dispatch().endpoint(endpoint.id());
             if (dispatch == null) {
@@ -56,7 +56,7 @@ final class SpoolAlarms {
             if (count > 0) {
                 held.put(endpoint.label(), count + " messages are held");
             }
-            dispatch.oftenStruck().ifPresent(detail -> struck.put(endpoint.label(), detail));
+            dispatch.describeStrikeAlarm().ifPresent(detail -> consumersLost.put(endpoint.label(), detail));
             core.replays().stall(endpoint.id(), nowMillis).ifPresent(reason -> stalled.put(endpoint.label(), reason));
             dispatch.oldestOftenFailed()
                     .filter(msgId -> ConsumerPolicy.isUnlimited(dispatch))
@@ -65,19 +65,19 @@ final class SpoolAlarms {
                             "Message " + msgId + " has failed " + dispatch.attempts(msgId)
                                     + " times; set maxRedelivery to dead-letter it"));
             if (deadMessageQueues.contains(endpoint.id())) {
-                look(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, DEAD_MESSAGE_QUEUE, endpoint, dispatch, deadFilling);
+                check(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, DEAD_MESSAGE_QUEUE, endpoint, dispatch, fillingDeadMessageQueues);
             } else {
-                look(AlarmCode.ENDPOINT_FILLING, SPOOL, endpoint, dispatch, filling);
+                check(AlarmCode.ENDPOINT_FILLING, SPOOL, endpoint, dispatch, filling);
             }
         }
-        set(AlarmCode.MESSAGES_HELD, held);
-        set(AlarmCode.REDELIVERY_UNBOUNDED, failing);
-        set(AlarmCode.CONSUMERS_LOST, struck);
-        set(AlarmCode.REPLAY_STALLED, stalled);
-        set(AlarmCode.ENDPOINT_FILLING, filling);
-        set(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, deadFilling);
-        set(AlarmCode.VPN_SPOOL_FILLING, vpnSpool(core));
-        set(AlarmCode.REPLAY_LOG_FILLING, replayLog(core));
+        setAlarms(AlarmCode.MESSAGES_HELD, held);
+        setAlarms(AlarmCode.REDELIVERY_UNBOUNDED, failing);
+        setAlarms(AlarmCode.CONSUMERS_LOST, consumersLost);
+        setAlarms(AlarmCode.REPLAY_STALLED, stalled);
+        setAlarms(AlarmCode.ENDPOINT_FILLING, filling);
+        setAlarms(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, fillingDeadMessageQueues);
+        setAlarms(AlarmCode.VPN_SPOOL_FILLING, vpnSpoolDetails(core));
+        setAlarms(AlarmCode.REPLAY_LOG_FILLING, replayLogDetails(core));
     }
 
     private static Set<Long> deadMessageQueues(VpnCore core) {
@@ -93,49 +93,49 @@ final class SpoolAlarms {
                 .collect(Collectors.toSet());
     }
 
-    private void look(
+    private void check(
             AlarmCode code,
-            QuotaLine line,
+            AlarmThreshold threshold,
             EndpointConfig endpoint,
             EndpointDispatch dispatch,
             Map<String, String> details) {
-        long usedBytes = dispatch.durable().usedBytes();
+        long usedBytes = dispatch.storedSummary().usedBytes();
         if (usedBytes == 0) {
             return;
         }
         long quotaBytes = endpoint.settings().maxSpoolBytes();
-        if (line.mayBeOver(usedBytes, quotaBytes)
-                && line.isOver(usedBytes, quotaBytes, alarms.holds(code, life.vpn(), endpoint.label()))) {
-            details.put(endpoint.label(), QuotaLine.used(usedBytes, quotaBytes));
+        if (threshold.mayBeOver(usedBytes, quotaBytes)
+                && threshold.isOver(usedBytes, quotaBytes, alarms.isActive(code, supervisor.vpn(), endpoint.label()))) {
+            details.put(endpoint.label(), AlarmThreshold.describeUsage(usedBytes, quotaBytes));
         }
     }
 
-    private Map<String, String> vpnSpool(VpnCore core) {
+    private Map<String, String> vpnSpoolDetails(VpnCore core) {
         long quotaBytes = core.directory().vpn().settings().maxSpoolBytes();
-        long usedBytes = core.figures().spooledBytes() + core.figures().reservedBytes();
-        boolean before = alarms.holds(AlarmCode.VPN_SPOOL_FILLING, life.vpn(), "");
-        return SPOOL.isOver(usedBytes, quotaBytes, before)
-                ? Map.of("", QuotaLine.used(usedBytes, quotaBytes))
+        long usedBytes = core.summary().spooledBytes() + core.summary().reservedBytes();
+        boolean wasRaised = alarms.isActive(AlarmCode.VPN_SPOOL_FILLING, supervisor.vpn(), "");
+        return SPOOL.isOver(usedBytes, quotaBytes, wasRaised)
+                ? Map.of("", AlarmThreshold.describeUsage(usedBytes, quotaBytes))
                 : Map.of();
     }
 
     /** Trimming keeps the log at or just below 90 %, so it counts as full while it is being trimmed. */
-    private Map<String, String> replayLog(VpnCore core) {
+    private Map<String, String> replayLogDetails(VpnCore core) {
         ReplayLogConfig log = core.directory().replayLog();
         if (log == null) {
             return Map.of();
         }
         long quotaBytes = log.settings().maxSpoolBytes();
         long usedBytes =
-                core.figures().replayLog().usageBytes() + core.figures().reservedLogBytes();
-        boolean before = alarms.holds(AlarmCode.REPLAY_LOG_FILLING, life.vpn(), log.name());
-        boolean isTrimmed = life.counters().trimmed.recent(clock.millis()).events() > 0;
-        return REPLAY_LOG.isOver(usedBytes, quotaBytes, before || isTrimmed)
-                ? Map.of(log.name(), QuotaLine.used(usedBytes, quotaBytes))
+                core.summary().replayLog().usageBytes() + core.summary().reservedLogBytes();
+        boolean wasRaised = alarms.isActive(AlarmCode.REPLAY_LOG_FILLING, supervisor.vpn(), log.name());
+        boolean isTrimmed = supervisor.counters().trimmed.recent(clock.millis()).events() > 0;
+        return REPLAY_LOG.isOver(usedBytes, quotaBytes, wasRaised || isTrimmed)
+                ? Map.of(log.name(), AlarmThreshold.describeUsage(usedBytes, quotaBytes))
                 : Map.of();
     }
 
-    private void set(AlarmCode code, Map<String, String> details) {
-        alarms.set(code, life.vpn(), details, clock.instant());
+    private void setAlarms(AlarmCode code, Map<String, String> details) {
+        alarms.set(code, supervisor.vpn(), details, clock.instant());
     }
 }

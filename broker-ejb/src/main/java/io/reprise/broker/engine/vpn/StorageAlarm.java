@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.engine.state.StorageFigures;
+import io.reprise.broker.engine.state.StorageUsage;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ final class StorageAlarm {
      *
      * @param storage null if the VPN is not served
      */
-    String check(@Nullable StorageFigures storage, Instant now) {
+    String check(@Nullable StorageUsage storage, Instant now) {
         if (storage == null) {
             exceededSince = null;
             return "";

@@ -35,29 +35,29 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
  */
 final class TakeoverWarmUp {
     private static final System.Logger LOG = SafeLogger.of(TakeoverWarmUp.class);
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String NAME = "warm-up";
 
     private TakeoverWarmUp() {}
 
     /** Blocks. A failure only makes the first takeover slower, so it is logged and not thrown. */
-    static void run(VpnCatalog database, Tenure.EngineParts parts) {
+    static void run(VpnCatalog database, OwnedVpn.EngineContext context) {
         try {
-            database.rehearseTakeover().ifPresent(store -> serve(store, parts));
+            database.rehearseTakeover().ifPresent(store -> serve(store, context));
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "The warm-up failed, so the first takeover may be slow: " + e);
         }
     }
 
-    private static void serve(VpnStore store, Tenure.EngineParts parts) {
-        Map<String, VpnLife> vpns = new ConcurrentHashMap<>();
+    private static void serve(VpnStore store, OwnedVpn.EngineContext context) {
+        Map<String, VpnSupervisor> vpns = new ConcurrentHashMap<>();
         FeatureHost features = new FeatureHost(name -> Objects.requireNonNull(vpns.get(name)));
         EngineBroker.startFeatures(features);
-        VpnLife life = new VpnLife(
+        VpnSupervisor life = new VpnSupervisor(
                 store.vpn(),
                 () -> store,
-                new Tenure.EngineParts(
-                        withoutBackgroundTasks(parts.threads()), parts.settings(), parts.clock(), features),
+                new OwnedVpn.EngineContext(
+                        withoutBackgroundTasks(context.threads()), context.settings(), context.clock(), features),
                 new CommitCounters(),
                 CommitListener.NONE);
         vpns.put(store.vpn(), life);
@@ -65,7 +65,7 @@ final class TakeoverWarmUp {
             life.openNow();
             passMessages(features, Caller.management(store.vpn()));
         } finally {
-            life.stop(LIMIT);
+            life.stop(TIMEOUT);
         }
     }
 
@@ -94,7 +94,7 @@ final class TakeoverWarmUp {
         try (ConsumerFlow flow =
                         singletons.redelivery().bindFlow(caller, new BindRequest(EndpointKind.QUEUE, NAME, NAME));
                 ConsumerSession session = flow.openSession()) {
-            Delivery delivery = Objects.requireNonNull(new SynchronousReceiver(session).receive(LIMIT), "no delivery");
+            Delivery delivery = Objects.requireNonNull(new SynchronousReceiver(session).receive(TIMEOUT), "no delivery");
             BranchId branch = new BranchId(1, new byte[1], new byte[1]);
             vpn.prepare(branch, WorkUnit.acknowledging(delivery).publish(message))
                     .orThrow();

@@ -46,13 +46,13 @@ final class VpnCapacity {
     }
 
     /** Closes a VPN that was opened before the pool's size was known, if it turns out not to fit. */
-    synchronized void recheck(VpnLife life) {
-        Tenure tenure = life.tenureOrNull();
-        if (tenure == null || life.isGone()) {
+    synchronized void recheck(VpnSupervisor supervisor) {
+        OwnedVpn tenure = supervisor.epochOrNull();
+        if (tenure == null || supervisor.isDeleted()) {
             return;
         }
         try {
-            reserve(life.vpn());
+            reserve(supervisor.vpn());
         } catch (BrokerException full) {
             tenure.stepDown(String.valueOf(full.getMessage()));
         }

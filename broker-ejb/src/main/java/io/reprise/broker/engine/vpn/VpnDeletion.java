@@ -27,82 +27,82 @@ import java.util.List;
  * accepts nothing afterwards. Later operations are rejected, so no accepted message is lost.
  */
 final class VpnDeletion {
-    private static final int SHOWN = 5;
+    private static final int MAX_LISTED = 5;
 
-    private final VpnLife life;
+    private final VpnSupervisor supervisor;
     private final VpnCore core;
     private final EndpointDirectory directory;
 
-    private VpnDeletion(VpnLife life, VpnCore core) {
-        this.life = life;
+    private VpnDeletion(VpnSupervisor supervisor, VpnCore core) {
+        this.supervisor = supervisor;
         this.core = core;
         this.directory = core.directory();
     }
 
     /** @throws BrokerException as {@link BrokerSpi#deleteVpn} says; then nothing has changed */
-    static void run(VpnLife life, long expectedVersion) {
-        if (life.vpn().equals(Broker.DEFAULT_VPN)) {
-            throw new BrokerException(ErrorCode.NOT_ALLOWED, "VPN '" + life.vpn() + "' can't be deleted");
+    static void run(VpnSupervisor supervisor, long expectedVersion) {
+        if (supervisor.vpn().equals(Broker.DEFAULT_VPN)) {
+            throw new BrokerException(ErrorCode.NOT_ALLOWED, "VPN '" + supervisor.vpn() + "' can't be deleted");
         }
-        DamagedVpn damaged = life.damaged();
+        DamagedVpn damaged = supervisor.damaged();
         if (damaged != null) {
             damaged.delete(expectedVersion);
             return;
         }
-        VpnCore core = life.tenure().core();
-        VpnDeletion deletion = new VpnDeletion(life, core);
+        VpnCore core = supervisor.epoch().core();
+        VpnDeletion deletion = new VpnDeletion(supervisor, core);
         core.configure(state -> deletion.plan(state, expectedVersion)).await().orThrow();
     }
 
     private ConfigurationPlan plan(VpnState state, long expectedVersion) {
         VpnConfig vpn = directory.vpn();
         VpnSteps.requireVersion(vpn, expectedVersion);
-        refuseWhatIsLeft(state);
-        List<EndpointConfig> own = List.copyOf(directory.all());
+        requireEmpty(state);
+        List<EndpointConfig> endpoints = List.copyOf(directory.all());
         return new ConfigurationPlan(
-                own.stream()
+                endpoints.stream()
                         .<Effect>map(queue -> new EndpointDeleted(queue.id()))
                         .toList(),
                 writes -> {
-                    own.forEach(queue -> writes.delete(EndpointEntities.entity(life.vpn(), queue)));
+                    endpoints.forEach(queue -> writes.delete(EndpointEntities.toEntity(supervisor.vpn(), queue)));
                     writes.delete(vpn.row());
                 },
-                this::end);
+                this::onCommitted);
     }
 
-    private void refuseWhatIsLeft(VpnState state) {
-        List<String> left = new ArrayList<>();
+    private void requireEmpty(VpnState state) {
+        List<String> remaining = new ArrayList<>();
         for (EndpointConfig endpoint : directory.all()) {
             EndpointState messages = state.endpoint(endpoint.id());
             if (endpoint.kind() != EndpointKind.QUEUE || !endpoint.name().equals(DeadMessageQueues.DEFAULT)) {
-                left.add(endpoint.label());
+                remaining.add(endpoint.label());
             } else if (messages != null && messages.messages() > 0) {
-                left.add(messages.messages() + " messages on " + endpoint.label());
+                remaining.add(messages.messages() + " messages on " + endpoint.label());
             } else if (!endpoint.subscriptions().isEmpty()) {
-                left.add("subscriptions of " + endpoint.label());
+                remaining.add("subscriptions of " + endpoint.label());
             }
         }
         if (directory.replayLog() != null) {
-            left.add("its replay log");
+            remaining.add("its replay log");
         }
         if (!state.branches().isEmpty()) {
-            left.add(state.branches().size() + " prepared branches");
+            remaining.add(state.branches().size() + " prepared branches");
         }
         if (!state.heuristics().isEmpty()) {
-            left.add(state.heuristics().size() + " heuristic outcomes");
+            remaining.add(state.heuristics().size() + " heuristic outcomes");
         }
-        if (!left.isEmpty()) {
+        if (!remaining.isEmpty()) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
-                    "deletion of VPN '" + life.vpn() + "'",
-                    left.size() > SHOWN ? left.subList(0, SHOWN) + " and more" : left,
+                    "deletion of VPN '" + supervisor.vpn() + "'",
+                    remaining.size() > MAX_LISTED ? remaining.subList(0, MAX_LISTED) + " and more" : remaining,
                     "nothing but its empty dead message queue");
         }
     }
 
     /** Runs on the committer thread once the deletion is stored. */
-    private void end() {
-        life.gone();
-        core.close(new Rejected(ErrorCode.NOT_FOUND, "VPN '" + life.vpn() + "' was deleted"));
+    private void onCommitted() {
+        supervisor.markDeleted();
+        core.close(new Rejected(ErrorCode.NOT_FOUND, "VPN '" + supervisor.vpn() + "' was deleted"));
     }
 }

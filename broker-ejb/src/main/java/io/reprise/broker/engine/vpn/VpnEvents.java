@@ -27,7 +27,7 @@ import java.util.function.LongFunction;
  * reports the events, because logging may block.
  */
 final class VpnEvents implements CommitListener {
-    private static final long TRIM_PAUSE_MILLIS = 60_000;
+    private static final long TRIM_QUIET_PERIOD_MILLIS = 60_000;
 
     private final CommitListener metrics;
     private final Events events;
@@ -49,8 +49,8 @@ final class VpnEvents implements CommitListener {
     }
 
     @Override
-    public void answered(long nanos) {
-        metrics.answered(nanos);
+    public void publishConfirmed(long nanos) {
+        metrics.publishConfirmed(nanos);
     }
 
     @Override
@@ -60,14 +60,14 @@ final class VpnEvents implements CommitListener {
 
     @Override
     public void applied(EntryHead head, LongFunction<String> endpoints) {
-        Map<String, Integer> dead = new TreeMap<>();
+        Map<String, Integer> deadLettered = new TreeMap<>();
         for (MessageSlot slot : head.messages()) {
             Alias alias = slot.alias();
             if (alias != null && alias.dead()) {
-                dead.merge(alias.homeName(), 1, Integer::sum);
+                deadLettered.merge(alias.sourceName(), 1, Integer::sum);
             }
         }
-        dead.forEach((endpoint, count) -> tell(
+        deadLettered.forEach((endpoint, count) -> report(
                 EventCode.MESSAGE_DEAD_LETTERED, count, count + " of '" + endpoint + "' to its dead message queue"));
         int retried = head.effects().stream()
                 .mapToInt(effect -> effect instanceof Removed removed && removed.reason() == Removal.RETRIED
@@ -75,7 +75,7 @@ final class VpnEvents implements CommitListener {
                         : 0)
                 .sum();
         if (retried > 0) {
-            tell(EventCode.MESSAGE_RETRIED, retried, retried + " back to their source endpoints");
+            report(EventCode.MESSAGE_RETRIED, retried, retried + " back to their source endpoints");
         }
         head.effects().forEach(effect -> {
             if (effect instanceof Trimmed trimmed) {
@@ -84,13 +84,13 @@ final class VpnEvents implements CommitListener {
                 replayStarted(started, endpoints.apply(started.endpointId()));
             } else if (effect instanceof BranchResolved resolved) {
                 TransactionView branch = resolved.outcome();
-                tell(
+                report(
                         EventCode.BRANCH_RESOLVED,
                         1,
                         "branch " + branch.xid() + " of node '" + branch.node() + "' is "
                                 + branch.state().text());
             } else if (effect instanceof ReplaySkipped skipped) {
-                tell(
+                report(
                         EventCode.REPLAY_MESSAGES_SKIPPED,
                         skipped.messages(),
                         endpoints.apply(skipped.endpointId()) + ": messages " + skipped.firstMsgId() + " to "
@@ -103,7 +103,7 @@ final class VpnEvents implements CommitListener {
 
     private void replayStarted(ReplayStarted started, String endpoint) {
         String id = started.replayId().isEmpty() ? "" : ", replayId '" + started.replayId() + "'";
-        tell(
+        report(
                 EventCode.REPLAY_STARTED,
                 1,
                 endpoint + ": matching messages from " + (started.fromMsgId() + 1) + " to " + started.throughMsgId()
@@ -112,9 +112,9 @@ final class VpnEvents implements CommitListener {
 
     private void replayEnded(ReplayEnded ended, String endpoint) {
         if (ended.failure() == ReplayFailure.NONE) {
-            tell(EventCode.REPLAY_COMPLETED, 1, endpoint);
+            report(EventCode.REPLAY_COMPLETED, 1, endpoint);
         } else {
-            tell(
+            report(
                     EventCode.REPLAY_FAILED,
                     1,
                     endpoint + ": " + ended.failure().reason() + ". "
@@ -124,10 +124,10 @@ final class VpnEvents implements CommitListener {
 
     /** Reports only the first trim after a quiet period, because a full log is trimmed every few entries. */
     private void logTrimmed(Trimmed trimmed, long timeMillis) {
-        boolean afterAPause = timeMillis - lastTrimMillis >= TRIM_PAUSE_MILLIS;
+        boolean afterQuietPeriod = timeMillis - lastTrimMillis >= TRIM_QUIET_PERIOD_MILLIS;
         lastTrimMillis = timeMillis;
-        if (afterAPause) {
-            tell(
+        if (afterQuietPeriod) {
+            report(
                     EventCode.REPLAY_LOG_TRIMMED,
                     1,
                     "the replay log begins after message " + trimmed.throughMsgId() + "; " + trimmed.trimmedCount()
@@ -136,8 +136,8 @@ final class VpnEvents implements CommitListener {
     }
 
     @Override
-    public void limitWasLowered(String endpoint, long msgId, int deliveries, int limit) {
-        tell(
+    public void deliveryLimitLowered(String endpoint, long msgId, int deliveries, int limit) {
+        report(
                 EventCode.REDELIVERY_LIMIT_LOWERED,
                 1,
                 "message " + msgId + " on " + endpoint + " was delivered " + deliveries + " times; allowed: " + limit);
@@ -145,12 +145,12 @@ final class VpnEvents implements CommitListener {
 
     @Override
     public void logOverQuota(long messages) {
-        tell(EventCode.REPLAY_LOG_OVER_QUOTA, messages, messages + " refused: the replay log has no room for them");
+        report(EventCode.REPLAY_LOG_OVER_QUOTA, messages, messages + " refused: the replay log has no room for them");
     }
 
-    private void tell(EventCode code, long times, String what) {
+    private void report(EventCode code, long count, String detail) {
         try {
-            background.execute(() -> events.happened(code, vpn, times, what));
+            background.execute(() -> events.record(code, vpn, count, detail));
         } catch (RejectedExecutionException e) {
             SafeLogger.of(VpnEvents.class)
                     .log(System.Logger.Level.DEBUG, "event not reported: the server is stopping", e);

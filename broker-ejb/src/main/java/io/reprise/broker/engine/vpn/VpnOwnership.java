@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.engine.duty.SteadyDuty;
+import io.reprise.broker.engine.duty.FaultTolerantTask;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.owner.OwnerElection;
 import io.reprise.broker.engine.store.OwnerTable;
 import io.reprise.broker.engine.store.VpnCatalog;
 import io.reprise.broker.engine.store.VpnStore;
-import io.reprise.broker.engine.vpn.EngineThreads.Repetition;
+import io.reprise.broker.engine.vpn.EngineThreads.RepeatingTask;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 final class VpnOwnership {
     private final OwnerDirectory directory = new OwnerDirectory();
     private final Supplier<VpnCatalog> database;
-    private final Tenure.EngineParts parts;
+    private final OwnedVpn.EngineContext context;
     private @Nullable OwnerElection election;
-    private volatile @Nullable SteadyDuty watch;
-    private Repetition reads = () -> {};
+    private volatile @Nullable FaultTolerantTask watch;
+    private RepeatingTask reads = () -> {};
     private boolean closed;
 
-    VpnOwnership(Supplier<VpnCatalog> database, Tenure.EngineParts parts) {
+    VpnOwnership(Supplier<VpnCatalog> database, OwnedVpn.EngineContext context) {
         this.database = database;
-        this.parts = parts;
+        this.context = context;
     }
 
     OwnerDirectory directory() {
@@ -38,7 +38,7 @@ final class VpnOwnership {
     private synchronized Optional<OwnerElection> election() {
         OwnerTable table = database.get().owners();
         if (election == null && (isClustered() || table.requiresHeartbeat())) {
-            election = new OwnerElection(table, directory, parts.settings().node(), parts.clock());
+            election = new OwnerElection(table, directory, context.settings().node(), context.clock());
         }
         return Optional.ofNullable(election);
     }
@@ -46,27 +46,27 @@ final class VpnOwnership {
     VpnStore takeOver(String vpn) {
         return election()
                 .map(by -> by.takeOver(vpn))
-                .orElseGet(() -> database.get().openVpn(vpn, parts.settings().node()));
+                .orElseGet(() -> database.get().openVpn(vpn, context.settings().node()));
     }
 
     /** For a start that tries only once: a single read cannot tell a live owner from a killed one. */
     void awaitVerdict(String vpn) {
-        election().ifPresent(by -> by.awaitVerdict(vpn));
+        election().ifPresent(by -> by.awaitOwnerStatus(vpn));
     }
 
     /** Starts reading the heartbeats, if they are used, on a thread of their own. */
     synchronized void watch(Consumer<OwnerElection> read) {
         election().filter(by -> !closed).ifPresent(by -> {
-            SteadyDuty task = new SteadyDuty("reading the owners of the VPNs", () -> read.accept(by));
+            FaultTolerantTask task = new FaultTolerantTask("reading the owners of the VPNs", () -> read.accept(by));
             watch = task;
-            reads = parts.threads().ownership().start(by.readInterval().toMillis(), task);
+            reads = context.threads().ownership().start(by.readInterval().toMillis(), task);
         });
     }
 
     /** Why the heartbeats could not be read; empty if they could. */
     String databaseFault() {
-        SteadyDuty task = watch;
-        return task == null ? "" : task.lastFault();
+        FaultTolerantTask task = watch;
+        return task == null ? "" : task.lastFailure();
     }
 
     synchronized void close() {

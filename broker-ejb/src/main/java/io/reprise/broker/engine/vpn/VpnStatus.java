@@ -17,7 +17,7 @@ enum VpnStatus {
     STOPPED;
 
     /** Returns the states that may follow this one. */
-    Set<VpnStatus> next() {
+    Set<VpnStatus> allowedSuccessors() {
         return switch (this) {
             case STARTING, FENCED -> EnumSet.of(ACTIVE, STOPPED);
             case ACTIVE -> EnumSet.of(RECOVERING, FENCED, STOPPED);

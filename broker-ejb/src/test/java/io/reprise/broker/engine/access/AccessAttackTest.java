@@ -2,12 +2,12 @@ package io.reprise.broker.engine.access;
 
 import static io.reprise.broker.engine.fixture.Acl.assertDenied;
 import static io.reprise.broker.engine.fixture.Acl.bind;
-import static io.reprise.broker.engine.fixture.Acl.owned;
+import static io.reprise.broker.engine.fixture.Acl.queueOwnedBy;
 import static io.reprise.broker.engine.fixture.Acl.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.feature.AccessWatch;
+import io.reprise.broker.engine.feature.AccessRevoker;
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.DefinitionTexts;
 import io.reprise.broker.engine.fixture.ScriptedStore;
@@ -83,10 +83,10 @@ class AccessAttackTest {
     /** If inserted into a filter unescaped, each of these usernames would match other users' topics. */
     @ParameterizedTest
     @ValueSource(strings = {"*", ">", "u*", "x\n*", "\n>", "\r\n*", "a/../u", "u/x", "\u2028*", "", "!u"})
-    void aNameNeverSelectsOthersTopics(String username) {
+    void usernameWithFilterSyntaxDoesNotMatchOtherUsersTopics(String username) {
         acl.change("default", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
-        acl.except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "users/$client-username/>");
-        acl.except(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "default", "users/$client-username");
+        acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "users/$client-username/>");
+        acl.addException(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "default", "users/$client-username");
 
         assertRejected(publish(acl.as(username), "users/u/x"), ErrorCode.ACCESS_DENIED);
         assertRejected(publish(acl.as(username), "users/u/x/y"), ErrorCode.ACCESS_DENIED);
@@ -96,20 +96,20 @@ class AccessAttackTest {
     }
 
     @Test
-    void aNameThatAddressesQueuesIsNobodysFirstLevel() {
+    void usernameEqualToTheQueuePrefixGrantsNoAccessToQueues() {
         broker.createQueue("q");
         acl.change("default", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
-        acl.except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "$client-username/>");
+        acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "$client-username/>");
 
         assertRejected(publish(acl.as("#P2P"), "#P2P/QUE/q"), ErrorCode.ACCESS_DENIED);
         assertThat(publish(acl.as("u"), "u/x")).isInstanceOf(CommitOutcome.Stored.class);
     }
 
     @Test
-    void aNameTooLongForATopicHasNone() {
+    void usernameTooLongForSubstitutionMatchesNoTopic() {
         String longest = "n".repeat(189);
         acl.change("default", DefaultAction.DISALLOW, DefaultAction.ALLOW);
-        acl.except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "users/" + "p".repeat(60) + "/$client-username/>");
+        acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "users/" + "p".repeat(60) + "/$client-username/>");
 
         assertRejected(publish(acl.as(longest), "a"), ErrorCode.ACCESS_DENIED);
         acl.as(longest).createTemporary(new TemporaryRequest.Queue());
@@ -117,12 +117,12 @@ class AccessAttackTest {
     }
 
     @Test
-    void exceptionsThatOverlapAreOneUnion() {
-        acl.user("u", DefaultAction.ALLOW, DefaultAction.DISALLOW);
-        acl.except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "u", "a/>");
-        acl.except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "u", "a/b/c");
-        acl.except(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "u", "a/b*/c");
-        acl.except(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "u", "a/bc*/>");
+    void overlappingAclExceptionsApplyAsTheirUnion() {
+        acl.createUser("u", DefaultAction.ALLOW, DefaultAction.DISALLOW);
+        acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "u", "a/>");
+        acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "u", "a/b/c");
+        acl.addException(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "u", "a/b*/c");
+        acl.addException(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "u", "a/bc*/>");
 
         assertRejected(publish(acl.as("u"), "a/b/c"), ErrorCode.ACCESS_DENIED);
         assertRejected(publish(acl.as("u"), "a/b"), ErrorCode.ACCESS_DENIED);
@@ -135,8 +135,8 @@ class AccessAttackTest {
     }
 
     @Test
-    void anAdministratorIsBoundByNoRule() {
-        broker.createQueue("q", owned("alice", Permission.NO_ACCESS));
+    void administratorBypassesAccessRules() {
+        broker.createQueue("q", queueOwnedBy("alice", Permission.NO_ACCESS));
         acl.change("default", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
         ClientIdentity root = new ClientIdentity("root", "::1", true);
         MessageVpn admin = broker.connect(root);
@@ -150,9 +150,9 @@ class AccessAttackTest {
 
     /** A responder knows the name of the reply queue, but must not be able to read other responders' replies. */
     @Test
-    void aTemporaryQueueIsReadByItsOwnerAlone() {
-        acl.user("requester", DefaultAction.ALLOW, DefaultAction.ALLOW);
-        acl.user("server", DefaultAction.ALLOW, DefaultAction.ALLOW);
+    void onlyTheOwnerCanReadATemporaryQueue() {
+        acl.createUser("requester", DefaultAction.ALLOW, DefaultAction.ALLOW);
+        acl.createUser("server", DefaultAction.ALLOW, DefaultAction.ALLOW);
         String reply = acl.as("requester")
                 .createTemporary(new TemporaryRequest.Queue())
                 .name();
@@ -167,10 +167,10 @@ class AccessAttackTest {
     }
 
     @Test
-    void aSharedSubscriptionIsForWhoMaySubscribeToTheSame() {
-        acl.user("one", DefaultAction.ALLOW, DefaultAction.ALLOW);
-        acl.user("two", DefaultAction.ALLOW, DefaultAction.ALLOW);
-        acl.user("none", DefaultAction.ALLOW, DefaultAction.DISALLOW);
+    void sharedSubscriptionRequiresPermissionToSubscribeToItsFilter() {
+        acl.createUser("one", DefaultAction.ALLOW, DefaultAction.ALLOW);
+        acl.createUser("two", DefaultAction.ALLOW, DefaultAction.ALLOW);
+        acl.createUser("none", DefaultAction.ALLOW, DefaultAction.DISALLOW);
         TemporaryRequest shared = new TemporaryRequest.SharedSubscription("s", TopicFilter.of("a/>"), "");
         String name = acl.as("one").createTemporary(shared).name();
         BindRequest request = new BindRequest(EndpointKind.TOPIC_ENDPOINT, name, "client");
@@ -185,40 +185,40 @@ class AccessAttackTest {
     // ---- endpoints ----
 
     @Test
-    void whoMayChangeTheTopicDoesNotBecomeTheOwner() {
-        broker.createQueue("q", owned("alice", Permission.MODIFY_TOPIC));
+    void modifyTopicPermissionCannotChangeOwnerOrPermission() {
+        broker.createQueue("q", queueOwnedBy("alice", Permission.MODIFY_TOPIC));
         MessageVpn bob = acl.as("bob");
-        EndpointSettings there = queue("q").settings();
+        EndpointSettings current = queue("q").settings();
 
         assertDenied(() -> bob.endpoints()
-                .changeEndpoint(EndpointKind.QUEUE, "q", there.with(EndpointAttributes.OWNER, "bob"), -1));
+                .changeEndpoint(EndpointKind.QUEUE, "q", current.with(EndpointAttributes.OWNER, "bob"), -1));
         assertDenied(() -> bob.endpoints()
                 .changeEndpoint(
-                        EndpointKind.QUEUE, "q", there.with(EndpointAttributes.PERMISSION, Permission.DELETE), -1));
+                        EndpointKind.QUEUE, "q", current.with(EndpointAttributes.PERMISSION, Permission.DELETE), -1));
         assertDenied(() -> bob.endpoints().deleteEndpoint(EndpointKind.QUEUE, "q"));
-        assertThat(queue("q").settings()).isEqualTo(there);
+        assertThat(queue("q").settings()).isEqualTo(current);
         acl.as("alice")
                 .endpoints()
-                .changeEndpoint(EndpointKind.QUEUE, "q", there.with(EndpointAttributes.MAX_BIND_COUNT, 7L), -1);
+                .changeEndpoint(EndpointKind.QUEUE, "q", current.with(EndpointAttributes.MAX_BIND_COUNT, 7L), -1);
         assertThat(queue("q").settings().maxBindCount()).isEqualTo(7);
     }
 
     @Test
-    void whatIsDoneToAnothersEndpointIsAskedEachTime() {
-        broker.createQueue("closed", owned("alice", Permission.NO_ACCESS));
-        broker.createQueue("open", owned("alice", Permission.DELETE));
-        acl.user("bob", DefaultAction.ALLOW, DefaultAction.DISALLOW);
+    void everyOperationOnAnotherUsersEndpointChecksPermission() {
+        broker.createQueue("closed", queueOwnedBy("alice", Permission.NO_ACCESS));
+        broker.createQueue("open", queueOwnedBy("alice", Permission.DELETE));
+        acl.createUser("bob", DefaultAction.ALLOW, DefaultAction.DISALLOW);
         EndpointAdministration endpoints = acl.as("bob").endpoints();
-        EndpointSettings there = queue("closed").settings();
+        EndpointSettings current = queue("closed").settings();
 
         assertDenied(() -> endpoints.purge(EndpointKind.QUEUE, "closed"));
         assertDenied(() -> endpoints.endpointStatistics(EndpointKind.QUEUE, "closed"));
-        assertDenied(() -> endpoints.changeEndpoint(EndpointKind.QUEUE, "closed", there, -1));
+        assertDenied(() -> endpoints.changeEndpoint(EndpointKind.QUEUE, "closed", current, -1));
         assertDenied(() -> endpoints.addSubscription(EndpointKind.QUEUE, "open", TopicFilter.of("a")));
     }
 
     @Test
-    void whoMayNotConnectMakesNoEndpointAndSeesNone() {
+    void clientDeniedToConnectCannotCreateOrViewEndpoints() {
         broker.createQueue("q");
         EndpointAdministration endpoints = acl.as("u").endpoints();
         broker.administration
@@ -233,15 +233,15 @@ class AccessAttackTest {
     }
 
     @Test
-    void anotherNameOfAClientHasNoOtherRights() {
-        acl.user("u", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
+    void changingTheClientNameDoesNotChangePermissions() {
+        acl.createUser("u", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
 
         assertRejected(publish(acl.as("u").named("another"), "a"), ErrorCode.ACCESS_DENIED);
     }
 
     @Test
-    void aBranchIsPreparedByWhoMayPublishWhatIsInIt() {
-        acl.user("u", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
+    void prepareRequiresPermissionToPublishItsMessages() {
+        acl.createUser("u", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
 
         assertRejected(
                 acl.as("u")
@@ -253,18 +253,18 @@ class AccessAttackTest {
     }
 
     @Test
-    void nobodyMakesAnEndpointInAnothersName() {
+    void clientCannotCreateAnEndpointOwnedByAnotherUser() {
         acl.as("bob")
                 .endpoints()
-                .createEndpoint(EndpointKind.QUEUE, "q", owned("alice", Permission.NO_ACCESS), List.of());
+                .createEndpoint(EndpointKind.QUEUE, "q", queueOwnedBy("alice", Permission.NO_ACCESS), List.of());
 
         assertThat(queue("q").settings().owner()).isEqualTo("bob");
     }
 
     /** The permission to subscribe is checked again at each bind, and while the flow is bound. */
     @Test
-    void aDurableSubscriptionNeedsTheRightToSubscribeWheneverItIsBound() {
-        acl.user("u", DefaultAction.ALLOW, DefaultAction.ALLOW);
+    void durableSubscriptionRequiresSubscribePermissionWhileBound() {
+        acl.createUser("u", DefaultAction.ALLOW, DefaultAction.ALLOW);
         TopicFilter topic = TopicFilter.of("a/>");
         acl.as("u")
                 .endpoints()
@@ -279,8 +279,8 @@ class AccessAttackTest {
                 List.of(topic));
         Flow flow = acl.as("u").bind(request);
 
-        acl.except(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "u", "a/secret");
-        broker.duties.runAll();
+        acl.addException(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "u", "a/secret");
+        broker.backgroundTasks.runAll();
 
         assertThat(flow.endReason()).contains("'u'", "a/>");
         assertDenied(() -> acl.as("u").bind(request));
@@ -290,14 +290,14 @@ class AccessAttackTest {
     // ---- revocation while a resource is in use ----
 
     @Test
-    void aBrowserReadsNoFurtherThanItsRight() {
-        broker.createQueue("q", owned("alice", Permission.READ_ONLY));
+    void browserIsDeniedAfterPermissionIsRevoked() {
+        broker.createQueue("q", queueOwnedBy("alice", Permission.READ_ONLY));
         publish(broker.vpn, "#P2P/QUE/q");
         publish(broker.vpn, "#P2P/QUE/q");
         Browse browse = acl.as("bob").browse(EndpointKind.QUEUE, "q", "");
         assertThat(browse.next()).isNotNull();
 
-        broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", owned("alice", Permission.NO_ACCESS), -1);
+        broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", queueOwnedBy("alice", Permission.NO_ACCESS), -1);
 
         assertDenied(browse::next);
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q", -1);
@@ -305,11 +305,11 @@ class AccessAttackTest {
     }
 
     @Test
-    void aFlowGivesNoSessionAndNoReplayOnceTheRightIsGone() {
-        broker.createQueue("q", owned("alice", Permission.CONSUME));
+    void flowCannotOpenASessionOrReplayAfterPermissionIsRevoked() {
+        broker.createQueue("q", queueOwnedBy("alice", Permission.CONSUME));
         Flow flow = bind(acl.as("bob"), "q");
 
-        broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", owned("alice", Permission.READ_ONLY), -1);
+        broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", queueOwnedBy("alice", Permission.READ_ONLY), -1);
 
         assertDenied(flow::openSession);
         assertDenied(() -> flow.startReplay("r", ReplayRequest.from(new ReplayStart.Beginning())));
@@ -317,10 +317,10 @@ class AccessAttackTest {
 
     /** The permission is revoked between the access check and the bind. */
     @Test
-    void aBindThatEndsAfterTheRightIsGoneIsRefused() {
-        broker.createQueue("q", owned("alice", Permission.CONSUME));
+    void bindIsRejectedIfPermissionIsRevokedBeforeItCompletes() {
+        broker.createQueue("q", queueOwnedBy("alice", Permission.CONSUME));
         MessageVpn bob = acl.as("bob");
-        AtomicBoolean taken = new AtomicBoolean();
+        AtomicBoolean revoked = new AtomicBoolean();
         List<TopicFilter> topics = new AbstractList<>() {
             @Override
             public TopicFilter get(int index) {
@@ -330,9 +330,9 @@ class AccessAttackTest {
             /** Revokes the permission during the last access check, which reads the subscriptions. */
             @Override
             public int size() {
-                if (taken.compareAndSet(false, true)) {
+                if (revoked.compareAndSet(false, true)) {
                     broker.administration.changeEndpoint(
-                            EndpointKind.QUEUE, "q", owned("alice", Permission.NO_ACCESS), -1);
+                            EndpointKind.QUEUE, "q", queueOwnedBy("alice", Permission.NO_ACCESS), -1);
                 }
                 return 0;
             }
@@ -340,14 +340,14 @@ class AccessAttackTest {
 
         assertDenied(() -> bob.bind(new BindRequest(
                 EndpointKind.QUEUE, "q", "client", "", Prefetch.INHERIT, RedeliveryOverride.NONE, topics)));
-        assertThat(broker.figures("q").bindCount()).isZero();
+        assertThat(broker.queueStatistics("q").bindCount()).isZero();
     }
 
     @Test
-    void aPublishUnderWayIsHeldToWhatWasAnsweredBefore() throws Exception {
+    void queuedPublishIsRejectedByAnEarlierAclChange() throws Exception {
         broker.createQueue("q", TestVpn.queue(), "a");
-        acl.user("u", DefaultAction.ALLOW, DefaultAction.ALLOW);
-        acl.user("v", DefaultAction.ALLOW, DefaultAction.ALLOW);
+        acl.createUser("u", DefaultAction.ALLOW, DefaultAction.ALLOW);
+        acl.createUser("v", DefaultAction.ALLOW, DefaultAction.ALLOW);
         MessageVpn u = acl.as("u");
         MessageVpn v = acl.as("v");
         ScriptedStore.Gate gate = broker.holdCommitter();
@@ -355,100 +355,100 @@ class AccessAttackTest {
             acl.change("u", DefaultAction.DISALLOW, DefaultAction.ALLOW);
             return null;
         });
-        broker.awaitWaiting(1);
-        PendingOutcome mine = u.submit(WorkUnit.publishing(TestVpn.message("a", "x")));
-        PendingOutcome others = v.submit(WorkUnit.publishing(TestVpn.message("a", "y")));
+        broker.awaitQueuedOperations(1);
+        PendingOutcome deniedPublish = u.submit(WorkUnit.publishing(TestVpn.message("a", "x")));
+        PendingOutcome allowedPublish = v.submit(WorkUnit.publishing(TestVpn.message("a", "y")));
 
         gate.open();
 
         change.get(10, TimeUnit.SECONDS);
-        assertRejected(mine.await(), ErrorCode.ACCESS_DENIED);
-        assertThat(others.await()).isInstanceOf(CommitOutcome.Stored.class);
+        assertRejected(deniedPublish.await(), ErrorCode.ACCESS_DENIED);
+        assertThat(allowedPublish.await()).isInstanceOf(CommitOutcome.Stored.class);
         assertThat(broker.spooled("q")).isEqualTo(1);
     }
 
     @Test
-    void aPublishUnderWayIsHeldToTheVpnBeingEnabled() throws Exception {
+    void queuedPublishIsRejectedIfTheVpnIsDisabledFirst() throws Exception {
         broker.createQueue("q", TestVpn.queue(), "a");
         MessageVpn u = acl.as("u");
         ScriptedStore.Gate gate = broker.holdCommitter();
         Future<?> change = broker.inBackground(() -> broker.administration.changeVpn(
                 broker.administration.vpn().settings().with(VpnAttributes.ENABLED, false), -1));
-        broker.awaitWaiting(1);
-        PendingOutcome mine = u.submit(WorkUnit.publishing(TestVpn.message("a", "x")));
+        broker.awaitQueuedOperations(1);
+        PendingOutcome deniedPublish = u.submit(WorkUnit.publishing(TestVpn.message("a", "x")));
 
         gate.open();
 
         change.get(10, TimeUnit.SECONDS);
-        assertRejected(mine.await(), ErrorCode.VPN_DOWN);
+        assertRejected(deniedPublish.await(), ErrorCode.VPN_DOWN);
         assertThat(broker.spooled("q")).isZero();
     }
 
     /** An exception in one access check must not prevent other revocations. */
     @Test
-    void aCheckThatFailsKeepsNobodyElsesRight() {
-        AccessWatch watch = new AccessWatch();
-        List<Held> others = List.of(new Held(), new Held());
+    void failingAccessCheckDoesNotPreventOtherRevocations() {
+        AccessRevoker watch = new AccessRevoker();
+        List<FakeRevocable> others = List.of(new FakeRevocable(), new FakeRevocable());
         watch.watch(others.get(0), AccessAttackTest::deny);
-        watch.watch(new Held(), () -> {
+        watch.watch(new FakeRevocable(), () -> {
             throw new IllegalStateException("a fault");
         });
         watch.watch(others.get(1), AccessAttackTest::deny);
 
         assertThatThrownBy(watch::runOnce).hasMessage("a fault");
 
-        assertThat(others).allMatch(Held::isOver);
+        assertThat(others).allMatch(FakeRevocable::hasEnded);
     }
 
     private static void deny() {
         throw new BrokerException(ErrorCode.ACCESS_DENIED, "gone");
     }
 
-    private static final class Held implements Revocable {
-        private boolean over;
+    private static final class FakeRevocable implements Revocable {
+        private boolean revoked;
 
         @Override
-        public boolean isOver() {
-            return over;
+        public boolean hasEnded() {
+            return revoked;
         }
 
         @Override
         public void revoke(String reason) {
-            over = true;
+            revoked = true;
         }
     }
 
     @Test
-    void aConsumerIsWatchedByWhoServesTheVpnAfterItWasRebuilt() {
-        broker.createQueue("q", owned("alice", Permission.CONSUME));
+    void consumerAccessIsStillRevokedAfterTheVpnRecovers() {
+        broker.createQueue("q", queueOwnedBy("alice", Permission.CONSUME));
         MessageVpn bob = acl.as("bob");
-        broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         publish(broker.vpn, "#P2P/QUE/q");
         broker.awaitServing();
         Flow flow = bind(bob, "q");
         flow.openSession();
 
-        broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", owned("alice", Permission.NO_ACCESS), -1);
+        broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", queueOwnedBy("alice", Permission.NO_ACCESS), -1);
 
         // After recovery, the background tasks start shortly after the VPN begins to serve.
         Awaitility.await().untilAsserted(() -> {
-            broker.duties.runAll();
+            broker.backgroundTasks.runAll();
             assertThat(flow.endReason()).contains("'bob'");
         });
     }
 
     /** A mixture of the old and the new rules could allow everything. */
     @Test
-    void aChangeOfSeveralObjectsIsNeverSeenInPart() throws Exception {
+    void changeOfSeveralObjectsBecomesVisibleAtomically() throws Exception {
         ObjectDirectory objects = broker.core().directory().objects();
         CountDownLatch begun = new CountDownLatch(1);
         AtomicBoolean done = new AtomicBoolean();
         AtomicReference<Future<Boolean>> seen = new AtomicReference<>();
 
-        objects.change(() -> {
+        objects.updateAtomically(() -> {
             seen.set(broker.inBackground(() -> {
                 begun.countDown();
-                return objects.whole(done::get);
+                return objects.readConsistently(done::get);
             }));
             awaitBlocked(begun);
             done.set(true);
@@ -472,14 +472,14 @@ class AccessAttackTest {
     }
 
     @Test
-    void anImportOfRulesIsOneChangeOfThem() throws Exception {
-        acl.user("u", DefaultAction.ALLOW, DefaultAction.ALLOW);
-        acl.except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "u", "secret");
+    void importReplacesAccessRulesAtomically() throws Exception {
+        acl.createUser("u", DefaultAction.ALLOW, DefaultAction.ALLOW);
+        acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "u", "secret");
         MessageVpn u = acl.as("u");
-        AtomicBoolean over = new AtomicBoolean();
+        AtomicBoolean done = new AtomicBoolean();
         Future<Boolean> refusedAlways = broker.inBackground(() -> {
             boolean always = true;
-            while (!over.get()) {
+            while (!done.get()) {
                 always &= isRefused(u);
             }
             return always;
@@ -497,7 +497,7 @@ class AccessAttackTest {
                                             + "}],'clientUsernames':[{'clientUsername':'u','aclProfileName':'u','enabled':true}]"),
                             DefinitionTexts.PRUNE);
         }
-        over.set(true);
+        done.set(true);
 
         assertThat(refusedAlways.get(10, TimeUnit.SECONDS)).isTrue();
     }

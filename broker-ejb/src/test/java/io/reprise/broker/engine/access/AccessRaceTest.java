@@ -35,17 +35,17 @@ import org.junit.jupiter.api.Test;
 
 /** Grants and revokes permissions continuously while eight threads publish and consume. */
 class AccessRaceTest {
-    private static final int SHORT_FORM = 100;
+    private static final int DEFAULT_FLIPS = 100;
     private static final int THREADS = 4;
 
     private final TestVpn broker = TestVpn.start(TestVpn::withTimedMarks);
     private final Acl acl = new Acl(broker);
     /** Counts the permission changes that have started. Access is granted after an even number of changes. */
-    private final AtomicInteger begun = new AtomicInteger();
+    private final AtomicInteger changesStarted = new AtomicInteger();
 
-    private final AtomicInteger answered = new AtomicInteger();
-    private long lastWithRight;
-    private final AtomicBoolean over = new AtomicBoolean();
+    private final AtomicInteger changesCompleted = new AtomicInteger();
+    private long lastMsgIdAtRevocation;
+    private final AtomicBoolean done = new AtomicBoolean();
     private final Set<String> stored = ConcurrentHashMap.newKeySet();
     private final Set<String> received = ConcurrentHashMap.newKeySet();
     private final AtomicInteger sent = new AtomicInteger();
@@ -57,27 +57,27 @@ class AccessRaceTest {
     }
 
     @Test
-    void aRightHoldsExactlyUntilItsEndIsAnsweredAndNoMessageIsLost() throws Exception {
-        acl.user("u", DefaultAction.ALLOW, DefaultAction.ALLOW);
+    void permissionChangesApplyOnceCompletedAndLoseNoMessage() throws Exception {
+        acl.createUser("u", DefaultAction.ALLOW, DefaultAction.ALLOW);
         broker.createQueue("q", settings(0), "t");
         List<Future<?>> users = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
-            users.add(broker.inBackground(untilOver(this::publishOnce)));
-            users.add(broker.inBackground(untilOver(this::consumeOnce)));
+            users.add(broker.inBackground(repeatUntilDone(this::publishOnce)));
+            users.add(broker.inBackground(repeatUntilDone(this::consumeOnce)));
         }
 
-        int flips = Integer.getInteger("campaign.access", SHORT_FORM);
+        int flips = Integer.getInteger("campaign.access", DEFAULT_FLIPS);
         for (int flip = 1; flip <= flips; flip++) {
             flip(flip);
         }
-        over.set(true);
+        done.set(true);
         for (Future<?> user : users) {
             user.get(30, TimeUnit.SECONDS);
         }
 
-        broker.duties.runAll();
-        DeliverySession rest = broker.consume("q");
-        for (Delivery next = rest.receive(TestVpn.NOW); next != null; next = rest.receive(TestVpn.NOW)) {
+        broker.backgroundTasks.runAll();
+        DeliverySession drainSession = broker.consume("q");
+        for (Delivery next = drainSession.receive(TestVpn.NOW); next != null; next = drainSession.receive(TestVpn.NOW)) {
             settle(next);
         }
         assertThat(received).isEqualTo(stored);
@@ -94,15 +94,15 @@ class AccessRaceTest {
 
     private void flip(int flip) {
         if (flip % 2 == 0) {
-            assertThat(lastMsgId()).as("nothing was stored without the right").isEqualTo(lastWithRight);
+            assertThat(lastMsgId()).as("nothing was stored without the right").isEqualTo(lastMsgIdAtRevocation);
         }
-        begun.set(flip);
+        changesStarted.set(flip);
         acl.change("u", flip % 2 == 0 ? DefaultAction.ALLOW : DefaultAction.DISALLOW, DefaultAction.ALLOW);
         broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", settings(flip), -1);
-        answered.set(flip);
+        changesCompleted.set(flip);
         if (flip % 2 == 1) {
-            lastWithRight = lastMsgId();
-            broker.duties.runAll();
+            lastMsgIdAtRevocation = lastMsgId();
+            broker.backgroundTasks.runAll();
         }
         awaitUse(flip % 2 == 0 ? stored::size : refusals::get);
     }
@@ -114,14 +114,14 @@ class AccessRaceTest {
     }
 
     private long lastMsgId() {
-        return broker.core().atBoundary(VpnState::lastMsgId);
+        return broker.core().callOnCommitter(VpnState::lastMsgId);
     }
 
     @SuppressWarnings("ThreadPriorityCheck")
-    private Callable<Boolean> untilOver(Runnable once) {
+    private Callable<Boolean> repeatUntilDone(Runnable action) {
         return () -> {
-            while (!over.get()) {
-                once.run();
+            while (!done.get()) {
+                action.run();
                 // A refused call never blocks, so these threads would starve the committer.
                 Thread.yield();
             }
@@ -130,11 +130,11 @@ class AccessRaceTest {
     }
 
     /** Checks a call against the last completed change, unless another change started before the call ended. */
-    private void judge(int answeredBefore, boolean granted, String what) {
-        if (begun.get() == answeredBefore) {
+    private void checkOutcome(int completedBefore, boolean granted, String operation) {
+        if (changesStarted.get() == completedBefore) {
             assertThat(granted)
-                    .as(what + " after " + answeredBefore + " changes")
-                    .isEqualTo(answeredBefore % 2 == 0);
+                    .as(operation + " after " + completedBefore + " changes")
+                    .isEqualTo(completedBefore % 2 == 0);
         }
         if (!granted) {
             refusals.incrementAndGet();
@@ -143,22 +143,22 @@ class AccessRaceTest {
 
     private void publishOnce() {
         String text = String.valueOf(sent.incrementAndGet());
-        int before = answered.get();
+        int before = changesCompleted.get();
         CommitOutcome outcome = acl.as("u").commit(WorkUnit.publishing(TestVpn.message("t", text)));
         if (outcome instanceof CommitOutcome.Stored) {
             stored.add(text);
-            judge(before, true, "publishing");
+            checkOutcome(before, true, "publishing");
         } else {
             assertThat(((CommitOutcome.Rejected) outcome).code()).isEqualTo(ErrorCode.ACCESS_DENIED);
-            judge(before, false, "publishing");
+            checkOutcome(before, false, "publishing");
         }
     }
 
     private void consumeOnce() {
-        int before = answered.get();
+        int before = changesCompleted.get();
         try (Flow flow = acl.as("bob").bind(new BindRequest(EndpointKind.QUEUE, "q", "c"));
                 DeliverySession session = flow.openSession()) {
-            judge(before, true, "binding");
+            checkOutcome(before, true, "binding");
             for (int i = 0; i < 20; i++) {
                 Delivery next = session.receive(TestVpn.NOW);
                 if (next != null) {
@@ -167,7 +167,7 @@ class AccessRaceTest {
             }
         } catch (BrokerException refused) {
             assertThat(refused.code()).isIn(ErrorCode.ACCESS_DENIED, ErrorCode.NOT_ALLOWED);
-            judge(before, false, "binding");
+            checkOutcome(before, false, "binding");
         }
     }
 

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.access;
 
 import static io.reprise.broker.engine.fixture.Acl.assertDenied;
 import static io.reprise.broker.engine.fixture.Acl.bind;
-import static io.reprise.broker.engine.fixture.Acl.owned;
+import static io.reprise.broker.engine.fixture.Acl.queueOwnedBy;
 import static io.reprise.broker.engine.fixture.Acl.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -62,8 +62,8 @@ class AccessTest {
         create(ObjectName.of(ObjectKind.ACL_PROFILE, name), Acl.rules(publish, subscribe));
     }
 
-    private void except(ObjectKind kind, String profile, String text) {
-        new Acl(broker).except(kind, profile, text);
+    private void addAclException(ObjectKind kind, String profile, String text) {
+        new Acl(broker).addException(kind, profile, text);
     }
 
     private void createUser(String name, String profile) {
@@ -80,19 +80,19 @@ class AccessTest {
     @Test
     void applicationsWithoutCredentialsMayPublishAndConsumeEverywhere() {
         broker.createQueue("q", TestVpn.queue(), "a/>");
-        MessageVpn anyone = as(ClientIdentity.DEFAULT_USERNAME);
+        MessageVpn anonymous = as(ClientIdentity.DEFAULT_USERNAME);
 
-        assertThat(publish(anyone, "a/b")).isInstanceOf(CommitOutcome.Stored.class);
-        assertThat(publish(anyone, "#P2P/QUE/q")).isInstanceOf(CommitOutcome.Stored.class);
-        bind(anyone, "q").close();
+        assertThat(publish(anonymous, "a/b")).isInstanceOf(CommitOutcome.Stored.class);
+        assertThat(publish(anonymous, "#P2P/QUE/q")).isInstanceOf(CommitOutcome.Stored.class);
+        bind(anonymous, "q").close();
         assertThat(broker.spooled("q")).isEqualTo(2);
     }
 
     @Test
-    void whatAProfileDoesNotAllowIsRefusedAndNowhere() {
+    void publishDeniedByTheProfileIsRejectedAndNotStored() {
         broker.createQueue("q", TestVpn.queue(), ">");
         createProfile("sensors", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
-        except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "sensors", "sensor/*/>");
+        addAclException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "sensors", "sensor/*/>");
         createUser("s1", "sensors");
 
         assertRejected(publish(as("s1"), "orders/new"), "'s1'", "orders/new");
@@ -103,10 +103,10 @@ class AccessTest {
     }
 
     @Test
-    void aUnitIsRefusedWholeForOneOfItsTopics() {
+    void oneDeniedTopicRejectsTheWholeUnit() {
         broker.createQueue("q", TestVpn.queue(), ">");
         createProfile("most", DefaultAction.ALLOW, DefaultAction.ALLOW);
-        except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "most", "secret/>");
+        addAclException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "most", "secret/>");
         createUser("u", "most");
         WorkUnit both =
                 new WorkUnit().publish(TestVpn.message("open/a", "x")).publish(TestVpn.message("secret/a", "x"));
@@ -116,12 +116,12 @@ class AccessTest {
     }
 
     @Test
-    void subscribingNeedsTheRightForEachTopicThatAFilterSelects() {
+    void subscribingRequiresPermissionForEveryTopicThatTheFilterMatches() {
         createProfile("some", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
-        except(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "some", "orders/eu/>");
+        addAclException(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "some", "orders/eu/>");
         createUser("u", "some");
         createProfile("most", DefaultAction.DISALLOW, DefaultAction.ALLOW);
-        except(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "most", "orders/secret/>");
+        addAclException(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "most", "orders/secret/>");
         createUser("v", "most");
 
         subscribe(as("u"), "orders/eu/*/new").close();
@@ -150,7 +150,7 @@ class AccessTest {
     }
 
     @Test
-    void directMessagesAreHeldToTheSameRules() {
+    void accessRulesApplyToDirectMessages() {
         createProfile("none", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
         createUser("u", "none");
         Message direct = Message.to(TopicName.of("a/b"))
@@ -162,10 +162,10 @@ class AccessTest {
     }
 
     @Test
-    void anEndpointIsItsOwnersAndForOthersWhatItPermits() {
-        broker.createQueue("closed", owned("alice", Permission.NO_ACCESS));
-        broker.createQueue("readable", owned("alice", Permission.READ_ONLY));
-        broker.createQueue("open", owned("alice", Permission.CONSUME));
+    void ownerHasFullAccessAndOthersGetTheEndpointPermission() {
+        broker.createQueue("closed", queueOwnedBy("alice", Permission.NO_ACCESS));
+        broker.createQueue("readable", queueOwnedBy("alice", Permission.READ_ONLY));
+        broker.createQueue("open", queueOwnedBy("alice", Permission.CONSUME));
 
         bind(as("alice"), "closed").close();
         assertDenied(() -> bind(as("bob"), "closed"));
@@ -179,7 +179,7 @@ class AccessTest {
     }
 
     @Test
-    void whatAClientMakesIsItsOwn() {
+    void clientOwnsTheEndpointsThatItCreates() {
         as("alice").endpoints().createEndpoint(EndpointKind.QUEUE, "hers", TestVpn.queue(), List.of());
 
         assertThat(broker.administration
@@ -192,9 +192,9 @@ class AccessTest {
     }
 
     @Test
-    void whoGaveNoCredentialsKeepsWhatItMadeWhenItIsRestricted() {
-        MessageVpn anyone = as(ClientIdentity.DEFAULT_USERNAME);
-        anyone.endpoints().createEndpoint(EndpointKind.QUEUE, "made", TestVpn.queue(), List.of());
+    void defaultUserKeepsItsEndpointsAfterBeingRestricted() {
+        MessageVpn anonymous = as(ClientIdentity.DEFAULT_USERNAME);
+        anonymous.endpoints().createEndpoint(EndpointKind.QUEUE, "made", TestVpn.queue(), List.of());
         broker.administration
                 .objects()
                 .change(
@@ -202,25 +202,25 @@ class AccessTest {
                         Acl.withProfile("default"),
                         -1);
 
-        bind(anyone, "made").close();
+        bind(anonymous, "made").close();
         assertDenied(() -> bind(as("bob"), "made"));
     }
 
     @Test
-    void anAdministratorRestrictsWhoGaveNoCredentials() {
-        broker.createQueue("q", owned("alice", Permission.NO_ACCESS));
+    void administratorCanRestrictTheDefaultUser() {
+        broker.createQueue("q", queueOwnedBy("alice", Permission.NO_ACCESS));
         ObjectName name = ObjectName.of(ObjectKind.CLIENT_USERNAME, ClientIdentity.DEFAULT_USERNAME);
-        MessageVpn anyone = as(ClientIdentity.DEFAULT_USERNAME);
-        bind(anyone, "q").close();
+        MessageVpn anonymous = as(ClientIdentity.DEFAULT_USERNAME);
+        bind(anonymous, "q").close();
 
         broker.administration.objects().change(name, Acl.withProfile("default"), -1);
 
-        assertDenied(() -> bind(anyone, "q"));
-        assertThat(publish(anyone, "a")).isInstanceOf(CommitOutcome.Stored.class);
+        assertDenied(() -> bind(anonymous, "q"));
+        assertThat(publish(anonymous, "a")).isInstanceOf(CommitOutcome.Stored.class);
     }
 
     @Test
-    void aDisabledUserMayNothing() {
+    void disabledUserIsDeniedEveryOperation() {
         createUser("u", "default");
         MessageVpn client = as("u");
         ObjectName name = ObjectName.of(ObjectKind.CLIENT_USERNAME, "u");
@@ -240,22 +240,22 @@ class AccessTest {
     }
 
     @Test
-    void nobodyMayUseADisabledVpnAndNothingOnItIsLost() {
+    void disabledVpnRejectsAllClientsAndKeepsItsMessages() {
         broker.createQueue("q", TestVpn.queue(), "a");
-        MessageVpn anyone = as(ClientIdentity.DEFAULT_USERNAME);
+        MessageVpn anonymous = as(ClientIdentity.DEFAULT_USERNAME);
         MessageVpn admin = broker.connect(new ClientIdentity("root", "::1", true));
-        publish(anyone, "a");
-        Flow flow = bind(anyone, "q");
+        publish(anonymous, "a");
+        Flow flow = bind(anonymous, "q");
         LiveSubscription subscription = subscribe(admin, "a");
 
         enable(false);
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(publish(admin, "a"))
                 .isInstanceOfSatisfying(
                         CommitOutcome.Rejected.class,
                         rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.VPN_DOWN));
-        assertThatThrownBy(() -> bind(anyone, "q")).hasMessageContaining("'default' is disabled");
+        assertThatThrownBy(() -> bind(anonymous, "q")).hasMessageContaining("'default' is disabled");
         assertThat(flow.endReason()).contains("disabled");
         while (!subscription.isEnded()) {
             subscription.poll();
@@ -263,12 +263,12 @@ class AccessTest {
 
         enable(true);
         assertThat(broker.spooled("q")).isEqualTo(1);
-        assertThat(publish(anyone, "a")).isInstanceOf(CommitOutcome.Stored.class);
-        bind(anyone, "q").close();
+        assertThat(publish(anonymous, "a")).isInstanceOf(CommitOutcome.Stored.class);
+        bind(anonymous, "q").close();
     }
 
     @Test
-    void fromWhereOneConnectsCounts() {
+    void connectRulesCheckTheClientAddress() {
         createProfile("local", DefaultAction.ALLOW, DefaultAction.ALLOW);
         ObjectName profile = ObjectName.of(ObjectKind.ACL_PROFILE, "local");
         broker.administration
@@ -278,7 +278,7 @@ class AccessTest {
                         Acl.rules(DefaultAction.ALLOW, DefaultAction.ALLOW)
                                 .with(AclProfileAttributes.CONNECT, DefaultAction.DISALLOW),
                         -1);
-        except(ObjectKind.CLIENT_CONNECT_EXCEPTION, "local", "10.1.0.0/16");
+        addAclException(ObjectKind.CLIENT_CONNECT_EXCEPTION, "local", "10.1.0.0/16");
         createUser("u", "local");
 
         as("u", "10.1.255.9");
@@ -287,9 +287,9 @@ class AccessTest {
     }
 
     @Test
-    void aTopicMayNameTheClientItself() {
+    void aclTopicSubstitutesTheClientUsername() {
         createProfile("own", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
-        except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "own", "users/$client-username/>");
+        addAclException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "own", "users/$client-username/>");
         createUser("u", "own");
         createUser("v", "own");
 
@@ -299,17 +299,17 @@ class AccessTest {
 
     /** Wildcard characters in a username from the security domain must not extend its permissions. */
     @Test
-    void aNameThatIsAWildcardIsNoWildcard() {
+    void wildcardInAUsernameIsNotExpanded() {
         ObjectName name = ObjectName.of(ObjectKind.ACL_PROFILE, "default");
         broker.administration.objects().change(name, Acl.rules(DefaultAction.DISALLOW, DefaultAction.DISALLOW), -1);
-        except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "users/$client-username/>");
+        addAclException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "users/$client-username/>");
 
         assertRejected(publish(as("*"), "users/u/x"), "users/u/x");
         assertRejected(publish(as(">"), "users/u/x"), "users/u/x");
     }
 
     @Test
-    void whoWasToldATemporaryQueueMayAnswerWhateverTheRules() {
+    void publishToATemporaryQueueIsAllowedRegardlessOfTheAcl() {
         createProfile("none", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
         createUser("server", "none");
         String reply = broker.vpn.createTemporary(new TemporaryRequest.Queue()).name();
@@ -319,26 +319,26 @@ class AccessTest {
     }
 
     @Test
-    void aConsumerLosesAnEndpointThatItMayNotConsumeFromAnyMore() {
-        broker.createQueue("q", owned("alice", Permission.CONSUME));
+    void flowEndsWhenConsumePermissionIsRevoked() {
+        broker.createQueue("q", queueOwnedBy("alice", Permission.CONSUME));
         Flow flow = bind(as("bob"), "q");
         Flow own = bind(as("alice"), "q");
 
-        broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", owned("alice", Permission.READ_ONLY), -1);
-        broker.duties.runAll();
+        broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", queueOwnedBy("alice", Permission.READ_ONLY), -1);
+        broker.backgroundTasks.runAll();
 
         assertThat(flow.endReason()).contains("'bob'", "permission read-only");
         assertThat(own.endReason()).isEmpty();
     }
 
     @Test
-    void aLiveSubscriberLosesATopicThatItMayNotSubscribeToAnyMore() {
+    void liveSubscriptionEndsWhenSubscribePermissionIsRevoked() {
         createProfile("all", DefaultAction.ALLOW, DefaultAction.ALLOW);
         createUser("u", "all");
         LiveSubscription subscription = subscribe(as("u"), "a/>");
-        except(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "all", "a/secret");
+        addAclException(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "all", "a/secret");
 
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         while (!subscription.isEnded()) {
             subscription.poll();
@@ -347,9 +347,9 @@ class AccessTest {
     }
 
     @Test
-    void rulesOutliveARestart() {
+    void accessRulesSurviveARestart() {
         createProfile("sensors", DefaultAction.DISALLOW, DefaultAction.ALLOW);
-        except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "sensors", "sensor/>");
+        addAclException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "sensors", "sensor/>");
         createUser("s1", "sensors");
 
         broker = broker.restarted();
@@ -359,9 +359,9 @@ class AccessTest {
     }
 
     @Test
-    void aProfileThatIsUsedOrPermanentStays() {
+    void referencedOrBuiltInProfileCannotBeDeleted() {
         createProfile("p", DefaultAction.ALLOW, DefaultAction.ALLOW);
-        except(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "p", "a");
+        addAclException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "p", "a");
         createUser("u", "p");
         ObjectName profile = ObjectName.of(ObjectKind.ACL_PROFILE, "p");
 

@@ -44,41 +44,41 @@ class LostUpdateTest {
 
     @ParameterizedTest
     @EnumSource
-    void aVersionOfWhatIsDeletedIsNoVersionOfWhatIsMadeAfterIt(VersionedKind kind) {
+    void versionOfADeletedObjectDoesNotMatchTheRecreatedObject(VersionedKind kind) {
         kind.create(broker.administration);
-        long read = kind.version(broker.administration).orElseThrow();
-        kind.delete(broker.administration, read);
+        long readVersion = kind.version(broker.administration).orElseThrow();
+        kind.delete(broker.administration, readVersion);
         kind.create(broker.administration);
-        long now = kind.version(broker.administration).orElseThrow();
+        long currentVersion = kind.version(broker.administration).orElseThrow();
 
-        assertThatThrownBy(() -> kind.change(broker.administration, 7, read))
+        assertThatThrownBy(() -> kind.change(broker.administration, 7, readVersion))
                 .satisfies(e -> assertThat(((BrokerException) e).code()).isEqualTo(ErrorCode.VERSION_CONFLICT));
-        assertThatThrownBy(() -> kind.delete(broker.administration, read))
+        assertThatThrownBy(() -> kind.delete(broker.administration, readVersion))
                 .satisfies(e -> assertThat(((BrokerException) e).code()).isEqualTo(ErrorCode.VERSION_CONFLICT));
 
-        assertThat(kind.version(broker.administration)).contains(now);
+        assertThat(kind.version(broker.administration)).contains(currentVersion);
     }
 
     @ParameterizedTest
     @EnumSource
-    void ofAllWhoReadAVersionOneChangesOrDeletesIt(VersionedKind kind) throws Exception {
+    void onlyOneConcurrentUpdateOfAVersionSucceeds(VersionedKind kind) throws Exception {
         long seed = Seeds.seed();
-        Set<Long> taken = ConcurrentHashMap.newKeySet();
-        Queue<Long> twice = new ConcurrentLinkedQueue<>();
+        Set<Long> updatedVersions = ConcurrentHashMap.newKeySet();
+        Queue<Long> updatedTwice = new ConcurrentLinkedQueue<>();
         AtomicInteger refused = new AtomicInteger();
         List<Future<Boolean>> administrators = new ArrayList<>();
-        CyclicBarrier allThere = new CyclicBarrier(THREADS);
+        CyclicBarrier barrier = new CyclicBarrier(THREADS);
         for (int thread = 0; thread < THREADS; thread++) {
             Random random = new Random(seed + thread);
             administrators.add(broker.inBackground(() -> {
                 for (int step = 0; step < STEPS; step++) {
-                    allThere.await(10, TimeUnit.SECONDS);
-                    Optional<Long> read = kind.version(broker.administration);
-                    allThere.await(10, TimeUnit.SECONDS);
-                    if (!changed(kind, read, random)) {
+                    barrier.await(10, TimeUnit.SECONDS);
+                    Optional<Long> readVersion = kind.version(broker.administration);
+                    barrier.await(10, TimeUnit.SECONDS);
+                    if (!tryUpdate(kind, readVersion, random)) {
                         refused.incrementAndGet();
-                    } else if (read.isPresent() && !taken.add(read.get())) {
-                        twice.add(read.get());
+                    } else if (readVersion.isPresent() && !updatedVersions.add(readVersion.get())) {
+                        updatedTwice.add(readVersion.get());
                     }
                 }
                 return true;
@@ -88,20 +88,20 @@ class LostUpdateTest {
             administrator.get(60, TimeUnit.SECONDS);
         }
 
-        assertThat(twice).as("versions changed twice; seed %s", seed).isEmpty();
-        assertThat(taken).as("seed %s", seed).hasSizeGreaterThan(STEPS / 3);
+        assertThat(updatedTwice).as("versions changed twice; seed %s", seed).isEmpty();
+        assertThat(updatedVersions).as("seed %s", seed).hasSizeGreaterThan(STEPS / 3);
         assertThat(refused).as("seed %s", seed).hasValueGreaterThan(STEPS);
     }
 
     /** Creates the object if it was absent, and otherwise changes or deletes it. Returns whether the call succeeded. */
-    private boolean changed(VersionedKind kind, Optional<Long> read, Random random) {
+    private boolean tryUpdate(VersionedKind kind, Optional<Long> readVersion, Random random) {
         try {
-            if (read.isEmpty()) {
+            if (readVersion.isEmpty()) {
                 kind.create(broker.administration);
             } else if (random.nextInt(4) == 0) {
-                kind.delete(broker.administration, read.get());
+                kind.delete(broker.administration, readVersion.get());
             } else {
-                kind.change(broker.administration, 1 + random.nextInt(100), read.get());
+                kind.change(broker.administration, 1 + random.nextInt(100), readVersion.get());
             }
             return true;
         } catch (BrokerException refusal) {
@@ -111,24 +111,24 @@ class LostUpdateTest {
     }
 
     @Test
-    void whatIsChangedIsAnsweredAsThatChangeLeftIt() throws Exception {
+    void concurrentChangesEachReturnTheirOwnResult() throws Exception {
         broker.createQueue("q", "q");
-        Queue<Long> othersAnswers = new ConcurrentLinkedQueue<>();
+        Queue<Long> mismatches = new ConcurrentLinkedQueue<>();
         List<Future<Boolean>> administrators = new ArrayList<>();
-        CyclicBarrier allThere = new CyclicBarrier(THREADS);
+        CyclicBarrier barrier = new CyclicBarrier(THREADS);
         for (int thread = 0; thread < THREADS; thread++) {
-            long mine = 1_000L * (thread + 1);
+            long baseValue = 1_000L * (thread + 1);
             administrators.add(broker.inBackground(() -> {
                 for (int step = 0; step < STEPS; step++) {
-                    allThere.await(10, TimeUnit.SECONDS);
-                    long value = mine + step;
+                    barrier.await(10, TimeUnit.SECONDS);
+                    long value = baseValue + step;
                     EndpointView answer = broker.administration.changeEndpoint(
                             EndpointKind.QUEUE,
                             "q",
                             TestVpn.queue().with(EndpointAttributes.MAX_BIND_COUNT, value),
                             -1);
                     if (answer.settings().maxBindCount() != value) {
-                        othersAnswers.add(value);
+                        mismatches.add(value);
                     }
                 }
                 return true;
@@ -138,6 +138,6 @@ class LostUpdateTest {
             administrator.get(60, TimeUnit.SECONDS);
         }
 
-        assertThat(othersAnswers).as("changes answered with another's").isEmpty();
+        assertThat(mismatches).as("changes answered with another's").isEmpty();
     }
 }

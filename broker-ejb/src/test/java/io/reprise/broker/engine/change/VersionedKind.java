@@ -22,16 +22,16 @@ import java.util.function.IntFunction;
 
 /** The kinds of configuration object that have a version. Each constant manages one object named {@code x}. */
 enum VersionedKind {
-    QUEUE(new OfEndpoint(EndpointKind.QUEUE, TestVpn.queue())),
-    TOPIC_ENDPOINT(new OfEndpoint(EndpointKind.TOPIC_ENDPOINT, TestVpn.topicEndpoint())),
-    REPLAY_LOG(new OfReplayLog()),
-    ACL_PROFILE(new OfObject(
+    QUEUE(new EndpointCalls(EndpointKind.QUEUE, TestVpn.queue())),
+    TOPIC_ENDPOINT(new EndpointCalls(EndpointKind.TOPIC_ENDPOINT, TestVpn.topicEndpoint())),
+    REPLAY_LOG(new ReplayLogCalls()),
+    ACL_PROFILE(new ObjectCalls(
             ObjectKind.ACL_PROFILE,
             value -> defaults(ObjectKind.ACL_PROFILE)
                     .with(
                             AclProfileAttributes.PUBLISH,
                             DefaultAction.values()[value % DefaultAction.values().length]))),
-    CLIENT_USERNAME(new OfObject(
+    CLIENT_USERNAME(new ObjectCalls(
             ObjectKind.CLIENT_USERNAME,
             value -> defaults(ObjectKind.CLIENT_USERNAME).with(ClientUsernameAttributes.ENABLED, value % 2 == 0)));
 
@@ -75,7 +75,7 @@ enum VersionedKind {
         return kind.attributes().defaults();
     }
 
-    private record OfEndpoint(EndpointKind kind, EndpointSettings settings) implements Calls {
+    private record EndpointCalls(EndpointKind kind, EndpointSettings settings) implements Calls {
         @Override
         public void create(VpnAdministration vpn) {
             vpn.createEndpoint(kind, NAME, settings, List.of());
@@ -98,7 +98,7 @@ enum VersionedKind {
         }
     }
 
-    private record OfReplayLog() implements Calls {
+    private record ReplayLogCalls() implements Calls {
         @Override
         public void create(VpnAdministration vpn) {
             vpn.createReplayLog(NAME, ReplayLogSettings.DEFAULTS);
@@ -121,7 +121,7 @@ enum VersionedKind {
         }
     }
 
-    private record OfObject(ObjectKind kind, IntFunction<AttributeValues> values) implements Calls {
+    private record ObjectCalls(ObjectKind kind, IntFunction<AttributeValues> values) implements Calls {
         private ObjectName name() {
             return ObjectName.of(kind, NAME);
         }

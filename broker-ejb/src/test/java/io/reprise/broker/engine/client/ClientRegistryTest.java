@@ -12,20 +12,20 @@ import org.junit.jupiter.api.Test;
 /** Tests that the number of tracked clients is bounded, however many names are used. */
 class ClientRegistryTest {
     private final AtomicLong millis = new AtomicLong();
-    private final Clients clients = new Clients(() -> Instant.ofEpochMilli(millis.incrementAndGet()));
+    private final ClientRegistry clients = new ClientRegistry(() -> Instant.ofEpochMilli(millis.incrementAndGet()));
 
     @Test
-    void theOneThatIsIdleLongestIsForgottenForOneMore() {
-        ClientTally bound = clients.client("bound", "");
+    void fullRegistryEvictsTheLongestIdleClient() {
+        ClientCounters bound = clients.client("bound", "");
         bound.bound();
-        for (int i = 0; i < Clients.MOST - 1; i++) {
+        for (int i = 0; i < ClientRegistry.MAX_CLIENTS - 1; i++) {
             clients.client("c" + i, "");
         }
         clients.client("c0", "").stored(1, 0);
 
         clients.client("one more", "");
 
-        assertThat(clients.list()).hasSize(Clients.MOST);
+        assertThat(clients.list()).hasSize(ClientRegistry.MAX_CLIENTS);
         assertThat(clients.list())
                 .extracting(ClientView::name)
                 .contains("bound", "c0", "one more")
@@ -34,15 +34,15 @@ class ClientRegistryTest {
     }
 
     @Test
-    void aNameIsCutAndNoneIsNobody() {
+    void longNameIsTruncatedAndBlankNameIsNotTracked() {
         clients.client("x".repeat(1_000), "");
         clients.client(" ", "somebody");
 
-        assertThat(clients.list()).extracting(ClientView::name).containsExactly("x".repeat(Clients.LONGEST_NAME));
+        assertThat(clients.list()).extracting(ClientView::name).containsExactly("x".repeat(ClientRegistry.MAX_NAME_LENGTH));
     }
 
     @Test
-    void aUsernameThatIsKnownStaysWhenItIsNotSaidAgain() {
+    void knownUsernameIsKeptWhenALaterCallOmitsIt() {
         clients.client("c", "alice");
         clients.client("c", "");
 

@@ -66,7 +66,7 @@ class ClientsTest {
     }
 
     @Test
-    void whatAClientPublishesIsCountedAsItsOwn() {
+    void publishesAndRejectionsAreCountedPerClient() {
         broker.createQueue("q", "q");
         shop.commit(WorkUnit.publishing(message("q", "a")).publish(message("q", "b")));
         shop.commit(WorkUnit.publishing(message("#P2P/QUE/missing", "c")));
@@ -84,7 +84,7 @@ class ClientsTest {
     }
 
     @Test
-    void whatIsSentAgainAndWhatIsPublishedDirectIsCountedAsItsOwn() {
+    void duplicatesAndDirectMessagesAreCountedPerClient() {
         broker.createQueue("q", "q");
         Message stamped = Message.to(TopicName.of("q"))
                 .text("s")
@@ -103,7 +103,7 @@ class ClientsTest {
     }
 
     @Test
-    void whatIsRefusedBeforeItComesToTheCommitterIsCountedToo() {
+    void rejectionsBeforeTheCommitterAreCounted() {
         broker.stop(SOON);
 
         shop.commit(WorkUnit.publishing(message("q", "late")));
@@ -113,7 +113,7 @@ class ClientsTest {
     }
 
     @Test
-    void aFlowShowsWhoConsumesAndHowFarItIs() {
+    void flowViewShowsItsClientAndDeliveryCounters() {
         broker.createQueue(
                 "q",
                 queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.EXCLUSIVE)
@@ -158,7 +158,7 @@ class ClientsTest {
     }
 
     @Test
-    void anAcknowledgementInAPreparedBranchIsTheFlowsAndCountedOnce() {
+    void acknowledgementInAPreparedBranchIsCountedOnceForItsFlow() {
         broker.createQueue("q", "q");
         broker.publish("q", "m");
         Flow flow = broker.bind("q");
@@ -173,10 +173,10 @@ class ClientsTest {
     }
 
     @Test
-    void flowsAndClientsAreListedWhileTheDatabaseIsAway() throws Exception {
+    void flowsAndClientsAreListedWhileTheDatabaseIsUnavailable() throws Exception {
         broker.createQueue("q", "q");
         broker.bind("q");
-        broker.rows().goAway();
+        broker.rows().beginOutage();
         PendingOutcome writing = broker.vpn.submit(WorkUnit.publishing(message("q", "waits")));
         broker.awaitWriting();
 
@@ -186,12 +186,12 @@ class ClientsTest {
         assertThat(listed.get(10, TimeUnit.SECONDS))
                 .as("a flow, its client and the shop")
                 .isEqualTo(3);
-        broker.rows().comeBack();
+        broker.rows().endOutage();
         writing.await().orThrow();
     }
 
     @Test
-    void aLiveSubscriberIsAClientToo() {
+    void liveSubscriberHasClientStatistics() {
         List<TopicFilter> all = List.of(TopicFilter.ofDirectSubscriber("t/>"));
         LiveRequest small = new LiveRequest(all, new LiveStart.Nothing(), Duration.ZERO, 1, 1_000_000, "watcher");
         LiveSubscription watcher = broker.vpn.live().subscribe(small, () -> {});

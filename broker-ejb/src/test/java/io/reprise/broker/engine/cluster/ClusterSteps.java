@@ -70,7 +70,7 @@ public final class ClusterSteps {
     public static List<String> alarms(InMemoryCluster.Node node, AlarmCode code) {
         Alarms alarms = node.broker().shared(Alarms.class, Alarms::new);
         return alarms.list(Broker.DEFAULT_VPN).stream()
-                .filter(alarm -> alarm.code() == code && alarms.holds(code, Broker.DEFAULT_VPN, alarm.subject()))
+                .filter(alarm -> alarm.code() == code && alarms.isActive(code, Broker.DEFAULT_VPN, alarm.subject()))
                 .map(alarm -> alarm.subject() + ": " + alarm.detail())
                 .toList();
     }

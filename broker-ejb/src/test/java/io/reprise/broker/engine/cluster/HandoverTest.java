@@ -43,7 +43,7 @@ class HandoverTest {
     @AutoClose
     private final InMemoryCluster cluster = InMemoryCluster.start(3);
 
-    private ClusterSpi.Handovers via(int node) {
+    private ClusterSpi.Handovers handoversAt(int node) {
         return cluster.node(node).broker().cluster().handovers().orElseThrow();
     }
 
@@ -58,9 +58,9 @@ class HandoverTest {
         // The owner, the successor and a third node each request a handover. The election alone would not choose this
         // sequence.
         try {
-            assertThat(via(0).handOver(VPN, "node2")).isEqualTo(new ClusterSpi.Move(VPN, "node0", "node2"));
-            assertThat(via(1).handOver(VPN, "node1")).isEqualTo(new ClusterSpi.Move(VPN, "node2", "node1"));
-            assertThat(via(0).handOver(VPN, "node2")).isEqualTo(new ClusterSpi.Move(VPN, "node1", "node2"));
+            assertThat(handoversAt(0).handOver(VPN, "node2")).isEqualTo(new ClusterSpi.Move(VPN, "node0", "node2"));
+            assertThat(handoversAt(1).handOver(VPN, "node1")).isEqualTo(new ClusterSpi.Move(VPN, "node2", "node1"));
+            assertThat(handoversAt(0).handOver(VPN, "node2")).isEqualTo(new ClusterSpi.Move(VPN, "node1", "node2"));
         } finally {
             running.set(false);
         }
@@ -100,10 +100,10 @@ class HandoverTest {
         DeliverySession session = flow.openSession();
         Delivery first = Objects.requireNonNull(session.receive(Duration.ofSeconds(30)));
 
-        CompletableFuture<ClusterSpi.Move> move = inBackground(() -> via(1).handOver(VPN, "node1"));
+        CompletableFuture<ClusterSpi.Move> move = inBackground(() -> handoversAt(1).handOver(VPN, "node1"));
         soon().until(() -> flow.end().isPresent());
         CompletableFuture<Flow> next = inBackground(() -> vpn.bind(request));
-        assertRefused(() -> via(0).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "another handover is in progress");
+        assertRefused(() -> handoversAt(0).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "another handover is in progress");
         vpn.commit(WorkUnit.acknowledging(first)).orThrow();
         move.join();
 
@@ -113,18 +113,18 @@ class HandoverTest {
     }
 
     @Test
-    void aRefusedHandoverLeavesTheOwnerAlone() {
+    void aRefusedHandoverDoesNotAffectTheOwner() {
         long epoch = cluster.catalog().store(VPN).epoch();
 
-        assertThat(via(1).handOver(VPN, "node0")).isEqualTo(new ClusterSpi.Move(VPN, "node0", "node0"));
-        assertRefused(() -> via(1).handOver("missing", "node1"), ErrorCode.NOT_FOUND, "VPN 'missing' does not exist");
-        assertRefused(() -> via(1).handOver(VPN, "node9"), ErrorCode.NOT_FOUND, "The members are node0, node1, node2");
+        assertThat(handoversAt(1).handOver(VPN, "node0")).isEqualTo(new ClusterSpi.Move(VPN, "node0", "node0"));
+        assertRefused(() -> handoversAt(1).handOver("missing", "node1"), ErrorCode.NOT_FOUND, "VPN 'missing' does not exist");
+        assertRefused(() -> handoversAt(1).handOver(VPN, "node9"), ErrorCode.NOT_FOUND, "The members are node0, node1, node2");
         cluster.node(2).loseDatabase();
         soon().until(() -> !alarms(cluster.node(2), AlarmCode.DATABASE_AWAY).isEmpty());
-        assertRefused(() -> via(1).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "its database is unavailable");
+        assertRefused(() -> handoversAt(1).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "its database is unavailable");
         cluster.node(0).cut();
         soon().until(() -> cluster.node(1).peers().members().size() == 2);
-        assertRefused(() -> via(1).handOver(VPN, "node0"), ErrorCode.NOT_ALLOWED, "Node 'node0' is unreachable");
+        assertRefused(() -> handoversAt(1).handOver(VPN, "node0"), ErrorCode.NOT_ALLOWED, "Node 'node0' is unreachable");
 
         assertThat(cluster.catalog().store(VPN).epoch()).isEqualTo(epoch);
         cluster.node(0).vpn().commit(unit("still served")).orThrow();
@@ -135,7 +135,7 @@ class HandoverTest {
     void theVpnIsServedAgainIfTheSuccessorDoesNotTakeOver() {
         cluster.catalog().owners().silence("node1");
 
-        assertRefused(() -> via(0).handOver(VPN, "node1"), ErrorCode.NOT_ALLOWED, "it did not take over in time");
+        assertRefused(() -> handoversAt(0).handOver(VPN, "node1"), ErrorCode.NOT_ALLOWED, "it did not take over in time");
 
         cluster.node(0).vpn().commit(unit("served")).orThrow();
     }

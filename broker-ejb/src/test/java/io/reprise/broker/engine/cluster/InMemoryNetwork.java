@@ -39,7 +39,7 @@ public final class InMemoryNetwork {
         private @Nullable Listener listener;
         private boolean expelled;
         private boolean holding;
-        private int toLose;
+        private int framesToDrop;
         private volatile int largestFrameBytes;
 
         private Port(String address) {
@@ -77,8 +77,8 @@ public final class InMemoryNetwork {
         private void receive(String sender, byte[] frame) {
             largestFrameBytes = Math.max(largestFrameBytes, frame.length);
             Runnable delivery = () -> deliver(events -> events.received(sender, frame));
-            if (toLose > 0) {
-                toLose--;
+            if (framesToDrop > 0) {
+                framesToDrop--;
             } else if (holding) {
                 held.add(delivery);
             } else {
@@ -123,7 +123,7 @@ public final class InMemoryNetwork {
 
         /** Drops the next frame to this member, which a real transport must not do. */
         public void loseNextFrame() {
-            change(() -> toLose++);
+            change(() -> framesToDrop++);
         }
 
         /** Removes this member from the other members' view, without its noticing. */

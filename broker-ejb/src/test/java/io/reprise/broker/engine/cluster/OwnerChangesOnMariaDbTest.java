@@ -100,7 +100,7 @@ class OwnerChangesOnMariaDbTest {
         DatabaseOptions options = DatabaseOptions.defaults()
                 .withOwnerSilence(Duration.ofSeconds(6))
                 .withAnswerTimeout(Duration.ofSeconds(3));
-        EngineBroker engine = EngineBroker.openSoon(
+        EngineBroker engine = EngineBroker.openInBackground(
                 () -> Database.connect(server.url(schema, database.port()), server.user(), server.password(), options),
                 EngineThreads.start(pools),
                 EngineSettings.defaults(name),

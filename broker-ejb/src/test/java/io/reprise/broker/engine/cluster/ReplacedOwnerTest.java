@@ -70,7 +70,7 @@ class ReplacedOwnerTest {
     private PendingOutcome beginWriting(MessageVpn vpn) {
         Blocker pause = core.offer(new Blocker());
         pause.reached.join();
-        cluster.catalog().store(Broker.DEFAULT_VPN).goAway();
+        cluster.catalog().store(Broker.DEFAULT_VPN).beginOutage();
         PendingOutcome send = vpn.submit(unit("being written"));
         soon().until(() -> core.waitingOperations() > 0);
         core.offer(blocker);

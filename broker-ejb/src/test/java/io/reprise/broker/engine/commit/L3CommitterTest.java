@@ -49,9 +49,9 @@ class L3CommitterTest {
         ScriptedStore.Gate gate = broker.holdCommitter();
         PendingOutcome publish = broker.vpn.submit(WorkUnit.publishing(message("q", "x")));
         PendingOutcome ack = broker.vpn.submit(WorkUnit.acknowledging(delivery));
-        broker.script.once((entry, really) -> {
+        broker.script.interceptNextAppend((entry, realAppend) -> {
             broker.rows().refuseNextAppend("disk full");
-            return really.get();
+            return realAppend.get();
         });
         gate.open();
 
@@ -62,14 +62,14 @@ class L3CommitterTest {
             });
         }
         assertThat(broker.spooled("q")).isEqualTo(1);
-        assertThat(broker.figures("q").inFlightMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isEqualTo(1);
         broker.acknowledge(delivery);
         broker = broker.restarted();
         assertThat(broker.spooled("q")).isZero();
     }
 
     @Test
-    void l3_afterARefusedEntryTheNextOnesGoOnFromThere() {
+    void l3_entriesAfterARejectedOneAreStoredNormally() {
         for (int i = 0; i < 20; i++) {
             if (i % 3 == 0) {
                 broker.rows().refuseNextAppend("disk full");
@@ -84,7 +84,7 @@ class L3CommitterTest {
     }
 
     @Test
-    void l3_aFaultInDecidingFailsTheBatchAndTheNextGoesOn() {
+    void l3_exceptionWhileDecidingFailsOnlyTheCurrentBatch() {
         Delivery delivery = broker.publishAndReceive(broker.consume("q"), "q", "again");
         ScriptedStore.Gate gate = broker.holdCommitter();
         PendingOutcome before = broker.vpn.submit(WorkUnit.acknowledging(delivery));
@@ -101,13 +101,13 @@ class L3CommitterTest {
                             rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.INTERNAL_ERROR));
         }
         after.await().orThrow();
-        assertThat(broker.onQueue("q"))
+        assertThat(broker.messageIdsOn("q"))
                 .as("the acknowledged one is still there")
                 .hasSize(2);
     }
 
     @Test
-    void l3_aFaultInApplyingRebuildsTheVpnAndWhatWasStoredIsThere() {
+    void l3_exceptionWhileApplyingRecoversTheVpnWithAllStoredMessages() {
         broker.publish("q", "m1");
         broker.onCommit = () -> {
             broker.onCommit = () -> {};
@@ -123,7 +123,7 @@ class L3CommitterTest {
 
     @Test
     void l3_anErrorInTheStoreIsAnUnknownOutcomeAndTheVpnIsRebuilt() {
-        broker.script.once((entry, really) -> {
+        broker.script.interceptNextAppend((entry, realAppend) -> {
             throw new StackOverflowError("of the driver");
         });
 
@@ -135,12 +135,12 @@ class L3CommitterTest {
     }
 
     @Test
-    void l3_givenUpBeforeOrAfterItWasStoredTheOutcomeIsUnknownAndTheDatabaseKnows() {
-        broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+    void l3_abandonedAppendIsUnknownAndRecoveryFollowsTheDatabase() {
+        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         assertThat(broker.publish("q", "never")).isInstanceOf(Unknown.class);
         broker.awaitServing();
-        broker.script.once((entry, really) -> {
-            AppendResult stored = really.get();
+        broker.script.interceptNextAppend((entry, realAppend) -> {
+            AppendResult stored = realAppend.get();
             return AppendResult.of(AppendResult.Kind.ABANDONED, "given up after " + stored.kind());
         });
         assertThat(broker.publish("q", "stored")).isInstanceOf(Unknown.class);
@@ -151,13 +151,13 @@ class L3CommitterTest {
 
     /** The entry may have been stored and then removed by the new owner, so a definite rejection would be wrong. */
     @Test
-    void l3_fencedWhileWritingTheOutcomeIsUnknownAndWhatWaitedIsRejected() {
-        broker.duties.holdRetries();
-        ScriptedStore.Gate gate = broker.script.hold();
+    void l3_fencingMakesTheCurrentWriteUnknownAndRejectsQueuedOnes() {
+        broker.backgroundTasks.holdRetries();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome writing = broker.vpn.submit(WorkUnit.publishing(message("q", "x")));
         gate.awaitReached();
         PendingOutcome waiting = broker.vpn.submit(WorkUnit.publishing(message("q", "y")));
-        var other = broker.takenOverByAnother();
+        var other = broker.simulateTakeover();
         gate.open();
 
         assertThat(writing.await()).isInstanceOf(Unknown.class);
@@ -172,11 +172,11 @@ class L3CommitterTest {
     }
 
     @Test
-    void l3_sessionsOfACoreThatIsRebuiltEndAndNewOnesGoOn() {
+    void l3_recoveryEndsOldSessionsAndRedeliversToNewOnes() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
-        broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         broker.publish("q", "lost");
         broker.awaitServing();
 
@@ -194,7 +194,7 @@ class L3CommitterTest {
      * the rest of its batch is stored.
      */
     @Test
-    void l3_aUnitWhosePlacesMakeItsEntryTooLargeIsRefusedAlone() {
+    void l3_unitWhoseFanOutMakesTheEntryTooLargeIsRejectedAlone() {
         for (int i = 0; i < 400; i++) {
             broker.createQueue("fan" + i, "fan");
         }

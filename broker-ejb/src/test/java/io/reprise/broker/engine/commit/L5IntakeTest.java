@@ -49,7 +49,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_publishesAreBoundedAndAcknowledgementsPassThem() throws Exception {
+    void l5_fullIntakeBlocksPublishesButNotAcknowledgements() throws Exception {
         startWith(Duration.ofSeconds(20), 64);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
@@ -98,7 +98,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_aPublishThatFindsNoRoomInTimeIsRejectedAndNowhere() {
+    void l5_publishThatTimesOutOnAFullIntakeIsRejectedAndNotStored() {
         startWith(Duration.ofSeconds(1), 4);
         ScriptedStore.Gate gate = broker.holdCommitter();
         for (int i = 0; i < 4; i++) {
@@ -115,7 +115,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_aTimeoutWithdrawsWhatWasNotTakenAndNothingOfItHappens() {
+    void l5_timeoutWithdrawsAQueuedOperation() {
         startWith(Duration.ofSeconds(1), 1_000);
         ScriptedStore.Gate gate = broker.holdCommitter();
 
@@ -128,9 +128,9 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_whatWasTakenIsUnknownAtTheTimeoutAndSettledLater() {
+    void l5_takenOperationIsUnknownAtTheTimeoutAndSettledLater() {
         startWith(Duration.ofSeconds(1), 1_000);
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome pending = broker.vpn.submit(WorkUnit.publishing(message("q", "m")));
         gate.awaitReached();
 
@@ -145,17 +145,17 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_theCommitterRunsNoForeignCode() throws Exception {
+    void l5_callbacksDoNotRunOnTheCommitterThread() throws Exception {
         broker.createQueue("q", "q");
         CompletableFuture<String> wokenBy = new CompletableFuture<>();
         CompletableFuture<String> settledBy = new CompletableFuture<>();
         DeliverySession session = broker.consume("q");
         session.whenAvailable(() -> wokenBy.complete(Thread.currentThread().getName()));
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
 
         PendingOutcome pending = broker.vpn.submit(WorkUnit.publishing(message("q", "m")));
         pending.whenSettled(
-                broker.duties, how -> settledBy.complete(Thread.currentThread().getName()));
+                broker.backgroundTasks, outcome -> settledBy.complete(Thread.currentThread().getName()));
         gate.open();
 
         assertThat(wokenBy.get(10, TimeUnit.SECONDS)).isEqualTo("background");
@@ -164,7 +164,7 @@ class L5IntakeTest {
 
     /** Blocked publishers must wake immediately, not at the end of their publish timeout. */
     @Test
-    void l5_whoWaitsForRoomIsToldWhenTheVpnStops() throws Exception {
+    void l5_blockedPublisherIsRejectedWhenTheVpnStops() throws Exception {
         startWith(Duration.ofSeconds(60), 4);
         ScriptedStore.Gate gate = broker.holdCommitter();
         for (int i = 0; i < 4; i++) {
@@ -186,7 +186,7 @@ class L5IntakeTest {
      * would delay the write indefinitely.
      */
     @Test
-    void l5_aFloodOfRefusalsDoesNotKeepAnEntryFromBeingWritten() {
+    void l5_floodOfRejectionsDoesNotStarveTheWriteOfAnEntry() {
         broker.createQueue("q", "q");
         ScriptedStore.Gate gate = broker.holdCommitter();
         PendingOutcome good = broker.vpn.submit(WorkUnit.publishing(message("q", "m")));
@@ -194,12 +194,12 @@ class L5IntakeTest {
         for (int i = 0; i < 5_000; i++) {
             broker.vpn
                     .submit(WorkUnit.publishing(message("#P2P/QUE/missing", "x")))
-                    .whenSettled(Runnable::run, how -> refused.incrementAndGet());
+                    .whenSettled(Runnable::run, outcome -> refused.incrementAndGet());
         }
         AtomicInteger refusedWhenWritten = new AtomicInteger();
-        broker.script.once((entry, really) -> {
+        broker.script.interceptNextAppend((entry, realAppend) -> {
             refusedWhenWritten.set(refused.get());
-            return really.get();
+            return realAppend.get();
         });
         gate.open();
 
@@ -210,7 +210,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_aReleaseOverAStuckIntakeIsServed() {
+    void l5_failedDeliveryIsRecordedEvenIfTheIntakeIsFull() {
         startWith(Duration.ofSeconds(20), 4);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");

@@ -39,7 +39,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_aRefusedWriteFailsThatCommandAloneAndLeavesNothing() {
+    void l6_rejectedWriteFailsOnlyThatChangeAndStoresNothing() {
         broker.rows().refuseNextAppend("disk full");
 
         assertThatThrownBy(() -> broker.createQueue("q", "q")).satisfies(e -> assertCode(e, ErrorCode.NOT_STORED));
@@ -52,7 +52,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_aFaultInPlanningFailsThatCommandAndTheCommitterGoesOn() {
+    void l6_exceptionWhilePlanningFailsOnlyThatChange() {
         assertThatThrownBy(() -> broker.core()
                         .configure(state -> {
                             throw new IllegalStateException("fault");
@@ -66,13 +66,13 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_anUnknownOutcomeIsToldAsSuchAndTheDatabaseKnows() {
-        broker.script.once(ScriptedStore.Script.LOSE_THE_ANSWER);
+    void l6_unknownOutcomeIsReportedAndRecoveryFollowsTheDatabase() {
+        broker.script.interceptNextAppend(ScriptedStore.Script.THROW_AFTER_STORING);
         assertThatThrownBy(() -> broker.createQueue("q", "q")).satisfies(e -> assertCode(e, ErrorCode.OUTCOME_UNKNOWN));
         broker.awaitServing();
         assertThat(broker.administration.endpoint(EndpointKind.QUEUE, "q")).isPresent();
 
-        broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         assertThatThrownBy(() -> broker.createQueue("r", "r")).satisfies(e -> assertCode(e, ErrorCode.OUTCOME_UNKNOWN));
         broker.awaitServing();
         assertThat(broker.administration.endpoint(EndpointKind.QUEUE, "r")).isEmpty();
@@ -81,7 +81,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_itHasAnEntryOfItsOwnBetweenThePublishesBeforeAndAfter() throws Exception {
+    void l6_changeGetsItsOwnEntryBetweenEarlierAndLaterPublishes() throws Exception {
         broker.createQueue("spy", ">");
         long from = broker.lastCommitNo() + 2;
         ScriptedStore.Gate gate = broker.holdCommitter();
@@ -89,7 +89,7 @@ class L6ConfigurationCommandTest {
             broker.createQueue("q", "q");
             return true;
         });
-        broker.awaitWaiting(1);
+        broker.awaitQueuedOperations(1);
         PendingOutcome after = broker.vpn.submit(WorkUnit.publishing(message("q", "after")));
         gate.open();
         creating.get(10, TimeUnit.SECONDS);
@@ -103,18 +103,18 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_oneOfTwoThatCreateTheSameWinsAndTheOtherIsTold() throws Exception {
+    void l6_secondOfTwoConcurrentCreatesFailsWithAlreadyExists() throws Exception {
         ScriptedStore.Gate gate = broker.holdCommitter();
-        List<Future<String>> both = List.of(creating("q"), creating("q"));
-        broker.awaitWaiting(2);
+        List<Future<String>> both = List.of(createInBackground("q"), createInBackground("q"));
+        broker.awaitQueuedOperations(2);
         gate.open();
 
-        List<String> ends =
+        List<String> results =
                 List.of(both.get(0).get(10, TimeUnit.SECONDS), both.get(1).get(10, TimeUnit.SECONDS));
-        assertThat(ends).containsExactlyInAnyOrder("created", "ALREADY_EXISTS");
+        assertThat(results).containsExactlyInAnyOrder("created", "ALREADY_EXISTS");
     }
 
-    private Future<String> creating(String name) {
+    private Future<String> createInBackground(String name) {
         return broker.inBackground(() -> {
             try {
                 broker.createQueue(name, name);
@@ -126,7 +126,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_aVersionThatIsNoLongerCurrentIsRefusedAndNothingChanges() {
+    void l6_changeWithAStaleVersionIsRejected() {
         broker.createQueue("q", "q");
         long version = queueVersion();
         broker.administration.changeEndpoint(
@@ -153,7 +153,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_aDeletionOfTheVersionReadIsRefusedAfterAChangeThatCameBeforeIt() throws Exception {
+    void l6_versionedDeleteIsRejectedAfterAnEarlierQueuedChange() throws Exception {
         broker.createQueue("q", "q");
         long version = queueVersion();
         ScriptedStore.Gate gate = broker.holdCommitter();
@@ -161,7 +161,7 @@ class L6ConfigurationCommandTest {
             broker.change("q", EndpointAttributes.MAX_BIND_COUNT, 7L);
             return true;
         });
-        broker.awaitWaiting(1);
+        broker.awaitQueuedOperations(1);
         Future<ErrorCode> deleting = broker.inBackground(() -> {
             try {
                 broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q", version);
@@ -170,7 +170,7 @@ class L6ConfigurationCommandTest {
                 return e.code();
             }
         });
-        broker.awaitWaiting(2);
+        broker.awaitQueuedOperations(2);
         gate.open();
 
         assertThat(deleting.get(10, TimeUnit.SECONDS)).isEqualTo(ErrorCode.VERSION_CONFLICT);
@@ -180,7 +180,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_whatDoesNotExistIsNamed() {
+    void l6_notFoundErrorNamesTheMissingQueue() {
         List.<org.assertj.core.api.ThrowableAssert.ThrowingCallable>of(
                         () -> broker.administration.deleteEndpoint(EndpointKind.QUEUE, "missing"),
                         () -> broker.administration.changeEndpoint(EndpointKind.QUEUE, "missing", queue(), -1),
@@ -194,7 +194,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_aQueueWithABacklogIsNotMadeALastValueQueue() {
+    void l6_queueWithABacklogCannotBecomeALastValueQueue() {
         broker.createQueue("q", "q");
         broker.publish("q", "1");
         broker.publish("q", "2");

@@ -43,7 +43,7 @@ class OutcomeListenerTest {
     void listenersHonourThePublishTimeout() {
         try (TestVpn broker = TestVpn.start(settings -> settings.withPublishTimeout(TIMEOUT))) {
             broker.createQueue("q", "q");
-            ScriptedStore.Gate gate = broker.script.hold();
+            ScriptedStore.Gate gate = broker.script.holdAppends();
             submit(broker, "q", "being written");
             gate.awaitReached();
             submit(broker, "q", "queued");

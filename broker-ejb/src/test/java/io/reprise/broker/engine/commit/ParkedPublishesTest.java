@@ -35,23 +35,23 @@ class ParkedPublishesTest {
     private final Intake intake = new Intake(
             1_024,
             64,
-            new PresentedMarks(Duration.ZERO, Duration.ofSeconds(1)),
+            new DeliveryMarkQueue(Duration.ZERO, Duration.ofSeconds(1)),
             new OperationTimeouts((delay, task) -> {}),
             new MemoryBudget(0, task -> {}));
-    private final List<Long> told = new ArrayList<>();
+    private final List<Long> reportedOverQuota = new ArrayList<>();
     private final CommitListener listener = new CommitListener() {
         @Override
         public void committed(long nanos, int operations, int messages, int bytes) {}
 
         @Override
         public void logOverQuota(long messages) {
-            told.add(messages);
+            reportedOverQuota.add(messages);
         }
     };
 
-    private final LogRoom room = new LogRoom(state, directory);
+    private final ReplayLogQuota logQuota = new ReplayLogQuota(state, directory);
     private final ParkedPublishes parked =
-            new ParkedPublishes(room, intake, counters, listener, WAIT_NANOS, 3 * QUOTA_BYTES);
+            new ParkedPublishes(logQuota, intake, counters, listener, WAIT_NANOS, 3 * QUOTA_BYTES);
 
     @BeforeEach
     void createLog() {
@@ -73,19 +73,19 @@ class ParkedPublishesTest {
 
     private Operation park(int sizeBytes, @Nullable String publisher) {
         List<EncodedMessage> messages = message(sizeBytes, publisher, 1);
-        Operation operation = new DecidedOperation(64 + messages.get(0).entryBytes(), (decided, draft) -> true, 10_000);
+        Operation operation = new FunctionOperation(64 + messages.get(0).entryBytes(), (decided, draft) -> true, 10_000);
         operation.take();
         parked.park(operation, messages);
         return operation;
     }
 
     /** Removes and returns the operations that were queued for a retry, in order. */
-    private List<Operation> tried() {
-        List<Operation> tried = new ArrayList<>();
+    private List<Operation> drainRetries() {
+        List<Operation> retries = new ArrayList<>();
         for (Operation next = intake.poll(); next != null; next = intake.poll()) {
-            tried.add(next);
+            retries.add(next);
         }
-        return tried;
+        return retries;
     }
 
     private static long now() {
@@ -93,80 +93,80 @@ class ParkedPublishesTest {
     }
 
     @Test
-    void whenNothingWaitsTheCommitterRestsForEver() {
-        assertThat(parked.restNanos(now())).isEqualTo(Long.MAX_VALUE);
+    void committerWaitsIndefinitelyWhenNothingIsParked() {
+        assertThat(parked.nanosUntilDue(now())).isEqualTo(Long.MAX_VALUE);
         assertThat(parked.isBehindAnother(message(10, null, 1))).isFalse();
     }
 
     @Test
-    void whatFitsTogetherIsTriedAgainAtOnceAndTheRestAfterIt() {
+    void publishesThatFitTogetherAreRetriedFirstAndTheRestLater() {
         Operation first = park(600_000, "a");
         Operation second = park(600_000, "b");
         Operation third = park(300_000, "c");
-        assertThat(parked.restNanos(now())).isZero();
+        assertThat(parked.nanosUntilDue(now())).isZero();
 
-        parked.look(now());
-        assertThat(tried()).containsExactly(first, third);
+        parked.retryOrExpire(now());
+        assertThat(drainRetries()).containsExactly(first, third);
 
-        parked.look(now());
-        assertThat(tried()).containsExactly(second);
-        assertThat(parked.restNanos(now())).isEqualTo(Long.MAX_VALUE);
+        parked.retryOrExpire(now());
+        assertThat(drainRetries()).containsExactly(second);
+        assertThat(parked.nanosUntilDue(now())).isEqualTo(Long.MAX_VALUE);
     }
 
     /** Otherwise the committer would spin on the blocked publish instead of waiting. */
     @Test
-    void whatWaitsBehindOneThatHasNoRoomIsNoReasonToLookAgain() {
-        fill(500_000);
+    void publishBehindOneThatDoesNotFitDoesNotWakeTheCommitter() {
+        reserveLogSpace(500_000);
         park(600_000, null);
         Operation behind = park(10, null);
 
-        assertThat(parked.restNanos(now())).isPositive();
-        parked.look(now());
-        assertThat(tried()).isEmpty();
+        assertThat(parked.nanosUntilDue(now())).isPositive();
+        parked.retryOrExpire(now());
+        assertThat(drainRetries()).isEmpty();
         assertThat(parked.isBehindAnother(message(10, null, 2))).isTrue();
         assertThat(parked.isBehindAnother(message(10, "named", 2))).isFalse();
 
-        parked.look(now() + WAIT_NANOS + 1);
+        parked.retryOrExpire(now() + WAIT_NANOS + 1);
         assertThat(behind.await())
                 .isInstanceOfSatisfying(
                         Rejected.class,
                         rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.REPLAY_LOG_QUOTA_EXCEEDED));
         assertThat(counters.overQuota()).isEqualTo(2);
-        parked.tell();
-        parked.tell();
-        assertThat(told).containsExactly(2L);
+        parked.reportRejections();
+        parked.reportRejections();
+        assertThat(reportedOverQuota).containsExactly(2L);
         assertThat(parked.isBehindAnother(message(10, null, 2))).isFalse();
     }
 
     @Test
-    void oneThatIsTriedInVainWaitsNoLongerThanOneThatIsNot() {
+    void failedRetryDoesNotExtendTheDeadline() {
         Operation operation = park(600_000, null);
-        parked.look(now());
-        assertThat(tried()).containsExactly(operation);
-        fill(500_000);
+        parked.retryOrExpire(now());
+        assertThat(drainRetries()).containsExactly(operation);
+        reserveLogSpace(500_000);
         long later = now() + WAIT_NANOS;
 
         parked.park(operation, message(600_000, null, 1));
-        parked.look(later);
+        parked.retryOrExpire(later);
 
         assertThat(operation.await()).isInstanceOf(Rejected.class);
     }
 
     @Test
-    void whatCanNeverFitAnyMoreIsTriedAndSoRefused() {
-        fill(500_000);
+    void parkedPublishIsRetriedAtOnceWhenTheReplayLogIsDeleted() {
+        reserveLogSpace(500_000);
         Operation operation = park(600_000, null);
         directory.putReplayLog(null);
-        assertThat(parked.restNanos(now())).isZero();
+        assertThat(parked.nanosUntilDue(now())).isZero();
 
-        parked.look(now());
+        parked.retryOrExpire(now());
 
-        assertThat(tried()).containsExactly(operation);
+        assertThat(drainRetries()).containsExactly(operation);
     }
 
     @Test
-    void moreThanMayWaitIsRefusedAtOnce() {
-        fill(999_999);
+    void publishBeyondTheParkingLimitIsRejectedAtOnce() {
+        reserveLogSpace(999_999);
         park(900_000, "a");
         park(900_000, "b");
         park(900_000, "c");
@@ -176,7 +176,7 @@ class ParkedPublishesTest {
     }
 
     /** Reserves the given number of bytes of the log for a prepared branch. */
-    private void fill(int bytes) {
+    private void reserveLogSpace(int bytes) {
         PreparedBranches.reserve(state, bytes);
     }
 }

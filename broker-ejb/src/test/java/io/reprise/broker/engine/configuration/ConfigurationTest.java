@@ -30,7 +30,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void setValuesReachWhatTheySetInTheirUnits() {
+    void propertiesAreMappedToSettingsInTheirUnits() {
         Configuration configuration = Configuration.read(Map.ofEntries(
                 entry("reprise.engine.publishTimeout", "1500"),
                 entry("reprise.engine.intakeSize", " 2048 "),
@@ -70,7 +70,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void everyProblemIsNamedAtOnceWithValueAndWhatIsAllowed() {
+    void reportsAllProblemsTogetherWithValueAndAllowedRange() {
         Map<String, String> wrong = Map.of(
                 "reprise.engine.publishTimeout", "soon",
                 "reprise.engine.intakeSize", "1",
@@ -87,7 +87,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void theEdgesAreAllowedAndBeyondThemNothingIs() {
+    void acceptsRangeBoundsAndRejectsValuesBeyondThem() {
         for (Attribute<?> key : EngineKeys.ALL.all()) {
             if (!(key.type() instanceof AttributeType.Whole range)) {
                 continue;
@@ -106,14 +106,14 @@ class ConfigurationTest {
     }
 
     @Test
-    void othersPropertiesAreNotItsBusiness() {
+    void ignoresUnrelatedProperties() {
         assertThat(Configuration.read(Map.of("reprise.db.url", "x", "java.version", "17"))
-                        .number(EngineKeys.DUTY_INTERVAL))
+                        .number(EngineKeys.BACKGROUND_TASK_INTERVAL))
                 .isEqualTo(1_000);
     }
 
     @Test
-    void textsAreOneOfTheirWordsOrAnything() {
+    void readsFreeTextAndValidatesEnumeratedText() {
         Configuration set = Configuration.read(Map.of(
                 "reprise.engine.definitionsFile", " /etc/reprise.json ", "reprise.engine.definitionsConflict", "fail"));
 
@@ -127,13 +127,13 @@ class ConfigurationTest {
     }
 
     @Test
-    void thePageIsWhatTheDeclarationsSay() {
+    void documentIsCurrent() {
         MarkdownTable table = new MarkdownTable("Property", "Allowed", "Default", "Meaning");
         for (Attribute<?> key : EngineKeys.ALL.all()) {
             table.row("`" + key.name() + "`", key.allowed(), "`" + key.defaultValue() + "`", key.text());
         }
 
-        CheckedInDocument.named("configuration.md").mustBe("""
+        CheckedInDocument.named("configuration.md").assertContentEquals("""
                         # Settings of the engine
 
                         Generated from `EngineKeys`; do not edit. Set these as system properties, with `-D` or

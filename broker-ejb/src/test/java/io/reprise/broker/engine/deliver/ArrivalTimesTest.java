@@ -12,7 +12,7 @@ class ArrivalTimesTest {
     private final ArrivalTimes times = new ArrivalTimes(
             msgId -> null,
             msgId -> TestSlots.published(
-                    msgId, "t", 1, 4, true, false, msgId * 1_000, 0, List.of(), BodyLocation.NOWHERE));
+                    msgId, "t", 1, 4, true, false, msgId * 1_000, 0, List.of(), BodyLocation.NOT_STORED));
 
     @Test
     void followsTheFirstMessage() {

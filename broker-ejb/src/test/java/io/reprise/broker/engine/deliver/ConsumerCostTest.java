@@ -43,7 +43,7 @@ class ConsumerCostTest {
                 "number BETWEEN # AND #",
                 "JMSCorrelationID = 't#'"
             })
-    void tenTimesTheSelectorsReadAndWakeNoMore(String selector) throws InterruptedException {
+    void tenTimesTheSelectorsCauseNoExtraReadsOrWakeUps(String selector) throws InterruptedException {
         Work few = deliverToSelectors(selector, 10);
         Work many = deliverToSelectors(selector, 100);
 
@@ -105,7 +105,7 @@ class ConsumerCostTest {
     private static int serve(TestVpn broker, List<DeliverySession> sessions, Queue<Integer> woken)
             throws InterruptedException {
         int runs = 0;
-        for (broker.duties.awaitIdle(); !woken.isEmpty(); broker.duties.awaitIdle()) {
+        for (broker.backgroundTasks.awaitIdle(); !woken.isEmpty(); broker.backgroundTasks.awaitIdle()) {
             int consumer = woken.remove();
             assertThat(broker.drain(sessions.get(consumer))).allMatch(("t" + consumer)::equals);
             sessions.get(consumer).whenAvailable(() -> woken.add(consumer));

@@ -51,7 +51,7 @@ class DeliveryRaceTest {
         broker.createQueue("q", queue().with(EndpointAttributes.ACCESS_TYPE, access), "q");
     }
 
-    private Future<Boolean> publishing() {
+    private Future<Boolean> publishInBackground() {
         return broker.inBackground(() -> {
             for (int i = 0; i < MESSAGES; i++) {
                 PendingOutcome pending = broker.vpn.submit(WorkUnit.publishing(message("q", "m" + i)));
@@ -79,15 +79,15 @@ class DeliveryRaceTest {
     /** A consumer that settles its deliveries in random ways. */
     private final class Consumer {
         private final Random random;
-        private final Map<Long, Consumer> hands;
+        private final Map<Long, Consumer> holders;
         private final Map<Long, AtomicInteger> failures;
         private Flow flow = broker.bind("q");
         private DeliverySession session = flow.openSession();
-        private final List<Delivery> held = new ArrayList<>();
+        private final List<Delivery> unsettled = new ArrayList<>();
 
-        Consumer(long seed, Map<Long, Consumer> hands, Map<Long, AtomicInteger> failures) {
+        Consumer(long seed, Map<Long, Consumer> holders, Map<Long, AtomicInteger> failures) {
             this.random = new Random(seed);
-            this.hands = hands;
+            this.holders = holders;
             this.failures = failures;
         }
 
@@ -97,8 +97,8 @@ class DeliveryRaceTest {
                 if (delivery != null) {
                     take(delivery);
                 }
-                if (!held.isEmpty() && (delivery == null || random.nextInt(3) > 0)) {
-                    settle(held.remove(random.nextInt(held.size())));
+                if (!unsettled.isEmpty() && (delivery == null || random.nextInt(3) > 0)) {
+                    settle(unsettled.remove(random.nextInt(unsettled.size())));
                 }
                 if (random.nextInt(60) == 0) {
                     reopen();
@@ -120,14 +120,14 @@ class DeliveryRaceTest {
         }
 
         private void take(Delivery delivery) {
-            assertThat(hands.putIfAbsent(delivery.msgId(), this))
+            assertThat(holders.putIfAbsent(delivery.msgId(), this))
                     .as("message %d is in two hands", delivery.msgId())
                     .isNull();
-            assertThat(delivery.deliveryCount()).isEqualTo(1 + failed(delivery).get());
-            held.add(delivery);
+            assertThat(delivery.deliveryCount()).isEqualTo(1 + failureCount(delivery).get());
+            unsettled.add(delivery);
         }
 
-        private AtomicInteger failed(Delivery delivery) {
+        private AtomicInteger failureCount(Delivery delivery) {
             return failures.computeIfAbsent(delivery.msgId(), none -> new AtomicInteger());
         }
 
@@ -135,17 +135,17 @@ class DeliveryRaceTest {
             switch (random.nextInt(8)) {
                 case 0 -> fail(delivery);
                 case 1 -> {
-                    hands.remove(delivery.msgId());
+                    holders.remove(delivery.msgId());
                     session.giveBack(delivery);
                 }
-                case 2 -> acknowledgeAndLetGo(delivery);
+                case 2 -> raceAcknowledgeAndRelease(delivery);
                 default -> acknowledge(delivery);
             }
         }
 
         private void fail(Delivery delivery) {
-            failed(delivery).incrementAndGet();
-            hands.remove(delivery.msgId());
+            failureCount(delivery).incrementAndGet();
+            holders.remove(delivery.msgId());
             session.release(delivery);
             session.release(delivery);
         }
@@ -155,7 +155,7 @@ class DeliveryRaceTest {
             if (outcome instanceof CommitOutcome.Stored) {
                 done.incrementAndGet();
             } else {
-                held.add(delivery);
+                unsettled.add(delivery);
             }
         }
 
@@ -163,13 +163,13 @@ class DeliveryRaceTest {
          * Submits an acknowledgement and releases the delivery before the outcome is known. Exactly one of the two may
          * take effect.
          */
-        private void acknowledgeAndLetGo(Delivery delivery) {
+        private void raceAcknowledgeAndRelease(Delivery delivery) {
             WorkUnit unit = WorkUnit.acknowledging(delivery);
             if (random.nextBoolean()) {
                 unit.publish(message("nobody's", "x"));
             }
-            failed(delivery).incrementAndGet();
-            hands.remove(delivery.msgId());
+            failureCount(delivery).incrementAndGet();
+            holders.remove(delivery.msgId());
             PendingOutcome pending = broker.vpn.submit(unit);
             session.release(delivery);
             if (pending.await() instanceof CommitOutcome.Stored) {
@@ -178,11 +178,11 @@ class DeliveryRaceTest {
         }
 
         private void reopen() {
-            for (Delivery delivery : held) {
-                failed(delivery).incrementAndGet();
-                hands.remove(delivery.msgId());
+            for (Delivery delivery : unsettled) {
+                failureCount(delivery).incrementAndGet();
+                holders.remove(delivery.msgId());
             }
-            held.clear();
+            unsettled.clear();
             session.close();
             if (random.nextBoolean()) {
                 flow.close();
@@ -196,14 +196,14 @@ class DeliveryRaceTest {
     @ValueSource(longs = {1, 2, 3})
     void everyMessageIsAcknowledgedOnceAndEveryFailureCountsOnce(long seed) throws Exception {
         createQueue(AccessType.NON_EXCLUSIVE);
-        Map<Long, Consumer> hands = new ConcurrentHashMap<>();
+        Map<Long, Consumer> holders = new ConcurrentHashMap<>();
         Map<Long, AtomicInteger> failures = new ConcurrentHashMap<>();
         Random refusals = new Random(seed);
-        broker.script.play((entry, really) -> {
+        broker.script.interceptAppends((entry, realAppend) -> {
             if (refusals.nextInt(20) == 0 && done.get() < MESSAGES) {
                 broker.rows().refuseNextAppend("disk full now and then");
             }
-            return really.get();
+            return realAppend.get();
         });
         AtomicInteger stored = new AtomicInteger();
         Future<Boolean> publishing = broker.inBackground(() -> {
@@ -212,44 +212,44 @@ class DeliveryRaceTest {
             }
             return true;
         });
-        AtomicInteger mostBuffered = watchBuffers();
+        AtomicInteger maxPrefetched = trackMaxPrefetched();
         List<Future<Boolean>> running = new ArrayList<>(List.of(publishing));
         for (int i = 0; i < THREADS; i++) {
-            Consumer consumer = new Consumer(seed * 100 + i, hands, failures);
+            Consumer consumer = new Consumer(seed * 100 + i, holders, failures);
             running.add(broker.inBackground(consumer::run));
         }
 
         awaitAll(running);
 
-        broker.script.playNormally();
+        broker.script.stopIntercepting();
         broker.awaitCommitter();
-        assertThat(mostBuffered.get()).isLessThanOrEqualTo(THREADS * 4);
+        assertThat(maxPrefetched.get()).isLessThanOrEqualTo(THREADS * 4);
         assertThat(done.get()).isEqualTo(MESSAGES);
         assertThat(broker.spooled("q")).isZero();
-        assertThat(broker.figures("q").acknowledgedMsgs()).isEqualTo(MESSAGES);
-        assertThat(broker.figures("q").spooledBytes()).isZero();
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").acknowledgedMsgs()).isEqualTo(MESSAGES);
+        assertThat(broker.queueStatistics("q").spooledBytes()).isZero();
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
     }
 
     /**
      * Samples the number of prefetched messages after each entry. A session has up to five unpresented messages, of
      * which one is being read and counts as in flight.
      */
-    private AtomicInteger watchBuffers() {
+    private AtomicInteger trackMaxPrefetched() {
         EndpointDispatch dispatch =
                 Objects.requireNonNull(broker.core().dispatch().endpoint(broker.endpointId("q")));
-        AtomicInteger most = new AtomicInteger();
-        broker.onCommit = () -> most.accumulateAndGet(dispatch.figures().buffered(), Math::max);
-        return most;
+        AtomicInteger maxPrefetched = new AtomicInteger();
+        broker.onCommit = () -> maxPrefetched.accumulateAndGet(dispatch.metrics().buffered(), Math::max);
+        return maxPrefetched;
     }
 
     /** Messages prefetched for consumers that stop receiving must reach the remaining consumer. */
     @ParameterizedTest
     @ValueSource(longs = {10, 11, 12})
-    void consumersThatStopKeepNothingButWhatTheyWerePresented(long seed) throws Exception {
+    void stalledConsumersKeepOnlyPresentedMessages(long seed) throws Exception {
         createQueue(AccessType.NON_EXCLUSIVE);
         AtomicInteger kept = new AtomicInteger();
-        List<Future<Boolean>> stopping = new ArrayList<>(List.of(publishing()));
+        List<Future<Boolean>> stopping = new ArrayList<>(List.of(publishInBackground()));
         for (int i = 1; i < THREADS; i++) {
             Random random = new Random(seed * 100 + i);
             DeliverySession session = broker.consume("q");
@@ -260,10 +260,10 @@ class DeliveryRaceTest {
                 return true;
             }));
         }
-        DeliverySession goesOn = broker.consume("q");
+        DeliverySession activeSession = broker.consume("q");
         Future<Boolean> running = broker.inBackground(() -> {
             while (done.get() < MESSAGES) {
-                Delivery delivery = goesOn.receive(SHORT);
+                Delivery delivery = activeSession.receive(SHORT);
                 if (delivery != null) {
                     broker.vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();
                     done.incrementAndGet();
@@ -278,24 +278,24 @@ class DeliveryRaceTest {
         awaitAll(List.of(running));
 
         assertThat(done.get()).isEqualTo(MESSAGES);
-        assertThat(broker.figures("q").bufferedMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").bufferedMsgCount()).isZero();
     }
 
     /** Sessions are closed by one thread while others receive and acknowledge in them. */
     @ParameterizedTest
     @ValueSource(longs = {4, 5, 6})
-    void sessionsClosedUnderTheirConsumersLoseAndDoubleNothing(long seed) throws Exception {
+    void closingSessionsConcurrentlyLosesAndDuplicatesNothing(long seed) throws Exception {
         createQueue(AccessType.NON_EXCLUSIVE);
-        List<Future<Boolean>> running = new ArrayList<>(List.of(publishing()));
+        List<Future<Boolean>> running = new ArrayList<>(List.of(publishInBackground()));
         List<AtomicReference<DeliverySession>> sessions = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
             Flow flow = broker.bind("q");
             AtomicReference<DeliverySession> session = new AtomicReference<>(flow.openSession());
             sessions.add(session);
             running.add(broker.inBackground(() -> {
-                while (broker.figures("q").acknowledgedMsgs() < MESSAGES) {
-                    DeliverySession mine = Objects.requireNonNull(session.get());
-                    Delivery delivery = mine.receive(SHORT);
+                while (broker.queueStatistics("q").acknowledgedMsgs() < MESSAGES) {
+                    DeliverySession current = Objects.requireNonNull(session.get());
+                    Delivery delivery = current.receive(SHORT);
                     if (delivery != null) {
                         CommitOutcome outcome = broker.vpn.commit(WorkUnit.acknowledging(delivery));
                         if (outcome instanceof CommitOutcome.Rejected rejected) {
@@ -305,7 +305,7 @@ class DeliveryRaceTest {
                             done.incrementAndGet();
                         }
                     } else {
-                        session.compareAndSet(mine, flow.openSession());
+                        session.compareAndSet(current, flow.openSession());
                     }
                 }
                 return true;
@@ -313,7 +313,7 @@ class DeliveryRaceTest {
         }
         Random random = new Random(seed);
         running.add(broker.inBackground(() -> {
-            while (broker.figures("q").acknowledgedMsgs() < MESSAGES) {
+            while (broker.queueStatistics("q").acknowledgedMsgs() < MESSAGES) {
                 Objects.requireNonNull(sessions.get(random.nextInt(THREADS)).get())
                         .close();
             }
@@ -323,11 +323,11 @@ class DeliveryRaceTest {
         awaitAll(running);
 
         assertThat(broker.spooled("q")).isZero();
-        assertThat(broker.figures("q").acknowledgedMsgs()).isEqualTo(MESSAGES);
+        assertThat(broker.queueStatistics("q").acknowledgedMsgs()).isEqualTo(MESSAGES);
         assertThat(done).as("successful commits").hasValue(MESSAGES);
         sessions.forEach(session -> Objects.requireNonNull(session.get()).close());
         broker.awaitCommitter();
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
     }
 
     /**
@@ -335,13 +335,13 @@ class DeliveryRaceTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {7, 8, 9})
-    void anExclusiveQueueKeepsItsOrderWhileItsConsumersComeGoAndFail(long seed) throws Exception {
+    void exclusiveQueueKeepsOrderWhileConsumersRebindAndFail(long seed) throws Exception {
         createQueue(AccessType.EXCLUSIVE);
-        AtomicLong lastDone = new AtomicLong();
-        List<Future<Boolean>> running = new ArrayList<>(List.of(publishing()));
+        AtomicLong lastAcknowledgedId = new AtomicLong();
+        List<Future<Boolean>> running = new ArrayList<>(List.of(publishInBackground()));
         for (int i = 0; i < 3; i++) {
             Random random = new Random(seed * 100 + i);
-            running.add(broker.inBackground(() -> consumeInOrder(random, lastDone)));
+            running.add(broker.inBackground(() -> consumeInOrder(random, lastAcknowledgedId)));
         }
 
         awaitAll(running);
@@ -349,7 +349,7 @@ class DeliveryRaceTest {
         assertThat(broker.spooled("q")).isZero();
     }
 
-    private Boolean consumeInOrder(Random random, AtomicLong lastDone) {
+    private Boolean consumeInOrder(Random random, AtomicLong lastAcknowledgedId) {
         while (done.get() < MESSAGES) {
             try (Flow flow = broker.bind("q");
                     DeliverySession session = flow.openSession()) {
@@ -358,11 +358,11 @@ class DeliveryRaceTest {
                     if (delivery == null) {
                         continue;
                     }
-                    assertThat(delivery.msgId()).isEqualTo(lastDone.get() + 1);
+                    assertThat(delivery.msgId()).isEqualTo(lastAcknowledgedId.get() + 1);
                     if (random.nextInt(5) == 0) {
                         session.release(delivery);
                     } else {
-                        lastDone.incrementAndGet();
+                        lastAcknowledgedId.incrementAndGet();
                         broker.vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();
                         done.incrementAndGet();
                     }
@@ -374,7 +374,7 @@ class DeliveryRaceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void flowsClosedAndQueuesDeletedUnderWaitingConsumersEndThem(int round) throws Exception {
+    void closingFlowsOrDeletingQueuesUnblocksWaitingConsumers(int round) throws Exception {
         List<Future<Boolean>> waiting = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             String name = "q" + i;

@@ -117,7 +117,7 @@ class DeliveryWorkTest {
         browse("JMSCorrelationID = 'c0'");
         assertThat(other.receiveNow()).isNull();
 
-        broker.duties.awaitIdle();
+        broker.backgroundTasks.awaitIdle();
         assertThat(wakeUps).hasValue(1);
     }
 
@@ -216,7 +216,7 @@ class DeliveryWorkTest {
         failAll(session);
 
         assertThat(reads).hasValue(0);
-        assertThat(broker.figures("q").heldMsgCount()).isEqualTo(count);
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isEqualTo(count);
         broker.change("dead", EndpointAttributes.INGRESS_ENABLED, true);
         runBackgroundTasks(session);
         assertThat(broker.spooled("dead")).isEqualTo(count);
@@ -232,9 +232,9 @@ class DeliveryWorkTest {
         broker.clock.advance(Duration.ofSeconds(2));
 
         for (int held = 25; held >= 0; held -= 5) {
-            broker.duties.runAll();
-            broker.duties.runAll();
-            assertThat(broker.figures("q").heldMsgCount()).isEqualTo(held);
+            broker.backgroundTasks.runAll();
+            broker.backgroundTasks.runAll();
+            assertThat(broker.queueStatistics("q").heldMsgCount()).isEqualTo(held);
             assertThat(broker.administration.purge(EndpointKind.QUEUE, "dead")).isEqualTo(5);
         }
     }
@@ -252,7 +252,7 @@ class DeliveryWorkTest {
     }
 
     private void runBackgroundTasks(DeliverySession session) {
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         failAll(session);
     }
 

@@ -12,7 +12,7 @@ class EntryCacheTest {
     }
 
     @Test
-    void keepsWhatWasUsedLast() {
+    void evictsTheLeastRecentlyUsedEntry() {
         EntryCache cache = new EntryCache(3_000);
         cache.put(1, entry(1_000));
         cache.put(2, entry(1_000));
@@ -28,7 +28,7 @@ class EntryCacheTest {
     }
 
     @Test
-    void whatIsPutInAheadIsThereWhenItIsWantedHoweverOftenOthersWereRead() {
+    void readAheadEntriesSurviveFrequentReadsOfOthers() {
         EntryCache cache = new EntryCache(40_000);
         for (int wanted = 0; wanted < 1_000; wanted += 10) {
             for (int ahead = wanted; ahead < wanted + 10; ahead++) {
@@ -43,7 +43,7 @@ class EntryCacheTest {
     }
 
     @Test
-    void anEntryReplacesOneOfTheSameNumber() {
+    void entryReplacesOneWithTheSameCommitNumber() {
         EntryCache cache = new EntryCache(2_500);
         for (int i = 0; i < 10; i++) {
             cache.put(1, entry(1_000));
@@ -54,7 +54,7 @@ class EntryCacheTest {
     }
 
     @Test
-    void oneEntryIsHeldHoweverLargeItIs() {
+    void keepsASingleEntryLargerThanTheCache() {
         EntryCache cache = new EntryCache(1_000);
 
         cache.put(1, entry(5_000));

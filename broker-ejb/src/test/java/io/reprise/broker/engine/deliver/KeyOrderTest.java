@@ -195,8 +195,8 @@ class KeyOrderTest {
         assertThat(nextText(session)).isNull();
         EndpointDispatch queue = Objects.requireNonNull(broker.core().dispatch().endpoint(broker.endpointId("q")));
 
-        List<Long> reserved = queue.seizures().seize(10, Long.MAX_VALUE);
-        queue.seizures().restore(reserved);
+        List<Long> reserved = queue.reservations().reserve(10, Long.MAX_VALUE);
+        queue.reservations().restore(reserved);
 
         assertThat(reserved).hasSize(3);
         assertThat(nextText(session)).isNull();

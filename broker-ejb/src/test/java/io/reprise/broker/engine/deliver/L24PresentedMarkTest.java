@@ -34,13 +34,13 @@ class L24PresentedMarkTest {
 
     private TestVpn broker = start(Duration.ZERO, Duration.ofMillis(1));
 
-    private static TestVpn start(Duration least, Duration forced) {
-        TestVpn started = TestVpn.start(settings -> settings.withMarkAges(least, forced));
+    private static TestVpn start(Duration minMarkAge, Duration forcedMarkAge) {
+        TestVpn started = TestVpn.start(settings -> settings.withMarkAges(minMarkAge, forcedMarkAge));
         started.createQueue("q", queue().with(EndpointAttributes.DEAD_MSG_QUEUE, ""), "q");
         return started;
     }
 
-    private void startMarkingNothing() {
+    private void restartWithoutTimedMarks() {
         broker.close();
         broker = start(NEVER, NEVER);
     }
@@ -52,7 +52,7 @@ class L24PresentedMarkTest {
 
     /** Simulates {@code kill -9}: nothing more is written, and a new owner recovers. */
     private void crash() {
-        broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "the broker dies"));
+        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "the broker dies"));
         broker.vpn.submit(WorkUnit.publishing(TestVpn.message("nobody's", "x"))).await();
         broker.awaitServing();
         broker.awaitCommitter();
@@ -64,13 +64,13 @@ class L24PresentedMarkTest {
                 .atMost(TestVpn.SOON)
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> broker.core()
-                        .atBoundary(state -> Objects.requireNonNull(state.endpoint(endpointId))
+                        .callOnCommitter(state -> Objects.requireNonNull(state.endpoint(endpointId))
                                         .presented(delivery.msgId())
                                 > 0));
     }
 
     @Test
-    void aCrashCountsWhatIsInApplicationCodeOnceAndItsNeighboursNot() {
+    void crashCountsThePresentedMessageOnceAndNoOthers() {
         broker.publish("q", "m1");
         broker.publish("q", "m2");
         awaitMark(next(broker.consume("q")));
@@ -88,12 +88,12 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void whatIsMerelySentAheadIsNeverCounted() {
+    void prefetchedMessagesAreNeverCounted() {
         for (int i = 0; i < 5; i++) {
             broker.publish("q", "m" + i);
         }
         awaitMark(next(broker.consume("q")));
-        assertThat(broker.figures("q").bufferedMsgCount()).isEqualTo(4);
+        assertThat(broker.queueStatistics("q").bufferedMsgCount()).isEqualTo(4);
 
         crash();
         crash();
@@ -106,8 +106,8 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void aDeliveryThatHadJustBegunMayBeMissedOnceAndNotTwice() {
-        startMarkingNothing();
+    void unmarkedDeliveryGoesUncountedInTheFirstCrashOnly() {
+        restartWithoutTimedMarks();
         broker.publish("q", "m");
         assertThat(next(broker.consume("q")).deliveryCount()).isEqualTo(1);
         crash();
@@ -122,8 +122,8 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void whatCameAfterTheCrashIsNotSuspect() {
-        startMarkingNothing();
+    void messagePublishedAfterTheCrashIsNotSuspect() {
+        restartWithoutTimedMarks();
         broker.publish("q", "before");
         crash();
         broker.publish("q", "after");
@@ -139,7 +139,7 @@ class L24PresentedMarkTest {
 
     @Test
     void aFastDeliveryIsNotMarked() {
-        startMarkingNothing();
+        restartWithoutTimedMarks();
         DeliverySession session = broker.consume("q");
         Delivery delivery = broker.publishAndReceive(session, "q", "m");
         long commits = broker.lastCommitNo();
@@ -150,7 +150,7 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void whatIsGivenBackUnseenIsUncountedThoughItWasMarked() {
+    void returnedDeliveryIsNotCountedEvenIfItWasMarked() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
@@ -165,13 +165,13 @@ class L24PresentedMarkTest {
 
     /** The session must not receive the next message while the removal of the mark is being stored. */
     @Test
-    void whatIsGivenBackThoughItWasMarkedKeepsItsPlace() {
+    void returnedMarkedDeliveryKeepsItsPosition() {
         broker.publish("q", "m1");
         broker.publish("q", "m2");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
         awaitMark(delivery);
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
 
         session.giveBack(delivery);
 
@@ -200,8 +200,8 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void aCleanStopMakesNothingSuspect() {
-        startMarkingNothing();
+    void noMessageIsSuspectAfterACleanStop() {
+        restartWithoutTimedMarks();
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         session.giveBack(next(session));
@@ -219,8 +219,8 @@ class L24PresentedMarkTest {
 
     /** A stop that times out must also count the deliveries that are too recent to be marked. */
     @Test
-    void aStopThatWaitsForNobodyCountsWhatHasJustBegun() {
-        startMarkingNothing();
+    void stopWithoutAGracePeriodCountsDeliveriesInProgress() {
+        restartWithoutTimedMarks();
         broker.publish("q", "m");
         next(broker.consume("q"));
 
@@ -231,7 +231,7 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void countsSurviveARestartCleanOrNot() {
+    void deliveryCountsSurviveCleanRestartsAndCrashes() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         session.release(next(session));
@@ -243,10 +243,10 @@ class L24PresentedMarkTest {
         assertThat(next(broker.consume("q")).deliveryCount()).isEqualTo(2);
     }
 
-    private void refuseTheEntryAfterTheHeldOne() {
-        broker.script.once((entry, really) -> {
+    private void rejectEntryAfterTheBlockedOne() {
+        broker.script.interceptNextAppend((entry, realAppend) -> {
             broker.rows().refuseNextAppend("disk full");
-            return really.get();
+            return realAppend.get();
         });
     }
 
@@ -254,12 +254,12 @@ class L24PresentedMarkTest {
      * The mark falls due while the delivery is part of a unit. It must still be written after that unit is rejected.
      */
     @Test
-    void whatComesBackFromARejectedUnitIsMarked() {
+    void deliveryFromARejectedUnitIsStillMarked() {
         broker.publish("q", "m");
         ScriptedStore.Gate gate = broker.holdCommitter();
         Delivery delivery = next(broker.consume("q"));
         PendingOutcome unit = broker.vpn.submit(WorkUnit.acknowledging(delivery));
-        refuseTheEntryAfterTheHeldOne();
+        rejectEntryAfterTheBlockedOne();
         gate.open();
         assertThat(unit.await()).isInstanceOf(CommitOutcome.Rejected.class);
 
@@ -274,13 +274,13 @@ class L24PresentedMarkTest {
      * is rejected.
      */
     @Test
-    void whatANewerValueWouldHaveReplacedIsMarked() {
+    void deliveryIsStillMarkedIfItsReplacementIsRejected() {
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 0L);
         broker.publish("q", "m");
         ScriptedStore.Gate gate = broker.holdCommitter();
         Delivery delivery = next(broker.consume("q"));
         PendingOutcome newer = broker.vpn.submit(WorkUnit.publishing(TestVpn.message("q", "newer")));
-        refuseTheEntryAfterTheHeldOne();
+        rejectEntryAfterTheBlockedOne();
         gate.open();
         assertThat(newer.await()).isInstanceOf(CommitOutcome.Rejected.class);
 
@@ -292,13 +292,13 @@ class L24PresentedMarkTest {
      * session and leave the new mark behind.
      */
     @Test
-    void whatTheCrashCountsTakesNothingFromWhoWasQuickerThanTheLog() throws Exception {
+    void claimBeforeRecoveryStoresItsCountAddsNoAttempt() throws Exception {
         broker.publish("q", "m");
         awaitMark(next(broker.consume("q")));
-        ScriptedStore.Gate gate = crashAndHoldTheFirstEntryAfter();
+        ScriptedStore.Gate gate = crashAndBlockTheNextEntry();
         DeliverySession session = broker.consume("q");
         Future<Delivery> receiving = broker.inBackground(() -> session.receive(NOW));
-        broker.awaitWaiting(1);
+        broker.awaitQueuedOperations(1);
 
         session.close();
         gate.open();
@@ -311,10 +311,10 @@ class L24PresentedMarkTest {
                 .isEqualTo(2);
     }
 
-    private ScriptedStore.Gate crashAndHoldTheFirstEntryAfter() {
+    private ScriptedStore.Gate crashAndBlockTheNextEntry() {
         ScriptedStore.Gate[] gate = new ScriptedStore.Gate[1];
-        broker.script.once((entry, really) -> {
-            gate[0] = broker.script.hold();
+        broker.script.interceptNextAppend((entry, realAppend) -> {
+            gate[0] = broker.script.holdAppends();
             return AppendResult.of(AppendResult.Kind.ABANDONED, "the broker dies");
         });
         broker.vpn.submit(WorkUnit.publishing(TestVpn.message("nobody's", "x"))).await();
@@ -325,7 +325,7 @@ class L24PresentedMarkTest {
 
     @Test
     void aBacklogOfAnySizeHasAThousandSuspectsAtMost() {
-        startMarkingNothing();
+        restartWithoutTimedMarks();
         for (int i = 0; i < 3_000; i++) {
             broker.publish("q", "m" + i);
         }
@@ -334,7 +334,7 @@ class L24PresentedMarkTest {
         long endpointId = broker.endpointId("q");
 
         long suspectUpTo = broker.core()
-                .atBoundary(state ->
+                .callOnCommitter(state ->
                         Objects.requireNonNull(state.endpoint(endpointId)).suspectUpTo(4));
 
         assertThat(suspectUpTo).isBetween(1L, 2_000L);
@@ -345,7 +345,7 @@ class L24PresentedMarkTest {
      * must not count as an attempt.
      */
     @Test
-    void whatIsMerelyTakenIsNotCounted() {
+    void takenButUnpresentedDeliveryIsNotCountedAfterACrash() {
         broker.publish("q", "m1");
         broker.publish("q", "m2");
         DeliverySession session = broker.consume("q");
@@ -364,7 +364,7 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void whatIsMerelyTakenGoesBackUncountedWhenItsSessionClosesOrReleasesIt() {
+    void unpresentedDeliveryReturnsUncountedOnReleaseOrSessionClose() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery taken = Objects.requireNonNull(session.take(TestVpn.SOON));
@@ -375,12 +375,12 @@ class L24PresentedMarkTest {
         session.close();
 
         assertThat(session.present(taken)).isFalse();
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
     }
 
     @Test
     void aSuspectIsMarkedWhenItIsPresentedNotWhenItIsTaken() {
-        startMarkingNothing();
+        restartWithoutTimedMarks();
         broker.publish("q", "m");
         crash();
         DeliverySession session = broker.consume("q");

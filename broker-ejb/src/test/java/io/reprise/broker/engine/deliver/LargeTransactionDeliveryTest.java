@@ -41,7 +41,7 @@ class LargeTransactionDeliveryTest {
 
     /** One statement per message would make draining a backlog about four times slower than filling it. */
     @Test
-    void itsMessagesAreReadManyAtATime() {
+    void uploadedMessagesAreReadInBatches() {
         broker.createQueue("q", "q");
         List<String> texts = publish(numbered(1_000, 1_024));
 
@@ -51,7 +51,7 @@ class LargeTransactionDeliveryTest {
     }
 
     @Test
-    void itsEntryIsReadTogetherWithThoseBehindIt() {
+    void entriesOfLargeTransactionsAreReadAhead() {
         broker.createQueue("q", "q");
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
@@ -68,7 +68,7 @@ class LargeTransactionDeliveryTest {
 
     @ParameterizedTest
     @CsvSource({"1, 0", "2, 0", "3, 1000000", "4, 100000000"})
-    void messagesOfAllSizesComeBackWhole(long seed, long cacheBytes) {
+    void messagesOfAllSizesAreDeliveredIntact(long seed, long cacheBytes) {
         broker.close();
         broker = TestVpn.start(settings -> settings.withCacheBytes(cacheBytes));
         broker.createQueue("q", "q");

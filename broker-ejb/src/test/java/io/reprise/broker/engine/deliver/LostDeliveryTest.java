@@ -40,12 +40,12 @@ class LostDeliveryTest {
     @ValueSource(booleans = {false, true})
     void rejectsAUnitFromBeforeATakeover(boolean prepare) throws Exception {
         WorkUnit stale = handle(broker.publishAndReceive(broker.consume("in"), "in", "input"), "stale");
-        broker.duties.holdRetries();
-        broker.takenOverByAnother();
+        broker.backgroundTasks.holdRetries();
+        broker.simulateTakeover();
         broker.publish("elsewhere", "detects the takeover");
         Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> broker.isFenced());
-        broker.otherIsGone();
-        broker.duties.retry();
+        broker.stopOtherOwner();
+        broker.backgroundTasks.runNextRetry();
         broker.vpn.commit(handle(TestVpn.next(broker.consume("in")), "fresh")).orThrow();
 
         assertLost(prepare ? broker.vpn.prepare(BRANCH, stale) : broker.vpn.commit(stale));
@@ -66,7 +66,7 @@ class LostDeliveryTest {
         assertThat(broker.spooled("out")).isZero();
         assertThat(broker.spooled("in")).isEqualTo(2);
         broker.acknowledge(kept);
-        assertThat(broker.onQueue("in")).containsExactly(lost.msgId());
+        assertThat(broker.messageIdsOn("in")).containsExactly(lost.msgId());
     }
 
     private static WorkUnit handle(Delivery input, String output) {

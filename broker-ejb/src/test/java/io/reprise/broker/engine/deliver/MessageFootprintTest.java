@@ -51,7 +51,7 @@ class MessageFootprintTest {
 
         assertThat(footprint() - empty).isLessThan(32L * MESSAGES);
         broker = broker.restarted();
-        assertThat(broker.figures("q").delayedMsgCount()).isEqualTo(MESSAGES);
+        assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(MESSAGES);
         assertThat(footprint() - empty).isLessThan(32L * MESSAGES);
     }
 
@@ -85,10 +85,10 @@ class MessageFootprintTest {
 
     private long footprint() {
         broker.awaitCommitter();
-        broker.duties.runCheckpoint();
+        broker.backgroundTasks.runCheckpoint();
         EndpointDispatch dispatch = broker.core().dispatch().endpoint(broker.endpointId("q"));
         return broker.core()
-                .atBoundary(state ->
+                .callOnCommitter(state ->
                         bytes(Arrays.asList(state, dispatch), Collections.newSetFromMap(new IdentityHashMap<>())));
     }
 

@@ -24,7 +24,7 @@ class PartitionHeadsTest {
         Random random = new Random(Seeds.seed());
         Map<Integer, Head> model = new HashMap<>();
         for (int step = 0; step < 2_000; step++) {
-            int lane = Lanes.ofPartition(random.nextInt(3), random.nextInt(12));
+            int lane = Lanes.withPartition(random.nextInt(3), random.nextInt(12));
             if (random.nextBoolean()) {
                 long msgId = random.nextInt(100) * 10_000L + step;
                 heads.put(lane, msgId);
@@ -51,7 +51,7 @@ class PartitionHeadsTest {
 
     @Test
     void testsOneOfAThousandPartitions() {
-        IntStream.range(0, 1_000).forEach(partition -> heads.put(Lanes.ofPartition(4, partition), 5_000 - partition));
+        IntStream.range(0, 1_000).forEach(partition -> heads.put(Lanes.withPartition(4, partition), 5_000 - partition));
         List<Integer> tested = new ArrayList<>();
 
         heads.next(0, tested::add);

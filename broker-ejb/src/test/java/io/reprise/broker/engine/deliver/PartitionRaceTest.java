@@ -45,7 +45,7 @@ class PartitionRaceTest {
 
     private final AtomicInteger done = new AtomicInteger();
     /** The consumer that currently has unsettled messages of each key. */
-    private final Map<Integer, Consumer> hands = new ConcurrentHashMap<>();
+    private final Map<Integer, Consumer> keyHolders = new ConcurrentHashMap<>();
 
     @AfterEach
     void close() {
@@ -78,28 +78,28 @@ class PartitionRaceTest {
      */
     private final class Consumer {
         private final Random random;
-        private final int until;
+        private final int target;
         private Flow flow = broker.bind("q");
         private DeliverySession session = flow.openSession();
         /** The unsettled deliveries, oldest first. */
-        private final List<Delivery> held = new ArrayList<>();
+        private final List<Delivery> unsettled = new ArrayList<>();
 
-        Consumer(long seed, int until) {
+        Consumer(long seed, int target) {
             this.random = new Random(seed);
-            this.until = until;
+            this.target = target;
         }
 
         Boolean run() {
-            while (done.get() < until) {
+            while (done.get() < target) {
                 Delivery delivery = random.nextBoolean() ? session.receiveNow() : session.receive(SHORT);
                 if (delivery != null) {
                     take(delivery);
                 }
-                if (!held.isEmpty() && (delivery == null || held.size() == 3 || random.nextBoolean())) {
+                if (!unsettled.isEmpty() && (delivery == null || unsettled.size() == 3 || random.nextBoolean())) {
                     settle();
                 }
                 if (random.nextInt(80) == 0) {
-                    leaveAndComeBack();
+                    rebind();
                 }
             }
             return true;
@@ -111,12 +111,12 @@ class PartitionRaceTest {
 
         private void take(Delivery delivery) {
             int key = key(delivery);
-            int ahead = (int) held.stream().filter(other -> key(other) == key).count();
-            Consumer before = hands.put(key, this);
+            int ahead = (int) unsettled.stream().filter(other -> key(other) == key).count();
+            Consumer before = keyHolders.put(key, this);
             assertThat(before).as("key %d is in two hands", key).isIn(null, this);
             int number = Integer.parseInt(text(delivery).split(" ")[1]);
             assertThat(number).as("order of key %d", key).isEqualTo(handled.get(key) + ahead);
-            held.add(delivery);
+            unsettled.add(delivery);
         }
 
         /**
@@ -128,30 +128,30 @@ class PartitionRaceTest {
                 failAll();
                 return;
             }
-            Delivery oldest = held.remove(0);
+            Delivery oldest = unsettled.remove(0);
             int key = key(oldest);
             handled.incrementAndGet(key);
-            letGo(key);
+            forgetKeyIfIdle(key);
             broker.vpn.commit(WorkUnit.acknowledging(oldest)).orThrow();
             done.incrementAndGet();
         }
 
         private void failAll() {
-            while (!held.isEmpty()) {
-                Delivery youngest = held.remove(held.size() - 1);
-                letGo(key(youngest));
+            while (!unsettled.isEmpty()) {
+                Delivery youngest = unsettled.remove(unsettled.size() - 1);
+                forgetKeyIfIdle(key(youngest));
                 session.release(youngest);
             }
         }
 
         /** Must be called before settling, because another consumer may receive the key immediately afterwards. */
-        private void letGo(int key) {
-            if (held.stream().noneMatch(other -> key(other) == key)) {
-                hands.remove(key, this);
+        private void forgetKeyIfIdle(int key) {
+            if (unsettled.stream().noneMatch(other -> key(other) == key)) {
+                keyHolders.remove(key, this);
             }
         }
 
-        private void leaveAndComeBack() {
+        private void rebind() {
             failAll();
             flow.close();
             session.close();
@@ -160,10 +160,10 @@ class PartitionRaceTest {
         }
     }
 
-    private void consume(long seed, int until) throws Exception {
+    private void consume(long seed, int target) throws Exception {
         List<Future<Boolean>> running = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
-            Consumer consumer = new Consumer(seed * 100 + i, until);
+            Consumer consumer = new Consumer(seed * 100 + i, target);
             running.add(broker.inBackground(consumer::run));
         }
         for (Future<Boolean> each : running) {
@@ -173,7 +173,7 @@ class PartitionRaceTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4})
-    void eachKeysMessagesAreHandledInOrderByOneAtATime(long seed) throws Exception {
+    void messagesOfAKeyAreHandledInOrderByOneConsumerAtATime(long seed) throws Exception {
         int partitions = seed % 2 == 0 ? 5 : 16;
         broker.createQueue(
                 "q",
@@ -183,16 +183,16 @@ class PartitionRaceTest {
         Future<Boolean> publishing = broker.inBackground(() -> publishAll(new Random(seed)));
         consume(seed, MESSAGES / 3);
         assertThat(publishing.get(60, TimeUnit.SECONDS)).isTrue();
-        hands.clear();
-        broker.duties.runAll();
+        keyHolders.clear();
+        broker.backgroundTasks.runAll();
         broker = broker.restarted();
 
         consume(seed + 50, MESSAGES);
 
         assertThat(done.get()).isEqualTo(MESSAGES);
         assertThat(broker.spooled("q")).isZero();
-        assertThat(broker.figures("q").spooledBytes()).isZero();
+        assertThat(broker.queueStatistics("q").spooledBytes()).isZero();
         broker.awaitCommitter();
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
     }
 }

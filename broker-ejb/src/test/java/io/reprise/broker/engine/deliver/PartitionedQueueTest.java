@@ -58,13 +58,13 @@ class PartitionedQueueTest {
                 .with(EndpointAttributes.PARTITION_COUNT, count);
     }
 
-    private static MessageBuilder of(String key, String text) {
+    private static MessageBuilder messageWithKey(String key, String text) {
         return Message.to(TopicName.of("q")).property("JMSXGroupID", key).text(text);
     }
 
     private void publish(String key, String... texts) {
         for (String text : texts) {
-            broker.publish(of(key, text).build());
+            broker.publish(messageWithKey(key, text).build());
         }
     }
 
@@ -90,7 +90,7 @@ class PartitionedQueueTest {
 
     private Map<Integer, List<Long>> byPartition() {
         long id = broker.endpointId("q");
-        return broker.core().atBoundary(state -> {
+        return broker.core().callOnCommitter(state -> {
             Map<Integer, List<Long>> result = new TreeMap<>();
             Objects.requireNonNull(state.endpoint(id))
                     .forEach((lane, msgId) -> result.computeIfAbsent(Lanes.partition(lane), none -> new ArrayList<>())
@@ -107,9 +107,9 @@ class PartitionedQueueTest {
             publish(key, "m");
             publish(key, "m");
 
-            Map<Integer, List<Long>> there = byPartition();
-            assertThat(there).containsOnlyKeys(partition(key, 7));
-            assertThat(there.get(partition(key, 7))).hasSize(2);
+            Map<Integer, List<Long>> partitions = byPartition();
+            assertThat(partitions).containsOnlyKeys(partition(key, 7));
+            assertThat(partitions.get(partition(key, 7))).hasSize(2);
             broker.drain(session);
         }
     }
@@ -148,34 +148,34 @@ class PartitionedQueueTest {
     }
 
     @Test
-    void whileASessionHasAMessageOfAKeyNoOtherGetsTheNext() {
+    void keyIsNotDeliveredToAnotherSessionWhileAMessageIsUnsettled() {
         broker.createQueue("q", partitioned(2), "q");
         List<String> keys = keys(2);
         Flow flow = broker.bind("q");
-        DeliverySession one = flow.openSession();
-        DeliverySession other = flow.openSession();
+        DeliverySession firstConsumer = flow.openSession();
+        DeliverySession secondConsumer = flow.openSession();
         publish(keys.get(0), "a1", "a2");
 
-        Delivery first = next(one);
-        assertThat(other.receive(NOW)).isNull();
+        Delivery first = next(firstConsumer);
+        assertThat(secondConsumer.receive(NOW)).isNull();
         publish(keys.get(1), "b1");
-        Delivery otherKey = next(other);
+        Delivery otherKey = next(secondConsumer);
         assertThat(text(otherKey)).isEqualTo("b1");
         broker.acknowledge(otherKey);
 
         broker.acknowledge(first);
-        assertThat(nextText(other)).isEqualTo("a2");
+        assertThat(nextText(secondConsumer)).isEqualTo("a2");
     }
 
     @Test
-    void aWaitingSessionIsWokenWhenTheOneBeforeItIsDone() throws Exception {
+    void waitingSessionIsWokenWhenThePreviousMessageIsAcknowledged() throws Exception {
         broker.createQueue("q", partitioned(1), "q");
         Flow flow = broker.bind("q");
-        DeliverySession one = flow.openSession();
+        DeliverySession firstConsumer = flow.openSession();
         publish("k", "a1", "a2");
-        Delivery first = next(one);
-        DeliverySession other = flow.openSession();
-        Future<Delivery> waiting = broker.inBackground(() -> next(other));
+        Delivery first = next(firstConsumer);
+        DeliverySession secondConsumer = flow.openSession();
+        Future<Delivery> waiting = broker.inBackground(() -> next(secondConsumer));
         assertThat(waiting.isDone()).isFalse();
 
         broker.acknowledge(first);
@@ -184,46 +184,46 @@ class PartitionedQueueTest {
     }
 
     @Test
-    void aFailedMessageComesAgainBeforeTheLaterOnesOfItsKey() {
+    void failedMessageIsRedeliveredBeforeLaterMessagesOfItsKey() {
         broker.createQueue("q", partitioned(3), "q");
         Flow flow = broker.bind("q");
-        DeliverySession one = flow.openSession();
-        DeliverySession other = flow.openSession();
+        DeliverySession firstConsumer = flow.openSession();
+        DeliverySession secondConsumer = flow.openSession();
         publish("k", "a1", "a2");
-        Delivery first = next(one);
-        ScriptedStore.Gate gate = broker.script.hold();
+        Delivery first = next(firstConsumer);
+        ScriptedStore.Gate gate = broker.script.holdAppends();
 
-        one.release(first);
+        firstConsumer.release(first);
         gate.awaitReached();
 
-        assertThat(other.receive(NOW)).as("while it is on its way back").isNull();
-        assertThat(one.receive(NOW)).isNull();
+        assertThat(secondConsumer.receive(NOW)).as("while it is on its way back").isNull();
+        assertThat(firstConsumer.receive(NOW)).isNull();
         gate.open();
-        Delivery again = next(other);
+        Delivery again = next(secondConsumer);
         assertThat(text(again)).isEqualTo("a1");
         assertThat(again.deliveryCount()).isEqualTo(2);
-        assertThat(one.receive(NOW)).isNull();
+        assertThat(firstConsumer.receive(NOW)).isNull();
         broker.acknowledge(again);
-        assertThat(nextText(one)).isEqualTo("a2");
+        assertThat(nextText(firstConsumer)).isEqualTo("a2");
     }
 
     @Test
-    void partitionsAreDealtOutEvenlyAndMoveWhenFlowsComeAndGo() {
+    void partitionsAreRebalancedEvenlyWhenFlowsBindAndClose() {
         broker.createQueue("q", partitioned(4), "q");
         List<String> keys = keys(4);
-        Flow one = broker.bind("q");
-        Flow two = broker.bind("q");
-        assertThat(receivable(keys, one, two)).containsExactly(2, 2);
+        Flow firstFlow = broker.bind("q");
+        Flow secondFlow = broker.bind("q");
+        assertThat(countDeliveriesPerFlow(keys, firstFlow, secondFlow)).containsExactly(2, 2);
 
-        Flow three = broker.bind("q");
-        assertThat(receivable(keys, one, two, three)).containsExactlyInAnyOrder(2, 1, 1);
-        one.close();
+        Flow thirdFlow = broker.bind("q");
+        assertThat(countDeliveriesPerFlow(keys, firstFlow, secondFlow, thirdFlow)).containsExactlyInAnyOrder(2, 1, 1);
+        firstFlow.close();
 
-        assertThat(receivable(keys, two, three)).containsExactly(2, 2);
+        assertThat(countDeliveriesPerFlow(keys, secondFlow, thirdFlow)).containsExactly(2, 2);
     }
 
     /** Publishes one message per key, and returns how many each flow receives. */
-    private List<Integer> receivable(List<String> keys, Flow... flows) {
+    private List<Integer> countDeliveriesPerFlow(List<String> keys, Flow... flows) {
         keys.forEach(key -> publish(key, "m"));
         List<Integer> counts = new ArrayList<>();
         Set<Long> seen = new HashSet<>();
@@ -250,14 +250,14 @@ class PartitionedQueueTest {
         List<Flow> flows = List.of(broker.bind("q"), broker.bind("q"), broker.bind("q"));
 
         assertThat(flows.stream().filter(Flow::isActive)).hasSize(2);
-        assertThat(broker.figures("q").activeFlows()).isEqualTo(2);
+        assertThat(broker.queueStatistics("q").activeFlows()).isEqualTo(2);
         flows.stream().filter(Flow::isActive).findFirst().orElseThrow().close();
 
         assertThat(flows.stream().filter(Flow::isActive)).hasSize(2);
     }
 
     @Test
-    void aPartitionMovesOnlyWhenWhatItsOldFlowHasOfItIsSettled() {
+    void partitionMovesOnlyAfterItsOldFlowHasSettledItsDeliveries() {
         broker.createQueue("q", partitioned(2), "q");
         List<String> keys = keys(2);
         Flow old = broker.bind("q");
@@ -278,8 +278,8 @@ class PartitionedQueueTest {
     @Test
     void higherPrioritiesComeFirstWithinAPartition() {
         broker.createQueue("q", partitioned(3).with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true), "q");
-        broker.publish(of("k", "low").priority(1).build());
-        broker.publish(of("k", "high").priority(8).build());
+        broker.publish(messageWithKey("k", "low").priority(1).build());
+        broker.publish(messageWithKey("k", "high").priority(8).build());
 
         assertThat(broker.drain(broker.consume("q"))).containsExactly("high", "low");
     }
@@ -290,19 +290,19 @@ class PartitionedQueueTest {
         List<String> keys = keys(3);
         keys.forEach(key -> publish(key, key + "/1", key + "/2"));
         Map<Integer, List<Long>> before = byPartition();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         broker = broker.restarted();
         assertThat(byPartition()).isEqualTo(before);
         Flow flow = broker.bind("q");
-        DeliverySession one = flow.openSession();
-        DeliverySession other = flow.openSession();
+        DeliverySession firstConsumer = flow.openSession();
+        DeliverySession secondConsumer = flow.openSession();
 
-        assertThat(nextText(one)).isEqualTo(keys.get(0) + "/1");
-        assertThat(nextText(other)).isEqualTo(keys.get(1) + "/1");
+        assertThat(nextText(firstConsumer)).isEqualTo(keys.get(0) + "/1");
+        assertThat(nextText(secondConsumer)).isEqualTo(keys.get(1) + "/1");
     }
 
     @Test
-    void aDeadMessageGoesHomeToItsPartition() {
+    void retriedDeadLetterReturnsToItsPartition() {
         broker.createQueue("q", partitioned(3).with(EndpointAttributes.MAX_REDELIVERY, 1L), "q");
         publish(keys(3).get(2), "m");
         DeliverySession session = broker.consume("q");
@@ -312,7 +312,7 @@ class PartitionedQueueTest {
 
         VpnCore core = broker.core();
         EndpointDispatch dead = Objects.requireNonNull(core.dispatch().endpoint(broker.endpointId("#DEAD_MSG_QUEUE")));
-        List<DeadMessage> messages = dead.seizures().seize(1, Long.MAX_VALUE).stream()
+        List<DeadMessage> messages = dead.reservations().reserve(1, Long.MAX_VALUE).stream()
                 .map(msgId ->
                         new DeadMessage(Objects.requireNonNull(core.reader().slot(msgId)), 0))
                 .toList();
@@ -323,7 +323,7 @@ class PartitionedQueueTest {
     }
 
     @Test
-    void whatDoesNotGoWithPartitionsIsRefusedByName() {
+    void settingsIncompatibleWithPartitionsAreRejectedByName() {
         assertRefused(
                 partitioned(3).with(EndpointAttributes.ACCESS_TYPE, AccessType.EXCLUSIVE), "accessType=exclusive");
         assertRefused(partitioned(3).with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "maxMsgSpoolUsage=0");
@@ -347,7 +347,7 @@ class PartitionedQueueTest {
     }
 
     @Test
-    void theirNumberChangesOnlyOnAnEmptyQueue() {
+    void partitionCountCanChangeOnlyOnAnEmptyQueue() {
         broker.createQueue("q", partitioned(2), "q");
         publish("k", "m");
         assertThatThrownBy(() -> broker.change("q", EndpointAttributes.PARTITION_COUNT, 3L))
@@ -359,7 +359,7 @@ class PartitionedQueueTest {
 
         broker.change("q", EndpointAttributes.PARTITION_COUNT, 3L);
 
-        broker.vpn.commit(WorkUnit.publishing(of("k", "n").build())).orThrow();
+        broker.vpn.commit(WorkUnit.publishing(messageWithKey("k", "n").build())).orThrow();
         assertThat(byPartition()).containsOnlyKeys(partition("k", 3));
         assertThat(broker.drain(session)).containsExactly("n");
     }

@@ -42,10 +42,10 @@ class PrefetchTest {
     }
 
     private void createQueue(Prefetch prefetch) {
-        broker.createQueue("q", shared().with(EndpointAttributes.PREFETCH, prefetch), "q");
+        broker.createQueue("q", nonExclusive().with(EndpointAttributes.PREFETCH, prefetch), "q");
     }
 
-    private static EndpointSettings shared() {
+    private static EndpointSettings nonExclusive() {
         return queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
     }
 
@@ -60,13 +60,13 @@ class PrefetchTest {
     }
 
     private long buffered() {
-        return broker.figures("q").bufferedMsgCount();
+        return broker.queueStatistics("q").bufferedMsgCount();
     }
 
     // ---- prefetch size ----
 
     @Test
-    void aQueuesSessionHasFiveUnpresentedAndATopicEndpoints64() {
+    void defaultPrefetchIsFiveForQueuesAnd64ForTopicEndpoints() {
         createQueue(Prefetch.INHERIT);
         broker.createTopicEndpoint("t", topicEndpoint(), "q");
         publish(100);
@@ -77,7 +77,7 @@ class PrefetchTest {
                 .openSession());
 
         assertThat(buffered()).as("besides the one that was presented").isEqualTo(4);
-        assertThat(broker.figures("q").inFlightMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isEqualTo(1);
         assertThat(broker.administration
                         .endpointStatistics(EndpointKind.TOPIC_ENDPOINT, "t")
                         .bufferedMsgCount())
@@ -85,7 +85,7 @@ class PrefetchTest {
     }
 
     @Test
-    void aConsumersOwnPrefetchWinsOverItsEndpoints() {
+    void consumerPrefetchOverridesTheEndpointSetting() {
         createQueue(new Prefetch(20));
         publish(100);
 
@@ -95,7 +95,7 @@ class PrefetchTest {
     }
 
     @Test
-    void eachSessionOfAConsumerHasItsOwn() {
+    void eachSessionHasItsOwnPrefetchBuffer() {
         createQueue(new Prefetch(10));
         publish(100);
         Flow flow = broker.bind("q");
@@ -107,7 +107,7 @@ class PrefetchTest {
     }
 
     @Test
-    void noneParksNothing() {
+    void prefetchNoneBuffersNothing() {
         createQueue(Prefetch.NONE);
         publish(10);
         DeliverySession session = broker.consume("q");
@@ -120,7 +120,7 @@ class PrefetchTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 1, 5})
-    void aReceiveThatTimedOutLeavesNothingOutOfOthersReach(int prefetch) {
+    void timedOutReceiveReservesNoLaterMessages(int prefetch) {
         createQueue(new Prefetch(prefetch));
         DeliverySession tooEarly = broker.consume("q");
         assertThat(tooEarly.receive(Duration.ofMillis(1))).isNull();
@@ -132,35 +132,35 @@ class PrefetchTest {
     }
 
     @Test
-    void whatIsMerelySentAheadDoesNotUseUpTheUnacknowledgedLimit() {
-        broker.createQueue("q", shared().with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 2L), "q");
+    void prefetchedMessagesDoNotCountTowardsTheUnacknowledgedLimit() {
+        broker.createQueue("q", nonExclusive().with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 2L), "q");
         publish(10);
         Flow flow = broker.bind("q");
-        DeliverySession one = flow.openSession();
-        DeliverySession two = flow.openSession();
+        DeliverySession firstSession = flow.openSession();
+        DeliverySession secondSession = flow.openSession();
 
-        next(one);
-        Delivery last = next(two);
+        next(firstSession);
+        Delivery last = next(secondSession);
 
         assertThat(buffered()).isEqualTo(8);
-        assertThat(nextText(one)).isNull();
+        assertThat(nextText(firstSession)).isNull();
         broker.acknowledge(last);
-        assertThat(nextText(one)).isEqualTo("m2");
+        assertThat(nextText(firstSession)).isEqualTo("m2");
     }
 
     // ---- prefetched messages return uncounted ----
 
     /** In the same scenario, TIBCO documents that EMS moves all five messages to the undelivered queue. */
     @Test
-    void whoTakesOneOfFiveAndEndsWithoutAWordHasSeenOne() {
+    void closingWithoutSettlingCountsOnlyThePresentedMessage() {
         createQueue(new Prefetch(5));
         publish(5);
-        for (int life = 1; life <= 4; life++) {
+        for (int attempt = 1; attempt <= 4; attempt++) {
             Flow flow = broker.bind("q");
             DeliverySession session = flow.openSession();
             Delivery seen = next(session);
             assertThat(text(seen)).isEqualTo("m1");
-            assertThat(seen.deliveryCount()).isEqualTo(life);
+            assertThat(seen.deliveryCount()).isEqualTo(attempt);
             session.close();
             flow.close();
             broker.awaitCommitter();
@@ -178,7 +178,7 @@ class PrefetchTest {
     }
 
     @Test
-    void aClosedSessionsGoBackThoughItsFlowLives() {
+    void closingASessionReturnsItsPrefetchedMessages() {
         createQueue(new Prefetch(5));
         publish(5);
         Flow flow = broker.bind("q");
@@ -192,7 +192,7 @@ class PrefetchTest {
     }
 
     @Test
-    void aClosedFlowsGoBackWhileWhatItPresentedMayStillBeSettled() {
+    void closingAFlowReturnsPrefetchedMessagesButAllowsSettlement() {
         createQueue(new Prefetch(5));
         publish(5);
         Flow flow = broker.bind("q");
@@ -223,20 +223,20 @@ class PrefetchTest {
         Delivery failed = next(standby);
         assertThat(text(failed)).isEqualTo("m2");
         assertThat(failed.deliveryCount()).isEqualTo(2);
-        Delivery ahead = next(standby);
-        assertThat(text(ahead)).isEqualTo("m3");
-        assertThat(ahead.deliveryCount()).isEqualTo(1);
+        Delivery prefetched = next(standby);
+        assertThat(text(prefetched)).isEqualTo("m3");
+        assertThat(prefetched.deliveryCount()).isEqualTo(1);
         assertThat(broker.drain(standby)).containsExactly("m4", "m5", "m6", "m7", "m8");
     }
 
     @Test
-    void aFailedMessageComesBackBeforeThoseThatWereAheadBehindIt() {
+    void failedMessageIsRedeliveredBeforePrefetchedOnes() {
         createQueue(new Prefetch(5));
         publish(7);
         DeliverySession session = broker.consume("q");
         broker.acknowledge(next(session));
         Delivery failing = next(session);
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
 
         session.release(failing);
         gate.awaitReached();
@@ -248,7 +248,7 @@ class PrefetchTest {
     }
 
     @Test
-    void oneGivenBackComesBeforeThoseThatAreAhead() {
+    void returnedMessageIsRedeliveredBeforePrefetchedOnes() {
         createQueue(new Prefetch(3));
         publish(6);
         DeliverySession session = broker.consume("q");
@@ -259,8 +259,8 @@ class PrefetchTest {
     }
 
     @Test
-    void aHigherPriorityOvertakesWhatIsMerelyAhead() {
-        broker.createQueue("q", shared().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true), "q");
+    void higherPriorityOvertakesPrefetchedMessages() {
+        broker.createQueue("q", nonExclusive().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true), "q");
         publish(4);
         DeliverySession session = broker.consume("q");
         broker.acknowledge(next(session));
@@ -273,22 +273,22 @@ class PrefetchTest {
     // ---- other sessions take prefetched messages ----
 
     @Test
-    void anIdleSessionTakesWhatIsAheadOfASlowOne() {
+    void idleSessionTakesMessagesPrefetchedForASlowOne() {
         createQueue(new Prefetch(5));
         publish(5);
         DeliverySession slow = broker.consume("q");
-        Delivery inWork = next(slow);
+        Delivery inFlight = next(slow);
 
         List<String> taken = broker.drain(broker.consume("q"));
 
         assertThat(taken).containsExactly("m2", "m3", "m4", "m5");
-        broker.acknowledge(inWork);
+        broker.acknowledge(inFlight);
         assertThat(slow.receive(NOW)).isNull();
-        assertThat(broker.figures("q").redeliveredMsgs()).isZero();
+        assertThat(broker.queueStatistics("q").redeliveredMsgs()).isZero();
     }
 
     @Test
-    void whoWaitsIsWokenWhenAnotherTakesMoreThanItPresents() throws Exception {
+    void waitingSessionGetsAMessagePrefetchedForABusyOne() throws Exception {
         createQueue(new Prefetch(5));
         DeliverySession idle = broker.consume("q");
         DeliverySession busy = broker.consume("q");
@@ -307,7 +307,7 @@ class PrefetchTest {
     }
 
     @Test
-    void aPausedEndpointsConsumersHoldNothing() {
+    void disablingEgressReturnsPrefetchedMessages() {
         createQueue(new Prefetch(5));
         publish(5);
         DeliverySession session = broker.consume("q");
@@ -322,7 +322,7 @@ class PrefetchTest {
     }
 
     @Test
-    void aLoweredPrefetchHoldsFromNowOn() {
+    void loweredPrefetchAppliesToExistingSessions() {
         createQueue(new Prefetch(50));
         publish(100);
         DeliverySession session = broker.consume("q");
@@ -335,7 +335,7 @@ class PrefetchTest {
     }
 
     @Test
-    void aSelectorFindsWhatWasAheadOfAnother() {
+    void selectorFindsMessagesPrefetchedForAnotherSession() {
         createQueue(new Prefetch(5));
         for (int i = 1; i <= 5; i++) {
             broker.publish(
@@ -358,7 +358,7 @@ class PrefetchTest {
     // ---- removal of prefetched messages ----
 
     @Test
-    void aPurgeReachesWhatIsMerelyAhead() {
+    void purgeRemovesPrefetchedMessages() {
         createQueue(new Prefetch(5));
         publish(9);
         DeliverySession session = broker.consume("q");
@@ -372,8 +372,8 @@ class PrefetchTest {
     }
 
     @Test
-    void whatExpiresAheadOfASessionIsSwept() {
-        broker.createQueue("q", shared().with(EndpointAttributes.RESPECT_TTL_ENABLED, true), "q");
+    void expirySweepRemovesPrefetchedMessages() {
+        broker.createQueue("q", nonExclusive().with(EndpointAttributes.RESPECT_TTL_ENABLED, true), "q");
         for (int i = 1; i <= 4; i++) {
             broker.publish(Message.to(TopicName.of("q"))
                     .ttlMillis(i == 3 ? 0 : 1_000)
@@ -384,16 +384,16 @@ class PrefetchTest {
         broker.acknowledge(next(session));
 
         broker.clock.advance(Duration.ofSeconds(2));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
-        assertThat(broker.figures("q").expiredMsgs()).isEqualTo(2);
+        assertThat(broker.queueStatistics("q").expiredMsgs()).isEqualTo(2);
         assertThat(buffered()).isEqualTo(1);
         assertThat(broker.drain(session)).containsExactly("m3");
     }
 
     @Test
-    void aReplacedLastValueIsNotAheadAnyMore() {
-        broker.createQueue("q", shared().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
+    void replacedLastValueLeavesThePrefetchBuffer() {
+        broker.createQueue("q", nonExclusive().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
         DeliverySession session = broker.consume("q");
         broker.publish("q", "v1");
         broker.acknowledge(next(session));

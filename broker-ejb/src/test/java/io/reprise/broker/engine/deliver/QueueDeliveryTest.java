@@ -72,7 +72,7 @@ class QueueDeliveryTest {
     }
 
     @Test
-    void aStandbyWaitingInReceiveGetsItsMessageWhenTheActiveConsumerGoes() {
+    void blockedStandbyReceivesWhenTheActiveConsumerCloses() {
         broker.createQueue("q", "q");
         Flow active = broker.bind("q");
         DeliverySession standby = broker.consume("q");
@@ -116,7 +116,7 @@ class QueueDeliveryTest {
     }
 
     @Test
-    void aConsumerWithoutRoomIsPassedOver() {
+    void consumerAtItsUnacknowledgedLimitIsSkipped() {
         broker.createQueue(
                 "q",
                 queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE)
@@ -127,12 +127,12 @@ class QueueDeliveryTest {
         for (int i = 1; i <= 4; i++) {
             broker.publish("q", "m" + i);
         }
-        Delivery one = next(slow);
+        Delivery first = next(slow);
         next(slow);
 
         assertThat(nextText(slow)).isNull();
         assertThat(nextText(other)).isEqualTo("m3");
-        broker.acknowledge(one);
+        broker.acknowledge(first);
         assertThat(nextText(slow)).isEqualTo("m4");
     }
 
@@ -142,31 +142,31 @@ class QueueDeliveryTest {
         DeliverySession session = broker.consume("q");
         broker.publish("q", "m1");
         broker.publish("q", "m2");
-        Delivery one = next(session);
+        Delivery first = next(session);
         CompletableFuture<Delivery> waiting = CompletableFuture.supplyAsync(() -> session.receive(SOON));
 
-        broker.acknowledge(one);
+        broker.acknowledge(first);
 
         assertThat(text(waiting.get(10, TimeUnit.SECONDS))).isEqualTo("m2");
     }
 
     /** The wake-up must go to a waiting session, not to one that polled once and stopped. */
     @Test
-    void aConsumerThatLookedOnceAndWentAwayTakesNobodysTurn() throws Exception {
+    void consumerThatPolledOnceDoesNotTakeAnothersWakeUp() throws Exception {
         broker.createQueue("q", queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE), "q");
-        DeliverySession lookedOnce = broker.consume("q");
-        assertThat(lookedOnce.receiveNow()).isNull();
-        DeliverySession waits = broker.consume("q");
-        CountDownLatch woken = wakeUp(waits);
+        DeliverySession polledOnce = broker.consume("q");
+        assertThat(polledOnce.receiveNow()).isNull();
+        DeliverySession waitingSession = broker.consume("q");
+        CountDownLatch woken = wakeUp(waitingSession);
 
         broker.publish("q", "m");
 
         assertThat(woken.await(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(nextText(waits)).isEqualTo("m");
+        assertThat(nextText(waitingSession)).isEqualTo("m");
     }
 
     @Test
-    void aWakeUpComesAtOnceIfAMessageIsThereAlready() throws Exception {
+    void wakeUpFiresImmediatelyIfAMessageIsAvailable() throws Exception {
         broker.createQueue("q", "q");
         DeliverySession session = broker.consume("q");
         assertThat(session.receiveNow()).isNull();
@@ -179,7 +179,7 @@ class QueueDeliveryTest {
     }
 
     @Test
-    void anEndedFlowWakesWhoWaits() throws Exception {
+    void endOfAFlowWakesItsWaitingSessions() throws Exception {
         broker.createQueue("q", "q");
         DeliverySession session = broker.consume("q");
         CountDownLatch woken = wakeUp(session);
@@ -192,7 +192,7 @@ class QueueDeliveryTest {
     }
 
     @Test
-    void higherPrioritiesComeFirstWhereTheyAreRespectedAndInOrderWithinOne() {
+    void priorityQueueDeliversByPriorityThenByArrival() {
         broker.createQueue("q", queue().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true), "q");
         for (int i = 0; i < 30; i++) {
             broker.publish(priority("q", i * 7 % 10, i * 7 % 10 + "." + i));
@@ -217,7 +217,7 @@ class QueueDeliveryTest {
     }
 
     @Test
-    void aFailedMessageReturnsToItsPlaceAmongItsPriority() {
+    void failedMessageKeepsItsPositionWithinItsPriority() {
         broker.createQueue("q", queue().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true), "q");
         broker.publish(priority("q", 9, "a"));
         broker.publish(priority("q", 9, "b"));
@@ -231,7 +231,7 @@ class QueueDeliveryTest {
     }
 
     @Test
-    void prioritiesOutliveARestart() {
+    void prioritiesSurviveARestart() {
         broker.createQueue("q", queue().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true), "q");
         broker.publish(priority("q", 2, "low"));
         broker.publish(priority("q", 8, "high"));
@@ -242,7 +242,7 @@ class QueueDeliveryTest {
     }
 
     @Test
-    void withoutRespectForPrioritiesTheOrderIsThatOfArrival() {
+    void queueThatIgnoresPrioritiesDeliversInArrivalOrder() {
         broker.createQueue("q", "q");
         broker.publish(priority("q", 0, "first"));
         broker.publish(priority("q", 9, "second"));
@@ -251,7 +251,7 @@ class QueueDeliveryTest {
     }
 
     @Test
-    void aLastValueQueueKeepsTheNewestAndTakesTheOldOneOutOfAConsumersHand() {
+    void lastValueQueueReplacesAMessageInFlight() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
         DeliverySession session = broker.consume("q");
         broker.publish("q", "v1");
@@ -263,11 +263,11 @@ class QueueDeliveryTest {
         broker.acknowledge(old);
         assertThat(broker.spooled("q")).isEqualTo(1);
         assertThat(nextText(session)).isEqualTo("v2");
-        assertThat(broker.figures("q").inFlightMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isEqualTo(1);
     }
 
     @Test
-    void aReleaseOfAReplacedLastValueBringsNothingBack() {
+    void failingAReplacedLastValueDoesNotRedeliverIt() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
         DeliverySession session = broker.consume("q");
         broker.publish("q", "v1");
@@ -283,7 +283,7 @@ class QueueDeliveryTest {
 
     /** One entry both counts the failure and replaces the message. */
     @Test
-    void aReleaseInTheEntryThatReplacesALastValueBringsNothingBack() {
+    void lastValueFailedAndReplacedInOneEntryIsNotRedelivered() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
         DeliverySession session = broker.consume("q");
         broker.publish("q", "v1");
@@ -296,7 +296,7 @@ class QueueDeliveryTest {
         newer.await().orThrow();
 
         assertThat(broker.drain(session)).containsExactly("v2");
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
     }
 
     @Test
@@ -310,25 +310,25 @@ class QueueDeliveryTest {
                 .orThrow();
 
         assertThat(broker.drain(session)).containsExactly("v2");
-        assertThat(broker.figures("q").spooledBytes()).isZero();
+        assertThat(broker.queueStatistics("q").spooledBytes()).isZero();
     }
 
     @Test
-    void bindsUpToMaxBindCountAndAgainWhenOneGoes() {
+    void bindIsRejectedAtMaxBindCountUntilAFlowCloses() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_BIND_COUNT, 2L), "q");
-        Flow one = broker.bind("q");
+        Flow first = broker.bind("q");
         broker.bind("q");
 
         assertThatThrownBy(() -> broker.bind("q")).isInstanceOfSatisfying(BrokerException.class, refused -> {
             assertThat(refused.code()).isEqualTo(ErrorCode.MAX_BIND_COUNT_REACHED);
             assertThat(refused).hasMessageContaining("3 flows").hasMessageContaining("maxBindCount=2");
         });
-        one.close();
+        first.close();
         broker.bind("q");
     }
 
     @Test
-    void egressSwitchedOffPausesBoundConsumersAndOnResumesThem() throws Exception {
+    void disablingEgressPausesConsumersAndEnablingResumesThem() throws Exception {
         broker.createQueue("q", "q");
         DeliverySession session = broker.consume("q");
         broker.publish("q", "m1");
@@ -362,7 +362,7 @@ class QueueDeliveryTest {
     }
 
     @Test
-    void aDeletedQueueEndsItsFlowsAndWhatWasInFlightIsVoid() {
+    void deletingAQueueEndsItsFlowsAndVoidsDeliveriesInFlight() {
         broker.createQueue("q", "q");
         Flow flow = broker.bind("q");
         DeliverySession session = flow.openSession();
@@ -384,7 +384,7 @@ class QueueDeliveryTest {
     }
 
     @Test
-    void aQueueCreatedAgainHasAnotherIdAndKnowsNothingOfTheFirst() {
+    void recreatedQueueHasANewIdAndIgnoresOldAcknowledgements() {
         broker.createQueue("q", "q");
         broker.publish("q", "old");
         Delivery old = next(broker.consume("q"));

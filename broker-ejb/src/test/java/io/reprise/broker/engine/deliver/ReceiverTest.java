@@ -96,7 +96,7 @@ class ReceiverTest extends ReceiverFixture {
     }
 
     @Test
-    void aPublisherKeepsOrderAndSignalsWhenItHasRoomAgain() {
+    void publisherKeepsOrderAndSignalsWhenItHasCapacityAgain() {
         Publisher publisher = broker.vpn().openPublisher(tasks);
         AtomicInteger signals = new AtomicInteger();
         PendingOutcome large = publisher.submit(WorkUnit.publishing(TestVpn.message("q", "x".repeat(300_000))));

@@ -85,7 +85,7 @@ class SelectorDeliveryTest {
     }
 
     @Test
-    void eachGetsWhatItWantsAndWhoWantsAllTheRest() {
+    void selectorsGetTheirMatchesAndAnUnfilteredConsumerGetsTheRest() {
         publish("red", "r1");
         publish("blue", "b1");
         publish("green", "g1");
@@ -102,7 +102,7 @@ class SelectorDeliveryTest {
     }
 
     @Test
-    void whatNobodyWantsBlocksNobodyAndStaysWhereItIs() {
+    void unmatchedMessagesStayQueuedAndBlockNoConsumer() {
         for (int i = 0; i < 100; i++) {
             publish("black", "x" + i);
         }
@@ -111,12 +111,12 @@ class SelectorDeliveryTest {
 
         assertThat(broker.drain(red)).containsExactly("r");
         assertThat(broker.spooled("q")).isEqualTo(100);
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
         assertThat(broker.drain(consume(""))).hasSize(100).startsWith("x0", "x1");
     }
 
     @Test
-    void lookingTakesNothingAwayFromOthers() throws Exception {
+    void evaluatingASelectorDoesNotClaimTheMessage() throws Exception {
         publish("blue", "b1");
         DeliverySession red = consume("colour = 'red'");
         Future<Delivery> waiting = broker.inBackground(() -> red.receive(SOON));
@@ -128,13 +128,13 @@ class SelectorDeliveryTest {
     }
 
     @Test
-    void aSignalThatASelectorCannotUseIsPassedOn() throws Exception {
+    void wakeUpIsPassedOnWhenTheSelectorDoesNotMatch() throws Exception {
         DeliverySession red = consume("colour = 'red'");
         DeliverySession green = consume("colour = 'green'");
         DeliverySession all = consume("");
         CountDownLatch taken = new CountDownLatch(1);
-        lookWhenAvailable(red);
-        lookWhenAvailable(green);
+        receiveWhenSignalled(red);
+        receiveWhenSignalled(green);
         assertThat(all.receiveNow()).isNull();
         all.whenAvailable(() -> {
             if (all.receiveNow() != null) {
@@ -147,13 +147,13 @@ class SelectorDeliveryTest {
         assertThat(taken.await(10, TimeUnit.SECONDS)).isTrue();
     }
 
-    private static void lookWhenAvailable(DeliverySession session) {
+    private static void receiveWhenSignalled(DeliverySession session) {
         assertThat(session.receiveNow()).isNull();
         session.whenAvailable(session::receiveNow);
     }
 
     @Test
-    void aReturnedMessageIsLookedAtAgain() {
+    void returnedMessageIsEvaluatedAgain() {
         publish("red", "r1");
         publish("black", "x");
         publish("red", "r2");
@@ -169,7 +169,7 @@ class SelectorDeliveryTest {
     }
 
     @Test
-    void whatWasSentAheadToOthersIsThereForASelectorThatComesLater() {
+    void laterSelectorReceivesMessagesPrefetchedByOtherConsumers() {
         for (int i = 1; i <= 5; i++) {
             publish(i == 3 ? "red" : "blue", "m" + i);
         }
@@ -185,7 +185,7 @@ class SelectorDeliveryTest {
     }
 
     @Test
-    void aFailedMessageReturnsToItsPlaceAndIsJudgedByItsNewCount() {
+    void failedMessageIsEvaluatedWithItsNewDeliveryCount() {
         publish("red", "r1");
         publish("red", "r2");
         DeliverySession first = consume("JMSXDeliveryCount = 1");
@@ -200,7 +200,7 @@ class SelectorDeliveryTest {
     }
 
     @Test
-    void higherPrioritiesComeFirstAmongWhatMatches() {
+    void matchingMessagesAreDeliveredInPriorityOrder() {
         for (int i = 0; i < 20; i++) {
             broker.publish(Message.to(TopicName.of("q"))
                             .priority(i * 3 % 10)
@@ -215,7 +215,7 @@ class SelectorDeliveryTest {
     }
 
     @Test
-    void onAnExclusiveQueueTheActiveConsumersSelectorCountsAlone() {
+    void exclusiveQueueUsesOnlyTheActiveConsumersSelector() {
         broker.change("q", EndpointAttributes.ACCESS_TYPE, AccessType.EXCLUSIVE);
         publish("red", "r");
         publish("blue", "b");
@@ -238,7 +238,7 @@ class SelectorDeliveryTest {
                 .hasMessageContaining("colour = ")
                 .hasMessageContaining("line 1, column");
 
-        assertThat(broker.figures("q").bindCount()).isZero();
+        assertThat(broker.queueStatistics("q").bindCount()).isZero();
     }
 
     @Test
@@ -266,7 +266,7 @@ class SelectorDeliveryTest {
     }
 
     @Test
-    void aMessageThatCouldNotBeReadIsLookedAtAgain() {
+    void messageIsEvaluatedAgainAfterAFailedRead() {
         publish("red", "r1");
         broker = broker.restarted();
         DeliverySession red = consume("colour = 'red'");
@@ -281,8 +281,8 @@ class SelectorDeliveryTest {
     }
 
     @Test
-    void aTopicEndpointKeepsOnlyWhatItsSelectorWants() {
-        broker.createTopicEndpoint("red", selective("colour = 'red'"), "q");
+    void topicEndpointStoresOnlyMessagesThatMatchItsSelector() {
+        broker.createTopicEndpoint("red", topicEndpointWithSelector("colour = 'red'"), "q");
         publish("red", "r1");
         publish("blue", "b1");
         broker = broker.restarted();
@@ -294,11 +294,11 @@ class SelectorDeliveryTest {
     }
 
     @Test
-    void aTopicEndpointsSelectorChangesForWhatIsPublishedLater() {
-        broker.createTopicEndpoint("some", selective("colour = 'red'"), "q");
+    void changedTopicEndpointSelectorAppliesOnlyToLaterMessages() {
+        broker.createTopicEndpoint("some", topicEndpointWithSelector("colour = 'red'"), "q");
         publish("red", "r1");
 
-        broker.administration.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, "some", selective("colour = 'blue'"), -1);
+        broker.administration.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, "some", topicEndpointWithSelector("colour = 'blue'"), -1);
         publish("red", "r2");
         publish("blue", "b1");
 
@@ -306,12 +306,12 @@ class SelectorDeliveryTest {
     }
 
     @Test
-    void aTopicEndpointWithABadSelectorIsNeitherMadeNorChanged() {
-        broker.createTopicEndpoint("some", selective("colour = 'red'"), "q");
+    void invalidSelectorFailsTopicEndpointCreationAndChange() {
+        broker.createTopicEndpoint("some", topicEndpointWithSelector("colour = 'red'"), "q");
 
-        assertInvalid(() -> broker.createTopicEndpoint("bad", selective("colour ="), "q"));
+        assertInvalid(() -> broker.createTopicEndpoint("bad", topicEndpointWithSelector("colour ="), "q"));
         assertInvalid(() ->
-                broker.administration.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, "some", selective("colour ="), -1));
+                broker.administration.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, "some", topicEndpointWithSelector("colour ="), -1));
 
         assertThat(broker.administration.endpoint(EndpointKind.TOPIC_ENDPOINT, "bad"))
                 .isEmpty();
@@ -326,7 +326,7 @@ class SelectorDeliveryTest {
                         refused -> assertThat(refused.code()).isEqualTo(ErrorCode.INVALID_SELECTOR));
     }
 
-    private static EndpointSettings selective(String selector) {
+    private static EndpointSettings topicEndpointWithSelector(String selector) {
         return TestVpn.topicEndpoint().with(EndpointAttributes.SELECTOR, selector);
     }
 
@@ -337,11 +337,11 @@ class SelectorDeliveryTest {
     /** Sessions with and without selectors fail, release and close at random, on several threads. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void everyMessageIsAcknowledgedOnceByOneWhoWantsIt(long seed) throws Exception {
+    void concurrentSelectorConsumersAcknowledgeEachMessageOnce(long seed) throws Exception {
         int messages = 3_000;
         List<String> selectors =
                 List.of("n < 1000", "n BETWEEN 500 AND 2000", "colour = 'red'", "colour <> 'red' AND n > 1500", "");
-        Map<Long, Boolean> hands = new ConcurrentHashMap<>();
+        Map<Long, Boolean> inFlight = new ConcurrentHashMap<>();
         AtomicInteger done = new AtomicInteger();
         List<Future<Boolean>> running = new ArrayList<>();
         running.add(broker.inBackground(() -> {
@@ -356,28 +356,28 @@ class SelectorDeliveryTest {
         }));
         for (int i = 0; i < 6; i++) {
             Random random = new Random(seed * 100 + i);
-            running.add(broker.inBackground(() -> consumeAll(selectors, random, hands, done, messages)));
+            running.add(broker.inBackground(() -> consumeAll(selectors, random, inFlight, done, messages)));
         }
 
-        for (Future<Boolean> one : running) {
-            assertThat(one.get(60, TimeUnit.SECONDS)).isTrue();
+        for (Future<Boolean> future : running) {
+            assertThat(future.get(60, TimeUnit.SECONDS)).isTrue();
         }
 
         assertThat(done.get()).isEqualTo(messages);
         broker.awaitCommitter();
         assertThat(broker.spooled("q")).isZero();
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
     }
 
     private boolean consumeAll(
-            List<String> selectors, Random random, Map<Long, Boolean> hands, AtomicInteger done, int messages) {
+            List<String> selectors, Random random, Map<Long, Boolean> inFlight, AtomicInteger done, int messages) {
         Flow flow = bind(selectors.get(random.nextInt(selectors.size())));
         DeliverySession session = flow.openSession();
         while (done.get() < messages) {
             Delivery delivery = session.receive(Duration.ofMillis(5));
             if (delivery != null) {
-                assertThat(hands.putIfAbsent(delivery.msgId(), true)).isNull();
-                settle(session, delivery, random, hands, done);
+                assertThat(inFlight.putIfAbsent(delivery.msgId(), true)).isNull();
+                settle(session, delivery, random, inFlight, done);
             }
             if (random.nextInt(40) == 0) {
                 flow.close();
@@ -392,14 +392,14 @@ class SelectorDeliveryTest {
     }
 
     private void settle(
-            DeliverySession session, Delivery delivery, Random random, Map<Long, Boolean> hands, AtomicInteger done) {
+            DeliverySession session, Delivery delivery, Random random, Map<Long, Boolean> inFlight, AtomicInteger done) {
         switch (random.nextInt(6)) {
             case 0 -> {
-                hands.remove(delivery.msgId());
+                inFlight.remove(delivery.msgId());
                 session.release(delivery);
             }
             case 1 -> {
-                hands.remove(delivery.msgId());
+                inFlight.remove(delivery.msgId());
                 session.giveBack(delivery);
             }
             default -> {
@@ -411,7 +411,7 @@ class SelectorDeliveryTest {
 
     /** Two sessions of a flow share its scan position. Each message must be delivered once, without polling. */
     @Test
-    void sessionsThatOnlyWaitGetEverythingThatIsPublishedForThem() throws Exception {
+    void blockedSessionsAreWokenForEveryMatchingMessage() throws Exception {
         int messages = 2_000;
         Flow red = bind("colour = 'red'");
         Flow blue = bind("colour = 'blue'");
@@ -429,8 +429,8 @@ class SelectorDeliveryTest {
             broker.vpn.submit(WorkUnit.publishing(coloured(i % 2 == 0 ? "red" : "blue", "m")));
         }
 
-        for (Future<Boolean> one : running) {
-            assertThat(one.get(60, TimeUnit.SECONDS)).isTrue();
+        for (Future<Boolean> future : running) {
+            assertThat(future.get(60, TimeUnit.SECONDS)).isTrue();
         }
         assertThat(reds.get()).isEqualTo(messages);
         assertThat(blues.get()).isEqualTo(messages);

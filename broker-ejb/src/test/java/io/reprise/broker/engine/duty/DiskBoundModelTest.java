@@ -97,8 +97,8 @@ class DiskBoundModelTest {
             case 4 -> prepare(new BranchId(1, Integer.toString(step).getBytes(UTF_8), new byte[] {1}));
             case 5 -> prepared.keySet().stream().findFirst().ifPresent(this::decide);
             case 6, 7 -> consume(pick(QUEUES), random.nextDouble());
-            case 8, 9 -> broker.duties.runAll();
-            case 10 -> broker.duties.runCheckpoint();
+            case 8, 9 -> broker.backgroundTasks.runAll();
+            case 10 -> broker.backgroundTasks.runCheckpoint();
             case 11 -> fail();
             case 12 -> broker = broker.restarted();
             case 13 -> broker.clock.advance(Duration.ofSeconds(random.nextInt(40)));
@@ -181,7 +181,7 @@ class DiskBoundModelTest {
     private void fail() {
         Call call = pick(FAILING);
         broker.rows().failNext(call, pick(List.of(Fault.values())));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
     }
 
     /** Checks that a complete recovery has every missed message, and that no position was assigned twice. */
@@ -210,7 +210,7 @@ class DiskBoundModelTest {
 
     /** Each fault that is still armed delays the background tasks by one run. */
     private void settle() {
-        FAILING.forEach(unused -> broker.duties.runAll());
+        FAILING.forEach(unused -> broker.backgroundTasks.runAll());
         Storage.assertBound(broker);
     }
 }

@@ -80,7 +80,7 @@ class DiskBoundOnMariaDbTest {
     /** A trigger holds the rewrite after its new uploads were stored, or before its old ones are deleted. */
     @ParameterizedTest
     @ValueSource(strings = {"UPDATE ON log_entry", "DELETE ON body_chunk"})
-    void aBrokerThatIsKilledDuringARewriteLosesNothingAndLeavesNothing(String step) throws IOException, SQLException {
+    void killDuringARewriteLosesNoMessageAndLeavesNoOrphanedUpload(String step) throws IOException, SQLException {
         start().close();
         try (Connection connection = server.connect(database);
                 Statement gate = connection.createStatement()) {
@@ -111,13 +111,13 @@ class DiskBoundOnMariaDbTest {
 
     /** The owner that is killed. Its arguments are the database's URL, user and password. */
     public static void main(String[] args) throws IOException {
-        leaveNotes(TestBroker.on(args[0], args[1], args[2]), CRASH_ROUNDS, LONG_NOTE);
+        leaveNotes(TestBroker.onDatabase(args[0], args[1], args[2]), CRASH_ROUNDS, LONG_NOTE);
         System.out.println("ready");
         System.in.readAllBytes();
     }
 
     private TestBroker start() {
-        return TestBroker.on(server.url(database), server.user(), server.password());
+        return TestBroker.onDatabase(server.url(database), server.user(), server.password());
     }
 
     /** The documents are acknowledged together, so that no rewrite begins before the traffic has ended. */

@@ -77,7 +77,7 @@ class DiskBoundTest {
 
         broker.drain(broker.consume("documents"));
         if (restart) {
-            broker.duties.runCheckpoint();
+            broker.backgroundTasks.runCheckpoint();
             broker = broker.restarted();
         }
 
@@ -168,7 +168,7 @@ class DiskBoundTest {
     }
 
     @Test
-    void replacedSnapshotsGoWhileTheirNeighboursStay() {
+    void replacedSnapshotsAreFreedWhileOthersInTheirEntryRemain() {
         commitRounds(i -> new WorkUnit()
                 .publish(retained("large", "x".repeat(UPLOADED)))
                 .publish(retained("small/" + i, "note " + i)));
@@ -277,7 +277,7 @@ class DiskBoundTest {
 
             broker.rows().failNext(call, fault);
             for (int run = 0; run < 5 && broker.rows().willFail(call); run++) {
-                broker.duties.runAll();
+                broker.backgroundTasks.runAll();
             }
             assertThat(broker.rows().willFail(call)).isFalse();
             broker = restart ? broker.restarted() : broker;
@@ -326,7 +326,7 @@ class DiskBoundTest {
         PendingOutcome publishing = broker.vpn.submit(published);
         var preparing =
                 broker.inBackground(() -> broker.vpn.prepare(branch, prepared).orThrow());
-        broker.awaitWaiting(2);
+        broker.awaitQueuedOperations(2);
         gate.open();
         publishing.await().orThrow();
         assertThat(preparing).succeedsWithin(TestVpn.SOON);

@@ -38,8 +38,8 @@ class L15CheckpointOutcomeTest {
         for (int i = 0; i < 2 * BLOCK; i++) {
             broker.publish("nobody's", "x").orThrow();
         }
-        broker.duties.runAll();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.administration.statistics().tailFromCommitNo()).isGreaterThan(BLOCK);
         broker = broker.restarted();
         assertThat(broker.drain(broker.consume("q"))).hasSize(10);
@@ -50,20 +50,20 @@ class L15CheckpointOutcomeTest {
      * stay dirty.
      */
     @Test
-    void l15_aBatchCopiedForACallerWhoGaveUpIsNotLost() throws Exception {
+    void l15_batchCopiedAfterItsCallerTimedOutIsNotLost() throws Exception {
         ScriptedStore.Gate first = broker.holdCommitter();
         PendingOutcome second = broker.vpn.submit(WorkUnit.publishing(message("nobody's", "x")));
         Future<Boolean> checkpoint = broker.inBackground(() -> {
-            broker.duties.runCheckpoint();
+            broker.backgroundTasks.runCheckpoint();
             return true;
         });
-        broker.awaitWaiting(2);
-        ScriptedStore.Gate withTheCopy = broker.script.hold();
+        broker.awaitQueuedOperations(2);
+        ScriptedStore.Gate copyGate = broker.script.holdAppends();
         first.open();
-        withTheCopy.awaitReached();
+        copyGate.awaitReached();
         assertThat(checkpoint.get(20, TimeUnit.SECONDS)).isTrue();
-        broker.script.playNormally();
-        withTheCopy.open();
+        broker.script.stopIntercepting();
+        copyGate.open();
         broker.awaitCommitter();
         assertThat(second).isNotNull();
 
@@ -74,15 +74,15 @@ class L15CheckpointOutcomeTest {
     void l15_aBatchThatWasNotWrittenIsWrittenLater() {
         for (InMemoryVpnStore.Fault fault : InMemoryVpnStore.Fault.values()) {
             broker.rows().failNext(InMemoryVpnStore.Call.WRITE_CHECKPOINT, fault);
-            broker.duties.runAll();
+            broker.backgroundTasks.runAll();
         }
 
         assertNothingIsLostByARestart();
     }
 
     @Test
-    void l15_whatChangesWhileABatchIsWrittenIsDirtyAgain() {
-        broker.duties.runAll();
+    void l15_rowsChangedAfterACheckpointBecomeDirtyAgain() {
+        broker.backgroundTasks.runAll();
         broker.acknowledge(TestVpn.next(broker.consume("q")));
         broker.publish("q", "one more").orThrow();
 

@@ -41,16 +41,16 @@ class L16CompactionTest {
         broker.close();
     }
 
-    private void passABlock() {
+    private void writeBlockAndRunTasks() {
         for (int i = 0; i < BLOCK; i++) {
             broker.publish("nobody's", "x").orThrow();
         }
-        broker.duties.runAll();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
+        broker.backgroundTasks.runAll();
     }
 
     /** Writes one entry with forty messages, acknowledges all but two, and returns its commit number. */
-    private long mostlyDeadEntry() {
+    private long writeMostlyConsumedEntry() {
         broker.createQueue("q", "q");
         ScriptedStore.Gate gate = broker.holdCommitter();
         List<PendingOutcome> pending = new ArrayList<>();
@@ -84,10 +84,10 @@ class L16CompactionTest {
     }
 
     @Test
-    void l16_aMostlyDeadEntryIsRewrittenUnderItsNumberAndNonceWithItsSurvivors() {
-        long commitNo = mostlyDeadEntry();
+    void l16_rewriteKeepsCommitNumberNonceAndRemainingMessages() {
+        long commitNo = writeMostlyConsumedEntry();
         LogEntry before = entry(commitNo);
-        passABlock();
+        writeBlockAndRunTasks();
 
         LogEntry after = entry(commitNo);
 
@@ -99,30 +99,30 @@ class L16CompactionTest {
         assertThat(texts).hasSize(2);
         assertThat(texts.get(0)).startsWith("3x");
         assertThat(texts.get(1)).startsWith("30x");
-        assertThat(broker.figures("q").spooledBytes()).isZero();
+        assertThat(broker.queueStatistics("q").spooledBytes()).isZero();
     }
 
     @Test
-    void l16_aRewriteOfUnknownOutcomeDoesNoHarm() {
+    void l16_rewriteWithAnUnknownOutcomeLosesNoMessage() {
         for (InMemoryVpnStore.Fault fault : InMemoryVpnStore.Fault.values()) {
             broker.close();
             broker = TestVpn.start(settings -> settings.withCacheBytes(0)).withoutHistory();
-            mostlyDeadEntry();
+            writeMostlyConsumedEntry();
             broker.rows().failNext(InMemoryVpnStore.Call.REWRITE_ENTRY, fault);
-            passABlock();
-            passABlock();
+            writeBlockAndRunTasks();
+            writeBlockAndRunTasks();
 
             assertThat(broker.drain(broker.consume("q"))).hasSize(2);
         }
     }
 
     @Test
-    void l15_deadEntriesGoAndThoseWithMessagesStay() {
+    void l15_unneededEntriesAreDeletedAndThoseWithMessagesRemain() {
         broker.createQueue("q", "q");
         broker.publish("q", "stays");
         long first = broker.rows().log().get(0).commitNo();
-        passABlock();
-        passABlock();
+        writeBlockAndRunTasks();
+        writeBlockAndRunTasks();
 
         List<LogEntry> log = broker.rows().log();
 
@@ -135,35 +135,35 @@ class L16CompactionTest {
     }
 
     @Test
-    void l15_deletingOfUnknownOutcomeIsTriedAgain() {
+    void l15_deletionWithAnUnknownOutcomeIsRetried() {
         for (InMemoryVpnStore.Fault fault : InMemoryVpnStore.Fault.values()) {
             broker.rows().failNext(InMemoryVpnStore.Call.DELETE_ENTRIES, fault);
-            passABlock();
-            passABlock();
+            writeBlockAndRunTasks();
+            writeBlockAndRunTasks();
 
             assertThat(broker.rows().log()).hasSizeLessThan(BLOCK + 10);
         }
     }
 
     @Test
-    void l4_anUploadGoesWithItsEntry() {
+    void l4_uploadIsDeletedWithItsEntry() {
         broker.createQueue("q", "q");
         broker.publish("q", "x".repeat(400_000));
         assertThat(broker.script.uploads()).isEqualTo(1);
-        passABlock();
-        passABlock();
+        writeBlockAndRunTasks();
+        writeBlockAndRunTasks();
         assertThat(broker.script.uploads()).isEqualTo(1);
 
         broker.acknowledge(next(broker.consume("q")));
-        passABlock();
-        passABlock();
+        writeBlockAndRunTasks();
+        writeBlockAndRunTasks();
 
         assertThat(broker.script.uploads()).isZero();
     }
 
     /** Compaction removes the last reference to such an upload, so nothing else would ever delete it. */
     @Test
-    void l16_compactionTakesTheUploadsOfTheDeadWithIt() {
+    void l16_compactionDeletesTheUploadsOfConsumedMessages() {
         broker.createQueue("q", "q");
         ScriptedStore.Gate gate = broker.holdCommitter();
         List<PendingOutcome> pending = new ArrayList<>();
@@ -176,8 +176,8 @@ class L16CompactionTest {
         DeliverySession session = broker.consume("q");
         Delivery kept = next(session);
         broker.drain(session);
-        passABlock();
-        passABlock();
+        writeBlockAndRunTasks();
+        writeBlockAndRunTasks();
 
         assertThat(broker.script.uploads()).isZero();
         session.giveBack(kept);
@@ -185,7 +185,7 @@ class L16CompactionTest {
     }
 
     @Test
-    void l4_whatWasUploadedForARejectedUnitGoesAtOnce() {
+    void l4_uploadOfARejectedUnitIsDeletedImmediately() {
         broker.createQueue("small", queue().with(EndpointAttributes.MAX_MSG_SIZE, 10L), "q");
         broker.createQueue("out", "out");
 

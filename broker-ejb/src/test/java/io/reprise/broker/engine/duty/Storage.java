@@ -3,7 +3,7 @@ package io.reprise.broker.engine.duty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.reprise.broker.engine.state.StorageFigures;
+import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.engine.store.DiskBound;
 import io.reprise.broker.engine.vpn.TestVpn;
 
@@ -19,7 +19,7 @@ public final class Storage {
     /** Runs the background tasks until they have nothing left to do, and checks the bound and the metrics. */
     public static DiskBound assertBound(TestVpn broker) {
         for (int i = 0; i < RUNS; i++) {
-            broker.duties.runAll();
+            broker.backgroundTasks.runAll();
         }
         DiskBound bound =
                 DiskBound.of(broker.rows(), broker.administration.vpn().settings(), broker.clock.millis());
@@ -28,7 +28,7 @@ public final class Storage {
         long entryBytes = broker.rows().log().stream()
                 .mapToLong(entry -> entry.head().length + entry.bodyBytes())
                 .sum();
-        StorageFigures metrics = broker.core().entries().storage();
+        StorageUsage metrics = broker.core().entries().storage();
         assertThat(metrics.storedBytes()).isEqualTo(entryBytes + broker.rows().uploadedBytes());
         assertThat(metrics.neededBytes()).isLessThan(bound.neededBytes() + UNMEASURED_BYTES);
         // With a history, the check counts the most that its limits admit.

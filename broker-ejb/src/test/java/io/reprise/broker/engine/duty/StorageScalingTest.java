@@ -89,7 +89,7 @@ class StorageScalingTest {
                 entries * 20,
                 20,
                 i -> toQueue(i % 20 == 0 ? "kept" : "other", 1_024).build());
-        long last = broker.core().figures().lastMsgId();
+        long last = broker.core().summary().lastMsgId();
         broker.publish(CommitBlock.ENTRIES, 1, i -> toQueue("other", 0).build());
         broker.engine().administration.deleteEndpoint(EndpointKind.QUEUE, "other", -1);
         return report(

@@ -126,7 +126,7 @@ class StorageWorkTest {
         broker.vpn
                 .live()
                 .snapshot(TopicName.of("none")); // waits for the live loop, which pins the entries in its inbox
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which topics a replay log records, depending on its settings. */
 class LogFilterTest {
-    private static final Map<String, Object> ON = Map.of("ingressEnabled", true, "topicFilterEnabled", true);
+    private static final Map<String, Object> FILTERING_ENABLED = Map.of("ingressEnabled", true, "topicFilterEnabled", true);
 
     private final LogFilter filter = new LogFilter();
 
@@ -27,51 +27,51 @@ class LogFilterTest {
                 .withSettings(ReplayLogSettings.DEFAULTS.with(settings));
     }
 
-    private boolean takes(ReplayLogConfig log, String topic) {
-        return filter.takes(log, TopicName.of(topic));
+    private boolean isLogged(ReplayLogConfig log, String topic) {
+        return filter.accepts(log, TopicName.of(topic));
     }
 
     @Test
-    void takesNothingWhileItsIngressIsOff() {
-        assertThat(takes(log(Map.of()), "a")).isFalse();
-        assertThat(takes(log(Map.of("ingressEnabled", true)), "a")).isTrue();
+    void logsNothingWhileIngressIsDisabled() {
+        assertThat(isLogged(log(Map.of()), "a")).isFalse();
+        assertThat(isLogged(log(Map.of("ingressEnabled", true)), "a")).isTrue();
     }
 
     @Test
-    void itsFiltersCountOnlyWhileTheyAreSwitchedOn() {
-        assertThat(takes(log(Map.of("ingressEnabled", true), "a/>"), "b")).isTrue();
-        assertThat(takes(log(ON, "a/>", "!a/secret"), "a/b")).isTrue();
-        assertThat(takes(log(ON, "a/>", "!a/secret"), "a/secret")).isFalse();
-        assertThat(takes(log(ON, "a/>"), "b")).isFalse();
-        assertThat(takes(log(ON), "a")).isFalse();
-        assertThat(takes(log(ON, "!b"), "a")).isFalse();
+    void filtersApplyOnlyWhileFilteringIsEnabled() {
+        assertThat(isLogged(log(Map.of("ingressEnabled", true), "a/>"), "b")).isTrue();
+        assertThat(isLogged(log(FILTERING_ENABLED, "a/>", "!a/secret"), "a/b")).isTrue();
+        assertThat(isLogged(log(FILTERING_ENABLED, "a/>", "!a/secret"), "a/secret")).isFalse();
+        assertThat(isLogged(log(FILTERING_ENABLED, "a/>"), "b")).isFalse();
+        assertThat(isLogged(log(FILTERING_ENABLED), "a")).isFalse();
+        assertThat(isLogged(log(FILTERING_ENABLED, "!b"), "a")).isFalse();
     }
 
     /** Includes queue topics, which are logged only if a filter names them explicitly. */
     @Test
-    void saysWhatAWalkAlongTheFiltersSays() {
+    void agreesWithALinearScanOfTheFilters() {
         Random random = new Random(1);
         List<String> levels = List.of("a", "b", "*", "c*", "ca", "#P2P", "QUE");
         for (int run = 0; run < 300; run++) {
             List<TopicFilter> filters = new ArrayList<>();
             for (int i = random.nextInt(12); i >= 0; i--) {
                 filters.add(TopicFilter.of((random.nextInt(4) == 0 ? "!" : "")
-                        + text(levels, random)
+                        + randomTopic(levels, random)
                         + (random.nextInt(3) == 0 ? "/>" : "")));
             }
-            ReplayLogConfig log = log(ON).withFilters(filters);
+            ReplayLogConfig log = log(FILTERING_ENABLED).withFilters(filters);
             for (int i = 0; i < 30; i++) {
-                String topic = text(List.of("a", "b", "ca", "c"), random);
-                for (String each : List.of(topic, "#P2P/QUE/" + topic.replace('/', '-'))) {
-                    assertThat(takes(log, each))
-                            .as("%s by %s", each, filters)
-                            .isEqualTo(FilterSet.of(filters).attracts(TopicName.of(each)));
+                String topic = randomTopic(List.of("a", "b", "ca", "c"), random);
+                for (String candidate : List.of(topic, "#P2P/QUE/" + topic.replace('/', '-'))) {
+                    assertThat(isLogged(log, candidate))
+                            .as("%s by %s", candidate, filters)
+                            .isEqualTo(FilterSet.of(filters).matches(TopicName.of(candidate)));
                 }
             }
         }
     }
 
-    private static String text(List<String> levels, Random random) {
+    private static String randomTopic(List<String> levels, Random random) {
         StringBuilder text = new StringBuilder(levels.get(random.nextInt(levels.size())));
         for (int i = random.nextInt(3); i > 0; i--) {
             text.append('/').append(levels.get(random.nextInt(levels.size())));

@@ -21,10 +21,10 @@ class ReplayLogConfigTest {
     }
 
     @Test
-    void comesBackFromItsRowsWhateverTheirOrder() {
+    void roundTripsThroughItsRowsWithSortedFilters() {
         ReplayLogConfig log = log(Map.of("ingressEnabled", true, "maxSpoolUsage", 5), "b", "!a", "a");
-        List<Object> rows = new ArrayList<>(List.of(log.row("v")));
-        rows.addAll(log.filterRows("v"));
+        List<Object> rows = new ArrayList<>(List.of(log.toEntity("v")));
+        rows.addAll(log.toFilterEntities("v"));
         EndpointDirectory directory = new EndpointDirectory();
 
         EndpointEntities.load(rows, directory, new RoutingTable());

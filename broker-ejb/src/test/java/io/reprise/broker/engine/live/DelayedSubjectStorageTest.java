@@ -62,8 +62,8 @@ class DelayedSubjectStorageTest {
             broker.publish("other", "x").orThrow();
         }
         broker.clock.advance(Duration.ofMinutes(2));
-        broker.duties.runAll();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
+        broker.backgroundTasks.runAll();
         broker = broker.restarted();
         assertThat(broker.vpn.live().snapshot(SUBJECT)).isEmpty();
 
@@ -75,7 +75,7 @@ class DelayedSubjectStorageTest {
     }
 
     @Test
-    void beyondTheLimitItIsReportedAsAGapAndStillNotDeliveredEarly() {
+    void delayedMessageBeyondTheLimitIsReportedAsAGapAndNotDeliveredEarly() {
         MessageSlot filler = new MessageSlot(
                 0,
                 "filler",
@@ -87,7 +87,7 @@ class DelayedSubjectStorageTest {
                 0,
                 SubjectPosition.NONE,
                 List.of(),
-                BodyLocation.NOWHERE,
+                BodyLocation.NOT_STORED,
                 true,
                 Long.MAX_VALUE,
                 false,

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.fixture.LogOf;
+import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveEvent;
@@ -47,25 +47,25 @@ class DirectBehindGuaranteedTest {
     }
 
     @Test
-    void whileOneIsHandedOverTheNextGoesBehindIt() {
+    void directMessageQueuesBehindOneThatIsBeingForwarded() {
         var gate = vpn.holdCommitter();
         vpn.vpn.submit(WorkUnit.publishing(sized(10)));
         List<Boolean> isNextBehind = new CopyOnWriteArrayList<>();
-        boolean isBehind = follow(() -> isNextBehind.add(follow(() -> {})));
+        boolean isBehind = queueBehindUndecided(() -> isNextBehind.add(queueBehindUndecided(() -> {})));
         gate.open();
 
         assertThat(isBehind).isTrue();
         // A message queued while the previous one is being forwarded is processed in a later committer round.
-        Awaitility.await("nothing is undecided").atMost(TestVpn.SOON).until(() -> !follow(() -> {}));
+        Awaitility.await("nothing is undecided").atMost(TestVpn.SOON).until(() -> !queueBehindUndecided(() -> {}));
         assertThat(isNextBehind).containsExactly(true);
     }
 
-    private boolean follow(Runnable then) {
-        return vpn.liveStore().follow(direct("direct"), then, () -> {});
+    private boolean queueBehindUndecided(Runnable onForward) {
+        return vpn.liveStore().deferBehindGuaranteed(direct("direct"), onForward, () -> {});
     }
 
     @Test
-    void withoutRoomToWaitItIsLostAndOvertakesNothing() {
+    void directMessageIsDiscardedRatherThanReorderedIfTheIntakeIsFull() {
         vpn.close();
         vpn = TestVpn.start(settings -> settings.withIntakeKib(4));
         LiveSubscription live = subscribe();
@@ -82,15 +82,15 @@ class DirectBehindGuaranteedTest {
     }
 
     @Test
-    void itWaitsForOneThatWaitsForRoomInTheReplayLog() {
+    void directMessageWaitsBehindAPublishThatWaitsForReplayLogSpace() {
         vpn.close();
         vpn = TestVpn.start(settings -> settings.withReplayLogWait(Duration.ofSeconds(30)));
         LiveSubscription live = subscribe();
-        PendingOutcome waiting = withoutRoomInTheLog();
+        PendingOutcome waiting = submitToFullReplayLog();
 
         vpn.vpn.live().publish(direct("direct"));
         vpn.awaitCommitter();
-        vpn.releaseLogRoom();
+        vpn.releaseLogSpace();
         vpn.awaitCommitter();
 
         assertThat(waiting.await()).isInstanceOf(Stored.class);
@@ -98,11 +98,11 @@ class DirectBehindGuaranteedTest {
     }
 
     @Test
-    void itGoesOnWhenThatIsRefused() {
+    void directMessageProceedsWhenTheWaitingPublishIsRejected() {
         vpn.close();
         vpn = TestVpn.start(settings -> settings.withReplayLogWait(Duration.ofMillis(20)));
         LiveSubscription live = subscribe();
-        PendingOutcome waiting = withoutRoomInTheLog();
+        PendingOutcome waiting = submitToFullReplayLog();
 
         vpn.vpn.live().publish(direct("direct"));
 
@@ -111,17 +111,17 @@ class DirectBehindGuaranteedTest {
     }
 
     /** Submits a guaranteed message that has to wait for space in the replay log. */
-    private PendingOutcome withoutRoomInTheLog() {
-        new LogOf(vpn).create(1);
+    private PendingOutcome submitToFullReplayLog() {
+        new ReplayLogFixture(vpn).create(1);
         assertThat(vpn.publish(sized(900_000 - 1))).isInstanceOf(Stored.class);
-        vpn.reserveLogRoom(900_000);
+        vpn.reserveLogSpace(900_000);
         PendingOutcome waiting = vpn.vpn.submit(WorkUnit.publishing(sized(200_000 - 1)));
         vpn.awaitCommitter();
         return waiting;
     }
 
     @Test
-    void aPublisherUnderBackPressureIsLetGoAtTheEnd() throws Exception {
+    void publisherUnderBackPressureIsUnblockedWhenTheVpnCloses() throws Exception {
         vpn.close();
         vpn = TestVpn.start(settings -> settings.withPromotionKib(4).withPublishTimeout(Duration.ofMinutes(10)));
         vpn.createQueue("q", IBM);

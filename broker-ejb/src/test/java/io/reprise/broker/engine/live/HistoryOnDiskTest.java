@@ -56,12 +56,12 @@ class HistoryOnDiskTest {
         }
         publish("quiet", "three");
 
-        assertThat(heard(new LiveStart.History(5), "quiet")).containsExactly("1 one", "2 two", "3 three");
-        assertThat(heard(new LiveStart.AfterMessage(first), "quiet")).containsExactly("2 two", "3 three", "SYNC");
+        assertThat(receivedEvents(new LiveStart.History(5), "quiet")).containsExactly("1 one", "2 two", "3 three");
+        assertThat(receivedEvents(new LiveStart.AfterMessage(first), "quiet")).containsExactly("2 two", "3 three", "SYNC");
     }
 
     @Test
-    void aSubscriberIsToldOfMessagesThatWereEvictedBeforeTheRestart() {
+    void subscriberIsNotifiedOfMessagesEvictedBeforeTheRestart() {
         set(VpnAttributes.MAX_CACHED_MESSAGES, 2);
         long first = publish("quiet", "one");
         for (int i = 0; i < 5; i++) {
@@ -74,9 +74,9 @@ class HistoryOnDiskTest {
 
         broker = broker.restarted();
 
-        assertThat(heard(new LiveStart.AfterMessage(first), ">")).containsExactly("RESYNC");
-        assertThat(heard(new LiveStart.AfterMessage(evicted), ">")).containsExactly("7 seven", "8 eight", "SYNC");
-        assertThat(heard(new LiveStart.History(5), "quiet")).containsExactly("1 one");
+        assertThat(receivedEvents(new LiveStart.AfterMessage(first), ">")).containsExactly("RESYNC");
+        assertThat(receivedEvents(new LiveStart.AfterMessage(evicted), ">")).containsExactly("7 seven", "8 eight", "SYNC");
+        assertThat(receivedEvents(new LiveStart.History(5), "quiet")).containsExactly("1 one");
     }
 
     @Test
@@ -92,7 +92,7 @@ class HistoryOnDiskTest {
         broker = broker.restarted();
         publish("subject", "new");
 
-        assertThat(heard(new LiveStart.History(5), "subject")).containsExactly("1 new");
+        assertThat(receivedEvents(new LiveStart.History(5), "subject")).containsExactly("1 new");
     }
 
     @Test
@@ -113,10 +113,10 @@ class HistoryOnDiskTest {
         try (LiveSubscription slow = subscribe(new LiveStart.Nothing(), "subject")) {
             publish("subject", LARGE);
             for (int i = 0; i < 5; i++) {
-                broker.duties.runAll();
+                broker.backgroundTasks.runAll();
             }
 
-            assertThat(heard(slow)).hasSize(1);
+            assertThat(receivedEvents(slow)).hasSize(1);
 
             broker.clock.advance(Duration.ofSeconds(15));
             assertThat(Storage.assertBound(broker).storedBytes()).isLessThan(2_000);
@@ -144,13 +144,13 @@ class HistoryOnDiskTest {
         return broker.vpn.live().subscribe(LiveRequest.of(TestVpn.filters(filter), start, "test"), () -> {});
     }
 
-    private List<String> heard(LiveStart start, String filter) {
+    private List<String> receivedEvents(LiveStart start, String filter) {
         try (LiveSubscription subscription = subscribe(start, filter)) {
-            return heard(subscription);
+            return receivedEvents(subscription);
         }
     }
 
-    private List<String> heard(LiveSubscription subscription) {
+    private List<String> receivedEvents(LiveSubscription subscription) {
         broker.vpn.live().snapshot(TopicName.of("none")); // waits for the live loop
         List<String> heard = new ArrayList<>();
         for (LiveEvent event = subscription.poll(); event != null; event = subscription.poll()) {

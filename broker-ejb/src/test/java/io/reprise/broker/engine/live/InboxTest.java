@@ -6,15 +6,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class InboxTest {
-    private final Inbox inbox = new Inbox(Inbox.Bounds.USUAL, new LiveCounters());
+    private final Inbox inbox = new Inbox(Inbox.Bounds.DEFAULT, new LiveCounters());
 
     /** An event that appears in two batches can be delivered to every subscriber twice. */
     @Test
     void anEventAddedAfterAnEmptyTakeIsOnlyInTheNextBatch() {
-        List<Heard> first = inbox.take();
+        List<LoopEvent> first = inbox.take();
 
-        inbox.task(() -> {});
-        List<Heard> second = inbox.take();
+        inbox.addTask(() -> {});
+        List<LoopEvent> second = inbox.take();
 
         assertThat(first).isEmpty();
         assertThat(second).hasSize(1);

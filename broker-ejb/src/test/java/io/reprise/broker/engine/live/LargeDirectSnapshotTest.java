@@ -22,10 +22,10 @@ class LargeDirectSnapshotTest {
     }
 
     @Test
-    void oneLargerThanARowIsOnDiskWithTheOthersAndNoEntryIsLarge() {
+    void largeSnapshotSurvivesARestartWithoutALargeEntry() {
         vpn.vpn.live().publish(direct("/small", 10));
         vpn.vpn.live().publish(direct("/large", 29_000_000));
-        vpn.duties.runAll();
+        vpn.backgroundTasks.runAll();
         vpn.awaitCommitter();
 
         assertThat(vpn.rows().log())
@@ -36,18 +36,18 @@ class LargeDirectSnapshotTest {
     }
 
     @Test
-    void whatWasUploadedGoesWithASnapshotThatIsReplaced() {
+    void uploadOfAReplacedSnapshotIsDeleted() {
         vpn.withoutHistory();
         vpn.vpn.live().publish(direct("/large", 1_000_000));
-        vpn.duties.runAll();
+        vpn.backgroundTasks.runAll();
         vpn.awaitCommitter();
         vpn.vpn.live().publish(direct("/large", 2_000_000));
-        vpn.duties.runAll();
+        vpn.backgroundTasks.runAll();
         for (int i = 0; i < 2_000; i++) {
             vpn.publish("/other", "x");
         }
         for (int i = 0; i < 20; i++) {
-            vpn.duties.runAll();
+            vpn.backgroundTasks.runAll();
         }
 
         assertThat(vpn.script.uploads()).isEqualTo(1);
@@ -55,15 +55,15 @@ class LargeDirectSnapshotTest {
     }
 
     @Test
-    void whatWasUploadedInVainGoes() throws InterruptedException {
+    void uploadIsDeletedIfItsEntryIsRejected() throws InterruptedException {
         vpn.vpn.live().publish(direct("/large", 1_000_000));
         vpn.rows().refuseNextAppend("disk full");
-        vpn.duties.runAll();
+        vpn.backgroundTasks.runAll();
         vpn.awaitCommitter();
-        vpn.duties.awaitIdle();
+        vpn.backgroundTasks.awaitIdle();
         assertThat(vpn.script.uploads()).isZero();
 
-        vpn.duties.runAll();
+        vpn.backgroundTasks.runAll();
         vpn.awaitCommitter();
 
         vpn = vpn.restarted();

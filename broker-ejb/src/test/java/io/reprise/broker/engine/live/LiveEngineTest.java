@@ -46,11 +46,11 @@ class LiveEngineTest {
         private final LiveSubscription stream;
 
         Subscriber(LiveStart start, String... filters) {
-            List<TopicFilter> wanted = new ArrayList<>();
+            List<TopicFilter> topicFilters = new ArrayList<>();
             for (String filter : filters) {
-                wanted.add(TopicFilter.ofDirectSubscriber(filter));
+                topicFilters.add(TopicFilter.ofDirectSubscriber(filter));
             }
-            stream = vpn.vpn.live().subscribe(LiveRequest.of(wanted, start, "test"), ready::release);
+            stream = vpn.vpn.live().subscribe(LiveRequest.of(topicFilters, start, "test"), ready::release);
         }
 
         LiveEvent next() {
@@ -92,7 +92,7 @@ class LiveEngineTest {
     }
 
     @Test
-    void aSubscriberGetsTheSnapshotThenWhatIsCommittedThenWhatIsDirect() {
+    void subscriberGetsTheSnapshotThenGuaranteedAndDirectUpdatesInOrder() {
         publish("1", true);
         publish("2", false);
         Subscriber subscriber = new Subscriber(new LiveStart.Snapshot(), IBM);
@@ -124,7 +124,7 @@ class LiveEngineTest {
     }
 
     @Test
-    void aRefusedMessageReachesNobodyAndADirectOneGoesOnBehindIt() {
+    void rejectedMessageIsNotDeliveredAndDoesNotBlockADirectOne() {
         vpn.createQueue("small", TestVpn.queue().with(Map.of("maxMsgSize", 20)), IBM);
         Subscriber subscriber = new Subscriber(new LiveStart.Snapshot(), IBM);
         var gate = vpn.holdCommitter();
@@ -137,7 +137,7 @@ class LiveEngineTest {
     }
 
     @Test
-    void oneThatIsSentAgainReachesPlainSubscribersOnceMoreWithoutANumber() {
+    void duplicateReachesPlainSubscribersAgainWithoutANewSequenceNumber() {
         vpn.createQueue("q", IBM);
         Subscriber subscriber = new Subscriber(new LiveStart.Nothing(), IBM);
         Message stamped = Message.to(TopicName.of(IBM))
@@ -157,7 +157,7 @@ class LiveEngineTest {
     }
 
     @Test
-    void theThreeModes() {
+    void everyDeliveryModeReachesBothSubscribersAndQueues() {
         vpn.createQueue("q", IBM);
         Subscriber subscriber = new Subscriber(new LiveStart.Snapshot(), IBM);
 
@@ -186,7 +186,7 @@ class LiveEngineTest {
 
     /** Neither an endpoint nor the history needs the body. Only the subscriber does. */
     @Test
-    void whatIsKeptForNobodyReachesWhoIsThere() {
+    void messageThatIsNotSpooledStillReachesCurrentSubscribers() {
         vpn.withoutHistory();
         Subscriber subscriber = new Subscriber(new LiveStart.Snapshot(), IBM);
 
@@ -196,11 +196,11 @@ class LiveEngineTest {
     }
 
     @Test
-    void snapshotsAndHistoryAreThereAfterARestart() {
+    void snapshotsAndHistorySurviveARestart() {
         publish("1", true);
         publish("2", false);
         vpn.vpn.live().publish(direct("direct", true));
-        vpn.duties.runAll();
+        vpn.backgroundTasks.runAll();
         vpn = vpn.restarted();
 
         Subscriber late = new Subscriber(new LiveStart.Snapshot(), IBM);
@@ -211,7 +211,7 @@ class LiveEngineTest {
     }
 
     @Test
-    void aCleanStopStoresWhatWasRetainedDirectJustBefore() {
+    void cleanStopStoresPendingDirectSnapshots() {
         vpn.vpn.live().publish(direct("direct", true));
 
         vpn = vpn.restarted();
@@ -221,7 +221,7 @@ class LiveEngineTest {
     }
 
     @Test
-    void aSubscriberWhoWasAwayDuringARestartMissesNothing() {
+    void subscriberRecoversMessagesMissedAcrossARestart() {
         Subscriber subscriber = new Subscriber(new LiveStart.Snapshot(), IBM);
         publish("1", false);
         LiveEvent first = subscriber.next();
@@ -229,22 +229,22 @@ class LiveEngineTest {
             first = subscriber.next();
         }
         SubjectPosition position = ((LiveEvent.Received) first).message().position();
-        long covers = ((LiveEvent.Received) first).covers().orElseThrow();
+        long coveredMsgId = ((LiveEvent.Received) first).covers().orElseThrow();
         publish("2", false);
         vpn = vpn.restarted();
         publish("3", false);
 
         Subscriber byPosition = new Subscriber(new LiveStart.AfterPosition(position), IBM);
-        Subscriber byMessage = new Subscriber(new LiveStart.AfterMessage(covers), "/Stocks/>");
+        Subscriber byMessage = new Subscriber(new LiveStart.AfterMessage(coveredMsgId), "/Stocks/>");
 
-        for (Subscriber back : List.of(byPosition, byMessage)) {
-            assertThat(back.next(2)).containsExactly("RECOVERED 2 2", "RECOVERED 3 3");
-            assertThat(back.next()).isEqualTo(new LiveEvent.Recovered(true));
+        for (Subscriber resumed : List.of(byPosition, byMessage)) {
+            assertThat(resumed.next(2)).containsExactly("RECOVERED 2 2", "RECOVERED 3 3");
+            assertThat(resumed.next()).isEqualTo(new LiveEvent.Recovered(true));
         }
     }
 
     @Test
-    void whatIsTooOldToBeSureOfIsResynchronised() {
+    void positionOlderThanTheHistoryFallsBackToTheSnapshot() {
         publish("1", true);
         publish("2", false);
         vpn.clock.advance(Duration.ofSeconds(181));
@@ -258,19 +258,19 @@ class LiveEngineTest {
             assertThat(received.type()).isEqualTo(LiveMessageType.SNAPSHOT);
             epoch = received.message().position().epoch();
         }
-        Subscriber back = new Subscriber(new LiveStart.AfterPosition(new SubjectPosition(epoch, 2)), IBM);
+        Subscriber resumed = new Subscriber(new LiveStart.AfterPosition(new SubjectPosition(epoch, 2)), IBM);
 
-        assertThat(back.next(1)).containsExactly("SNAPSHOT 1 1");
-        assertThat(back.next()).isEqualTo(new LiveEvent.Recovered(false));
+        assertThat(resumed.next(1)).containsExactly("SNAPSHOT 1 1");
+        assertThat(resumed.next()).isEqualTo(new LiveEvent.Recovered(false));
     }
 
     @Test
-    void entriesOfTheHistoryAreNotReclaimedWhileItIsYoung() {
+    void entriesAreNotReclaimedUntilTheirHistoryExpires() {
         for (int i = 0; i < 1_500; i++) {
             publish("" + i, false);
         }
         for (int i = 0; i < 10; i++) {
-            vpn.duties.runAll();
+            vpn.backgroundTasks.runAll();
         }
 
         assertThat(new Subscriber(new LiveStart.History(1_000), IBM).next(1_000))
@@ -279,7 +279,7 @@ class LiveEngineTest {
         int before = vpn.rows().log().size();
         vpn.clock.advance(Duration.ofSeconds(181));
         for (int i = 0; i < 10; i++) {
-            vpn.duties.runAll();
+            vpn.backgroundTasks.runAll();
         }
         assertThat(vpn.rows().log()).hasSizeLessThan(before - 400);
     }

@@ -42,35 +42,35 @@ final class LiveModelRun {
             List.of("a", "a", "*", ">"));
 
     private final Random random;
-    private final LiveWorld world = new LiveWorld();
-    private final boolean isSteady;
+    private final LiveEngineFixture fixture = new LiveEngineFixture();
+    private final boolean hasConstantSettings;
     private final boolean restarts;
-    private final List<Told> guaranteed = new ArrayList<>();
-    private final Map<String, Told> snapshots = new HashMap<>();
-    private final Map<Integer, Told> byNumber = new HashMap<>();
+    private final List<ModelMessage> guaranteed = new ArrayList<>();
+    private final Map<String, ModelMessage> snapshots = new HashMap<>();
+    private final Map<Integer, ModelMessage> byNumber = new HashMap<>();
     private final List<StreamModel> streams = new ArrayList<>();
 
     /** Subscribers that have ended, and may resubscribe. */
-    private final List<StreamModel> gone = new ArrayList<>();
+    private final List<StreamModel> endedStreams = new ArrayList<>();
 
     private int lastNumber;
     private boolean wasRestarted;
 
     LiveModelRun(long seed) {
         random = new Random(seed);
-        isSteady = seed % 2 == 0;
+        hasConstantSettings = seed % 2 == 0;
         restarts = seed % 3 == 0;
-        world.set(VpnAttributes.MAX_CACHED_MESSAGES, 1L + random.nextInt(20));
-        world.expireSnapshotsAfter(random.nextInt(3) * 60L);
-        world.set(VpnAttributes.MAX_SNAPSHOTS, (long) random.nextInt(4));
+        fixture.set(VpnAttributes.MAX_CACHED_MESSAGES, 1L + random.nextInt(20));
+        fixture.expireSnapshotsAfter(random.nextInt(3) * 60L);
+        fixture.set(VpnAttributes.MAX_SNAPSHOTS, (long) random.nextInt(4));
     }
 
-    void steps(int count) {
+    void runSteps(int count) {
         for (int i = 0; i < count; i++) {
             step();
         }
-        world.executor.runAll();
-        world.clock.advance(Duration.ofSeconds(10));
+        fixture.executor.runAll();
+        fixture.clock.advance(Duration.ofSeconds(10));
         expireUnread();
         for (StreamModel stream : List.copyOf(streams)) {
             drain(stream);
@@ -83,26 +83,26 @@ final class LiveModelRun {
     private void step() {
         switch (random.nextInt(25)) {
             case 0, 1, 2, 3, 4, 5 -> publish();
-            case 6, 7, 8, 9 -> direct();
-            case 10, 11, 12 -> join(start(), filters());
-            case 13 -> comeBack();
+            case 6, 7, 8, 9 -> publishDirect();
+            case 10, 11, 12 -> subscribe(randomStart(), randomFilters());
+            case 13 -> resubscribe();
             case 14, 15, 16, 17 -> poll();
-            case 18 -> leave();
-            case 19 -> world.executor.runOne();
-            case 20 -> timeGoesOn();
-            case 21 -> change();
-            case 22 -> duty();
-            case 23 -> checkSnapshot(topic());
-            default -> rarely();
+            case 18 -> unsubscribe();
+            case 19 -> fixture.executor.runOne();
+            case 20 -> advanceTime();
+            case 21 -> changeSettings();
+            case 22 -> runBackgroundTask();
+            case 23 -> checkSnapshot(randomTopic());
+            default -> runRareStep();
         }
     }
 
-    private <T> T any(List<T> of) {
-        return of.get(random.nextInt(of.size()));
+    private <T> T pickRandom(List<T> candidates) {
+        return candidates.get(random.nextInt(candidates.size()));
     }
 
-    private String topic() {
-        return any(TOPICS);
+    private String randomTopic() {
+        return pickRandom(TOPICS);
     }
 
     // ---- publishers ----
@@ -112,64 +112,64 @@ final class LiveModelRun {
         List<Integer> numbers = new ArrayList<>();
         for (int i = random.nextInt(3); i >= 0; i--) {
             numbers.add(++lastNumber);
-            messages.add(LiveWorld.message(topic(), "" + lastNumber, random.nextInt(3) == 0, DeliveryMode.PERSISTENT));
+            messages.add(LiveEngineFixture.message(randomTopic(), "" + lastNumber, random.nextInt(3) == 0, DeliveryMode.PERSISTENT));
         }
-        world.publish(messages);
-        long msgId = world.state.lastMsgId() - messages.size();
+        fixture.publish(messages);
+        long msgId = fixture.state.lastMsgId() - messages.size();
         for (int i = 0; i < messages.size(); i++) {
-            MessageSlot slot = requireNonNull(world.slots.get(++msgId));
-            Told told =
-                    new Told(numbers.get(i), slot.topic(), true, slot.msgId(), slot.subject(), world.clock.millis());
-            guaranteed.add(told);
-            told(told, messages.get(i).retained());
+            MessageSlot slot = requireNonNull(fixture.slots.get(++msgId));
+            ModelMessage published =
+                    new ModelMessage(numbers.get(i), slot.topic(), true, slot.msgId(), slot.subject(), fixture.clock.millis());
+            guaranteed.add(published);
+            recordPublish(published, messages.get(i).retained());
         }
     }
 
-    private void direct() {
-        Message message = LiveWorld.message(topic(), "" + ++lastNumber, random.nextInt(3) == 0, DeliveryMode.DIRECT);
-        world.side.publish(message);
+    private void publishDirect() {
+        Message message = LiveEngineFixture.message(randomTopic(), "" + ++lastNumber, random.nextInt(3) == 0, DeliveryMode.DIRECT);
+        fixture.engine.publish(message);
         String topic = message.topic().text();
-        Told newest = newest(topic);
+        ModelMessage newest = newest(topic);
         SubjectPosition head = newest == null ? SubjectPosition.NONE : newest.position();
-        told(new Told(lastNumber, topic, false, 0, head, world.clock.millis()), message.retained());
+        recordPublish(new ModelMessage(lastNumber, topic, false, 0, head, fixture.clock.millis()), message.retained());
     }
 
-    private @Nullable Told newest(String topic) {
-        Told newest = null;
-        for (Told told : guaranteed) {
-            newest = told.topic().equals(topic) ? told : newest;
+    private @Nullable ModelMessage newest(String topic) {
+        ModelMessage newest = null;
+        for (ModelMessage published : guaranteed) {
+            newest = published.topic().equals(topic) ? published : newest;
         }
         return newest;
     }
 
-    private void told(Told told, boolean isRetained) {
-        byNumber.put(told.number(), told);
+    private void recordPublish(ModelMessage published, boolean isRetained) {
+        byNumber.put(published.number(), published);
         for (StreamModel stream : streams) {
-            if (stream.wants(told.topic())) {
-                stream.published(told);
+            if (stream.matches(published.topic())) {
+                stream.published(published);
             }
         }
         if (isRetained) {
-            snapshot(told.topic(), told);
+            setExpectedSnapshot(published.topic(), published);
         }
     }
 
-    private void snapshot(String topic, @Nullable Told now) {
-        if (now == null) {
+    private void setExpectedSnapshot(String topic, @Nullable ModelMessage newSnapshot) {
+        if (newSnapshot == null) {
             snapshots.remove(topic);
         } else {
-            snapshots.put(topic, now);
+            snapshots.put(topic, newSnapshot);
         }
         streams.forEach(stream -> stream.snapshotChanged(topic));
     }
 
     // ---- subscribers ----
 
-    private List<String> filters() {
-        return any(FILTERS);
+    private List<String> randomFilters() {
+        return pickRandom(FILTERS);
     }
 
-    private LiveStart start() {
+    private LiveStart randomStart() {
         return switch (random.nextInt(3)) {
             case 0 -> new LiveStart.Snapshot();
             case 1 -> new LiveStart.Nothing();
@@ -177,9 +177,9 @@ final class LiveModelRun {
         };
     }
 
-    private void join(LiveStart start, List<String> filters) {
+    private void subscribe(LiveStart start, List<String> filters) {
         boolean isConflated = random.nextInt(5) == 0;
-        join(new LiveRequest(
+        subscribe(new LiveRequest(
                 filters.stream().map(TopicFilter::ofDirectSubscriber).toList(),
                 start,
                 Duration.ofMillis(isConflated ? 1_000 : 0),
@@ -188,99 +188,99 @@ final class LiveModelRun {
                 "c"));
     }
 
-    private void join(LiveRequest request) {
-        ageSnapshots();
+    private void subscribe(LiveRequest request) {
+        removeExpiredSnapshots();
         Stream<TopicFilter> filters = request.filters().stream();
         List<TopicFilter> all = filters.toList();
-        List<Told> before =
-                guaranteed.stream().filter(told -> matches(all, told.topic())).toList();
-        Map<String, Told> there = new LinkedHashMap<>();
-        snapshots.forEach((topic, told) -> {
+        List<ModelMessage> before =
+                guaranteed.stream().filter(published -> matches(all, published.topic())).toList();
+        Map<String, ModelMessage> matchingSnapshots = new LinkedHashMap<>();
+        snapshots.forEach((topic, published) -> {
             if (matches(all, topic)) {
-                there.put(topic, told);
+                matchingSnapshots.put(topic, published);
             }
         });
-        LiveSubscription subscription = world.side.subscribe(request, () -> {});
+        LiveSubscription subscription = fixture.engine.subscribe(request, () -> {});
         streams.add(new StreamModel(
                 request,
                 subscription,
                 before,
-                there,
-                isSteady && request.start() instanceof LiveStart.History history
-                        ? history(before, history.newest())
+                matchingSnapshots,
+                hasConstantSettings && request.start() instanceof LiveStart.History history
+                        ? expectedHistory(before, history.newest())
                         : Map.of(),
-                world.state.lastMsgId(),
-                isSteady ? mustBeInSync(request.start(), before) : null));
+                fixture.state.lastMsgId(),
+                hasConstantSettings ? mustBeInSync(request.start(), before) : null));
     }
 
     private static boolean matches(List<TopicFilter> filters, String topic) {
         return filters.stream().anyMatch(filter -> filter.matches(TopicName.of(topic)));
     }
 
-    private boolean isYoung(Told told) {
-        return world.clock.millis() - told.millis()
-                < world.settings.cacheExpireTime().toMillis();
+    private boolean isWithinHistoryTime(ModelMessage published) {
+        return fixture.clock.millis() - published.millis()
+                < fixture.settings.cacheExpireTime().toMillis();
     }
 
     /** Returns the expected history of each subject. Valid only with constant settings. */
-    private Map<String, List<Told>> history(List<Told> before, int newest) {
-        int atMost = Math.min(newest, world.settings.maxCachedMessagesPerSubject());
-        Map<String, List<Told>> result = new HashMap<>();
+    private Map<String, List<ModelMessage>> expectedHistory(List<ModelMessage> before, int newest) {
+        int atMost = Math.min(newest, fixture.settings.maxCachedMessagesPerSubject());
+        Map<String, List<ModelMessage>> result = new HashMap<>();
         if (!wasRestarted) {
             for (String topic : TOPICS) {
-                List<Told> young = before.stream()
-                        .filter(told -> told.topic().equals(topic) && isYoung(told) && isOfTheNewestEpoch(told))
+                List<ModelMessage> unexpired = before.stream()
+                        .filter(published -> published.topic().equals(topic) && isWithinHistoryTime(published) && isOfTheNewestEpoch(published))
                         .toList();
-                result.put(topic, young.subList(Math.max(0, young.size() - atMost), young.size()));
+                result.put(topic, unexpired.subList(Math.max(0, unexpired.size() - atMost), unexpired.size()));
             }
         }
         return result;
     }
 
-    private boolean isOfTheNewestEpoch(Told told) {
-        Told newest = newest(told.topic());
-        return newest != null && newest.position().epoch() == told.position().epoch();
+    private boolean isOfTheNewestEpoch(ModelMessage published) {
+        ModelMessage newest = newest(published.topic());
+        return newest != null && newest.position().epoch() == published.position().epoch();
     }
 
     /** Returns true if history must cover every missed message, or null if the model cannot predict the outcome. */
-    private @Nullable Boolean mustBeInSync(LiveStart start, List<Told> before) {
-        Map<String, List<Told>> kept = history(before, Integer.MAX_VALUE);
+    private @Nullable Boolean mustBeInSync(LiveStart start, List<ModelMessage> before) {
+        Map<String, List<ModelMessage>> kept = expectedHistory(before, Integer.MAX_VALUE);
         if (wasRestarted || before.isEmpty()) {
             return null;
         }
         if (start instanceof LiveStart.AfterPosition after) {
-            Told newest = before.get(before.size() - 1);
-            List<Told> there = requireNonNull(kept.get(newest.topic()));
-            boolean isCovered = !there.isEmpty()
+            ModelMessage newest = before.get(before.size() - 1);
+            List<ModelMessage> subjectHistory = requireNonNull(kept.get(newest.topic()));
+            boolean isCovered = !subjectHistory.isEmpty()
                     && newest.position().epoch() == after.position().epoch()
-                    && there.get(0).position().seq() <= after.position().seq() + 1;
+                    && subjectHistory.get(0).position().seq() <= after.position().seq() + 1;
             return isCovered ? true : null;
         }
         if (start instanceof LiveStart.AfterMessage after) {
-            List<Told> all = guaranteed.stream()
-                    .filter(told -> told.msgId() > after.msgId())
+            List<ModelMessage> all = guaranteed.stream()
+                    .filter(published -> published.msgId() > after.msgId())
                     .toList();
-            Map<String, List<Told>> keptOfAll = history(guaranteed, Integer.MAX_VALUE);
+            Map<String, List<ModelMessage>> keptOfAll = expectedHistory(guaranteed, Integer.MAX_VALUE);
             boolean isCovered = all.stream()
-                    .allMatch(told ->
-                            keptOfAll.getOrDefault(told.topic(), List.of()).contains(told));
+                    .allMatch(published ->
+                            keptOfAll.getOrDefault(published.topic(), List.of()).contains(published));
             return isCovered ? true : null;
         }
         return null;
     }
 
-    private void comeBack() {
-        if (gone.isEmpty()) {
+    private void resubscribe() {
+        if (endedStreams.isEmpty()) {
             return;
         }
-        StreamModel before = gone.remove(random.nextInt(gone.size()));
+        StreamModel previous = endedStreams.remove(random.nextInt(endedStreams.size()));
         List<String> filters =
-                before.request.filters().stream().map(TopicFilter::text).toList();
-        boolean isOne = filters.size() == 1 && TOPICS.contains(filters.get(0));
-        if (isOne && before.position != null && random.nextBoolean()) {
-            join(new LiveStart.AfterPosition(before.position), filters);
-        } else if (before.covers >= 0) {
-            join(new LiveStart.AfterMessage(before.covers), filters);
+                previous.request.filters().stream().map(TopicFilter::text).toList();
+        boolean isSingleSubject = filters.size() == 1 && TOPICS.contains(filters.get(0));
+        if (isSingleSubject && previous.position != null && random.nextBoolean()) {
+            subscribe(new LiveStart.AfterPosition(previous.position), filters);
+        } else if (previous.covers >= 0) {
+            subscribe(new LiveStart.AfterMessage(previous.covers), filters);
         }
     }
 
@@ -288,7 +288,7 @@ final class LiveModelRun {
         if (streams.isEmpty()) {
             return;
         }
-        StreamModel stream = any(streams);
+        StreamModel stream = pickRandom(streams);
         if (random.nextInt(4) == 0) {
             drain(stream);
             return;
@@ -296,164 +296,164 @@ final class LiveModelRun {
         for (int i = random.nextInt(8); i >= 0; i--) {
             LiveEvent event = stream.subscription.poll();
             if (event == null) {
-                stream.heardNothing();
+                stream.onEmptyPoll();
             } else {
-                stream.heard(event);
+                stream.onEvent(event);
             }
         }
     }
 
     /** Polls and checks all available events. */
     private void drain(StreamModel stream) {
-        world.executor.runAll();
+        fixture.executor.runAll();
         if (!stream.request.conflation().isZero()) {
-            world.clock.advance(Duration.ofSeconds(1));
+            fixture.clock.advance(Duration.ofSeconds(1));
             expireUnread();
         }
         LiveEvent event = stream.subscription.poll();
         while (event != null) {
-            stream.heard(event);
+            stream.onEvent(event);
             event = stream.subscription.poll();
         }
-        stream.heardNothing();
-        stream.drained();
+        stream.onEmptyPoll();
+        stream.checkDrained();
         if (stream.subscription.isEnded()) {
             streams.remove(stream);
-            gone.add(stream);
+            endedStreams.add(stream);
         }
     }
 
-    private void leave() {
+    private void unsubscribe() {
         if (!streams.isEmpty()) {
             StreamModel stream = streams.remove(random.nextInt(streams.size()));
             stream.subscription.close();
-            gone.add(stream);
+            endedStreams.add(stream);
         }
     }
 
     // ---- time, settings and background tasks ----
 
-    private void timeGoesOn() {
-        world.executor.runAll();
-        world.clock.advance(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 2_000 : 90_000)));
+    private void advanceTime() {
+        fixture.executor.runAll();
+        fixture.clock.advance(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 2_000 : 90_000)));
         expireUnread();
     }
 
-    private boolean isExpired(Told snapshot) {
-        long expireMillis = world.settings.snapshotExpireTime().toMillis();
-        return expireMillis > 0 && world.clock.millis() - snapshot.millis() >= expireMillis;
+    private boolean isExpired(ModelMessage snapshot) {
+        long expireMillis = fixture.settings.snapshotExpireTime().toMillis();
+        return expireMillis > 0 && fixture.clock.millis() - snapshot.millis() >= expireMillis;
     }
 
     /** Stops expecting expired snapshots at subscribers that have not read them yet. */
     private void expireUnread() {
-        snapshots.forEach((topic, told) -> {
-            if (isExpired(told)) {
+        snapshots.forEach((topic, published) -> {
+            if (isExpired(published)) {
                 streams.forEach(stream -> stream.snapshotChanged(topic));
             }
         });
     }
 
-    private void ageSnapshots() {
-        List<String> over = snapshots.values().stream()
+    private void removeExpiredSnapshots() {
+        List<String> expiredTopics = snapshots.values().stream()
                 .filter(this::isExpired)
-                .map(Told::topic)
+                .map(ModelMessage::topic)
                 .toList();
-        over.forEach(topic -> snapshot(topic, null));
+        expiredTopics.forEach(topic -> setExpectedSnapshot(topic, null));
     }
 
-    private void change() {
-        world.executor.runAll();
-        world.set(VpnAttributes.MAX_SNAPSHOTS, (long) random.nextInt(4));
-        if (!isSteady) {
-            world.set(VpnAttributes.MAX_CACHED_MESSAGES, (long) random.nextInt(20));
-            world.set(VpnAttributes.MAX_CACHE_BYTES, random.nextInt(3) == 0 ? random.nextInt(2_000) : 64_000_000L);
-            world.set(VpnAttributes.CACHE_EXPIRE_TIME, random.nextInt(3) * 60L);
-            ageSnapshots();
-            world.side.age();
-            world.expireSnapshotsAfter(random.nextInt(3) * 60L);
+    private void changeSettings() {
+        fixture.executor.runAll();
+        fixture.set(VpnAttributes.MAX_SNAPSHOTS, (long) random.nextInt(4));
+        if (!hasConstantSettings) {
+            fixture.set(VpnAttributes.MAX_CACHED_MESSAGES, (long) random.nextInt(20));
+            fixture.set(VpnAttributes.MAX_CACHE_BYTES, random.nextInt(3) == 0 ? random.nextInt(2_000) : 64_000_000L);
+            fixture.set(VpnAttributes.CACHE_EXPIRE_TIME, random.nextInt(3) * 60L);
+            removeExpiredSnapshots();
+            fixture.engine.evictExpired();
+            fixture.expireSnapshotsAfter(random.nextInt(3) * 60L);
             expireUnread();
         }
     }
 
-    private void duty() {
-        world.executor.runAll();
+    private void runBackgroundTask() {
+        fixture.executor.runAll();
         switch (random.nextInt(4)) {
-            case 0 -> world.side.flush();
+            case 0 -> fixture.engine.flush();
             case 1 -> {
-                ageSnapshots();
-                world.side.age();
+                removeExpiredSnapshots();
+                fixture.engine.evictExpired();
             }
             case 2 -> {
-                world.reclaim();
+                fixture.reclaim();
                 streams.forEach(stream -> stream.maybeUnreadable = true);
             }
             default -> {
-                String topic = topic();
-                MessageSlot onDisk = world.snapshots.get(topic);
-                Told there = snapshots.get(topic);
-                if (onDisk != null && there != null && isExpired(there)) {
-                    world.removeSnapshot(topic, Removal.EXPIRED);
-                    snapshot(topic, null);
+                String topic = randomTopic();
+                MessageSlot onDisk = fixture.snapshots.get(topic);
+                ModelMessage expected = snapshots.get(topic);
+                if (onDisk != null && expected != null && isExpired(expected)) {
+                    fixture.removeSnapshot(topic, Removal.EXPIRED);
+                    setExpectedSnapshot(topic, null);
                 }
             }
         }
     }
 
-    private void rarely() {
-        String topic = topic();
+    private void runRareStep() {
+        String topic = randomTopic();
         switch (random.nextInt(3)) {
             case 0 -> {
-                Told there = snapshots.get(topic);
-                boolean isThere = there != null && !isExpired(there);
-                assertThat(world.side.deleteSnapshot(TopicName.of(topic))).isEqualTo(isThere);
-                snapshot(topic, null);
+                ModelMessage expected = snapshots.get(topic);
+                boolean exists = expected != null && !isExpired(expected);
+                assertThat(fixture.engine.deleteSnapshot(TopicName.of(topic))).isEqualTo(exists);
+                setExpectedSnapshot(topic, null);
             }
             case 1 -> {
-                world.heads.remove(topic);
-                world.refusesToStore = random.nextInt(4) == 0;
+                fixture.heads.remove(topic);
+                fixture.rejectsWrites = random.nextInt(4) == 0;
             }
             default -> {
                 if (restarts) {
                     restart();
-                } else if (world.heldStores == null) {
-                    world.heldStores = new ArrayList<>();
+                } else if (fixture.deferredWrites == null) {
+                    fixture.deferredWrites = new ArrayList<>();
                 } else {
-                    world.releaseStores();
+                    fixture.runDeferredWrites();
                 }
             }
         }
     }
 
     private void restart() {
-        world.executor.runAll();
-        world.side.end("did not keep up: restart");
+        fixture.executor.runAll();
+        fixture.engine.end("did not keep up: restart");
         for (StreamModel stream : List.copyOf(streams)) {
             stream.subscription.close();
-            gone.add(stream);
+            endedStreams.add(stream);
         }
         streams.clear();
-        world.restart();
+        fixture.restart();
         wasRestarted = true;
         snapshots.clear();
-        world.snapshots.forEach((topic, slot) -> snapshots.put(topic, onDisk(slot)));
+        fixture.snapshots.forEach((topic, slot) -> snapshots.put(topic, fromStoredSlot(slot)));
     }
 
-    private Told onDisk(MessageSlot slot) {
-        StoredText stored = StoredText.of(world, slot.msgId());
-        Told told = requireNonNull(byNumber.get(stored.number()));
-        return new Told(
-                told.number(),
-                told.topic(),
-                told.guaranteed(),
+    private ModelMessage fromStoredSlot(MessageSlot slot) {
+        StoredText stored = StoredText.of(fixture, slot.msgId());
+        ModelMessage published = requireNonNull(byNumber.get(stored.number()));
+        return new ModelMessage(
+                published.number(),
+                published.topic(),
+                published.guaranteed(),
                 slot.msgId(),
-                told.position(),
+                published.position(),
                 slot.spooledTimeMillis());
     }
 
     private void checkSnapshot(String topic) {
-        Told there = snapshots.get(topic);
-        assertThat(world.snapshot(topic))
+        ModelMessage expected = snapshots.get(topic);
+        assertThat(fixture.snapshot(topic))
                 .as("snapshot of %s", topic)
-                .isEqualTo(there == null || isExpired(there) ? null : "" + there.number());
+                .isEqualTo(expected == null || isExpired(expected) ? null : "" + expected.number());
     }
 }

@@ -17,7 +17,7 @@ class LiveModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void everyStreamIsWhatTheModelAllows(long seed) {
+    void everyStreamMatchesTheModelInLongRuns(long seed) {
         run(seed, 2_500);
     }
 
@@ -26,7 +26,7 @@ class LiveModelTest {
      * time.
      */
     @Test
-    void everyStreamIsWhatTheModelAllowsWithAnySeed() {
+    void everyStreamMatchesTheModelAcrossManySeeds() {
         int runs = Integer.getInteger("campaign.live", RUNS);
         long first = Long.getLong("campaign.live.seed", SEED_OFFSET + Seeds.seed());
         System.getLogger(LiveModelTest.class.getName())
@@ -38,7 +38,7 @@ class LiveModelTest {
 
     private static void run(long seed, int steps) {
         try {
-            new LiveModelRun(seed).steps(steps);
+            new LiveModelRun(seed).runSteps(steps);
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
         }

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 class LiveRaceTest {
     private static final int SUBSCRIBERS = 200;
     private static final int ENTRIES = 3_000;
-    private static final int DIRECT = 5_000;
+    private static final int DIRECT_MESSAGES = 5_000;
     private static final List<String> TOPICS = List.of("r/1", "r/2", "r/3", "other");
 
     private final ExecutorService pool = Executors.newFixedThreadPool(6);
     private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
-    private final LiveWorld world = new LiveWorld();
+    private final LiveEngineFixture fixture = new LiveEngineFixture();
 
     @AfterEach
     void stop() {
@@ -35,27 +35,27 @@ class LiveRaceTest {
     }
 
     @Test
-    void nobodyMissesAMessageOrGetsOneTwice() throws Exception {
-        world.set(VpnAttributes.MAX_CACHED_MESSAGES, 1_000_000L);
-        world.side = world.side(pool, Inbox.Bounds.USUAL);
-        world.side.recoveredThrough(0);
-        TOPICS.forEach(topic -> world.publish(topic, "0", true));
+    void noSubscriberMissesAMessageOrReceivesOneTwice() throws Exception {
+        fixture.set(VpnAttributes.MAX_CACHED_MESSAGES, 1_000_000L);
+        fixture.engine = fixture.newEngine(pool, Inbox.Bounds.DEFAULT);
+        fixture.engine.recoveredThrough(0);
+        TOPICS.forEach(topic -> fixture.publish(topic, "0", true));
         List<RacingSubscriber> subscribers = new ArrayList<>();
         for (int i = 0; i < SUBSCRIBERS; i++) {
             String filter = i % 3 == 0 ? "r/*" : i % 3 == 1 ? ">" : TOPICS.get(i % TOPICS.size());
-            RacingSubscriber subscriber = new RacingSubscriber(world.side, filter, i, pool, failures::add);
+            RacingSubscriber subscriber = new RacingSubscriber(fixture.engine, filter, i, pool, failures::add);
             subscribers.add(subscriber);
             subscriber.wake();
         }
 
         List<Future<?>> publishers = TOPICS.stream()
-                .<Future<?>>map(topic -> pool.submit(() -> direct(topic)))
+                .<Future<?>>map(topic -> pool.submit(() -> publishDirect(topic)))
                 .toList();
         for (int i = 0; i < ENTRIES; i++) {
-            world.publish(TOPICS.get(i % TOPICS.size()), "" + i, i % 5 == 0);
+            fixture.publish(TOPICS.get(i % TOPICS.size()), "" + i, i % 5 == 0);
             if (i % 100 == 0) {
-                world.side.flush();
-                world.side.age();
+                fixture.engine.flush();
+                fixture.engine.evictExpired();
             }
         }
         for (Future<?> publisher : publishers) {
@@ -67,16 +67,16 @@ class LiveRaceTest {
                 .until(() -> !failures.isEmpty()
                         || subscribers.stream()
                                 .allMatch(subscriber ->
-                                        subscriber.heard().values().stream().allMatch(number -> number == last)
-                                                && !subscriber.heard().isEmpty()));
+                                        subscriber.lastSeqBySubject().values().stream().allMatch(number -> number == last)
+                                                && !subscriber.lastSeqBySubject().isEmpty()));
         assertThat(failures).isEmpty();
-        assertThat(world.side.statistics().recoveriesInSync()).isPositive();
-        assertThat(world.side.statistics().demotedMsgs()).isPositive();
+        assertThat(fixture.engine.statistics().recoveriesInSync()).isPositive();
+        assertThat(fixture.engine.statistics().demotedMsgs()).isPositive();
     }
 
-    private void direct(String topic) {
-        for (int i = 1; i <= DIRECT; i++) {
-            world.direct(topic, "" + i, i % 50 == 0);
+    private void publishDirect(String topic) {
+        for (int i = 1; i <= DIRECT_MESSAGES; i++) {
+            fixture.publishDirect(topic, "" + i, i % 50 == 0);
         }
     }
 }

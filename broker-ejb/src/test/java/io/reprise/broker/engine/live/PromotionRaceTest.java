@@ -2,7 +2,7 @@ package io.reprise.broker.engine.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -72,7 +72,7 @@ class PromotionRaceTest {
 
     /** A promotion must wake the idle committer, rather than wait for the next operation. */
     @Test
-    void whatComesJustBehindAGuaranteedMessageIsStoredThoughNothingFollows() {
+    void promotionAfterAGuaranteedMessageIsStoredWithoutFurtherTraffic() {
         vpn.createQueue("p", "p");
         for (int i = 1; i <= 20; i++) {
             vpn.publish("p", "guaranteed");
@@ -82,7 +82,7 @@ class PromotionRaceTest {
                                     .deliveryMode(DeliveryMode.DIRECT)
                                     .text("direct")
                                     .build(),
-                            ClientTally.NOBODY);
+                            ClientCounters.ANONYMOUS);
             long promoted = i;
             Awaitility.await()
                     .atMost(TestVpn.SOON)
@@ -122,7 +122,7 @@ class PromotionRaceTest {
                                     .property("number", i)
                                     .bytes(body)
                                     .build(),
-                            ClientTally.NOBODY);
+                            ClientCounters.ANONYMOUS);
         }
         return MESSAGES;
     }

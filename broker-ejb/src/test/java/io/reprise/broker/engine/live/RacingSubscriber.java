@@ -19,58 +19,58 @@ import org.jspecify.annotations.Nullable;
  * time.
  */
 final class RacingSubscriber {
-    private final LiveSide side;
+    private final LiveEngine engine;
     private final String filter;
     private final Random random;
-    private final SerialWork woken;
+    private final SerialWork pollTask;
     private final Consumer<Throwable> failures;
 
     /** The position of each subject's newest guaranteed message that was received, or that a snapshot reported. */
-    private final Map<String, SubjectPosition> places = new HashMap<>();
+    private final Map<String, SubjectPosition> positions = new HashMap<>();
 
     /** The number of each subject's newest direct message. */
-    private final Map<String, Integer> directs = new HashMap<>();
+    private final Map<String, Integer> lastDirectNumbers = new HashMap<>();
 
-    private volatile Map<String, Long> heard = Map.of();
+    private volatile Map<String, Long> lastSeqBySubject = Map.of();
 
     private @Nullable LiveSubscription subscription;
     private long covers = -1;
-    private int untilItLeaves;
+    private int eventsUntilClose;
 
-    RacingSubscriber(LiveSide side, String filter, long seed, Executor executor, Consumer<Throwable> failures) {
-        this.side = side;
+    RacingSubscriber(LiveEngine engine, String filter, long seed, Executor executor, Consumer<Throwable> failures) {
+        this.engine = engine;
         this.filter = filter;
         this.random = new Random(seed);
         this.failures = failures;
-        this.woken = new SerialWork(executor, this::work);
+        this.pollTask = new SerialWork(executor, this::work);
     }
 
     void wake() {
-        woken.signal();
+        pollTask.signal();
     }
 
     /** Returns the newest sequence number seen on each subject. Thread-safe. */
-    Map<String, Long> heard() {
-        return heard;
+    Map<String, Long> lastSeqBySubject() {
+        return lastSeqBySubject;
     }
 
     private void work() {
         try {
-            while (hear()) {
+            while (process()) {
                 // Polls until no event is available.
             }
-            Map<String, Long> now = new HashMap<>();
-            places.forEach((subject, place) -> now.put(subject, place.seq()));
-            heard = now;
+            Map<String, Long> current = new HashMap<>();
+            positions.forEach((subject, position) -> current.put(subject, position.seq()));
+            lastSeqBySubject = current;
         } catch (RuntimeException | AssertionError e) {
             failures.accept(e);
         }
     }
 
-    private boolean hear() {
+    private boolean process() {
         LiveSubscription current = subscription;
         if (current == null) {
-            join();
+            subscribe();
             return true;
         }
         LiveEvent event = current.poll();
@@ -81,46 +81,46 @@ final class RacingSubscriber {
             }
             return false;
         }
-        hear(event);
-        if (--untilItLeaves == 0) {
+        process(event);
+        if (--eventsUntilClose == 0) {
             current.close();
             subscription = null;
         }
         return true;
     }
 
-    private void join() {
-        untilItLeaves = 50 + random.nextInt(3_000);
+    private void subscribe() {
+        eventsUntilClose = 50 + random.nextInt(3_000);
         LiveStart start = covers >= 0
                 ? new LiveStart.AfterMessage(covers)
                 : random.nextBoolean() ? new LiveStart.Snapshot() : new LiveStart.History(1 + random.nextInt(5));
-        subscription = side.subscribe(LiveWorld.request(start, filter), this::wake);
+        subscription = engine.subscribe(LiveEngineFixture.request(start, filter), this::wake);
     }
 
-    private void hear(LiveEvent event) {
+    private void process(LiveEvent event) {
         if (event instanceof LiveEvent.Begun begun) {
             covers = begun.covers();
         } else if (event instanceof LiveEvent.Recovered recovered && !recovered.complete()) {
             throw new AssertionError("nothing is ever evicted, and yet " + filter + " missed something");
         } else if (event instanceof LiveEvent.Received received) {
-            received(received);
+            checkReceived(received);
         }
     }
 
-    private void received(LiveEvent.Received received) {
+    private void checkReceived(LiveEvent.Received received) {
         String subject = received.message().message().topic().text();
         SubjectPosition position = received.message().position();
-        SubjectPosition before = places.get(subject);
+        SubjectPosition before = positions.get(subject);
         if (received.type() == LiveMessageType.SNAPSHOT) {
-            places.put(subject, received.message().head());
+            positions.put(subject, received.message().head());
         } else if (received.message().guaranteed()) {
             if (before != null && (position.epoch() != before.epoch() || position.seq() != before.seq() + 1)) {
                 throw new AssertionError(received.type() + " " + position + " after " + before + " on " + subject);
             }
-            places.put(subject, position);
+            positions.put(subject, position);
         } else {
-            int number = Integer.parseInt(LiveWorld.text(received));
-            Integer last = directs.put(subject, number);
+            int number = Integer.parseInt(LiveEngineFixture.text(received));
+            Integer last = lastDirectNumbers.put(subject, number);
             if ((last != null && last >= number) || (before != null && position.seq() < before.seq())) {
                 throw new AssertionError("direct " + number + " after " + last + ", " + position + " after " + before);
             }

@@ -28,11 +28,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * counts.
  */
 final class RetainingProcess implements AutoCloseable {
-    static final int SUBJECTS_A_PUBLISHER = 5;
-    private static final int SAY_EVERY = 20;
+    static final int SUBJECTS_PER_PUBLISHER = 5;
+    private static final int MESSAGES_PER_PROGRESS_LINE = 20;
 
     private final Process process;
-    private final BufferedReader said;
+    private final BufferedReader output;
 
     /** The delivery mode of a publisher thread. */
     enum Publisher {
@@ -52,7 +52,7 @@ final class RetainingProcess implements AutoCloseable {
 
     private RetainingProcess(Process process) {
         this.process = process;
-        this.said = process.inputReader(StandardCharsets.UTF_8);
+        this.output = process.inputReader(StandardCharsets.UTF_8);
     }
 
     /** Starts the process. Its message numbers begin above {@code from}. */
@@ -64,7 +64,7 @@ final class RetainingProcess implements AutoCloseable {
     /** Waits until the process has printed the given number of progress lines. */
     void await(int times) throws IOException {
         for (int i = 0; i < times; i++) {
-            if (said.readLine() == null) {
+            if (output.readLine() == null) {
                 throw new IOException("The process ended by itself");
             }
         }
@@ -80,7 +80,7 @@ final class RetainingProcess implements AutoCloseable {
 
     /** Takes the URL, user, password, event file and the number above which messages begin. */
     public static void main(String[] args) throws Exception {
-        TestBroker broker = TestBroker.on(
+        TestBroker broker = TestBroker.onDatabase(
                 args[0],
                 args[1],
                 args[2],
@@ -99,7 +99,7 @@ final class RetainingProcess implements AutoCloseable {
         Random random = new Random(Seeds.seed() + 31L * from + publisher.name().hashCode());
         Map<String, Integer> numbers = new ConcurrentHashMap<>();
         for (int sent = 1; true; sent++) {
-            String subject = publisher.subject(random.nextInt(SUBJECTS_A_PUBLISHER));
+            String subject = publisher.subject(random.nextInt(SUBJECTS_PER_PUBLISHER));
             int number = numbers.merge(subject, from + 1, (before, none) -> before + 1);
             boolean direct = publisher.sendsDirect(random);
             write(events, "P " + subject + " " + number);
@@ -113,7 +113,7 @@ final class RetainingProcess implements AutoCloseable {
             } else if (vpn.commit(WorkUnit.publishing(message)) instanceof Stored) {
                 write(events, "A " + subject + " " + number);
             }
-            if (publisher == Publisher.GUARANTEED && sent % SAY_EVERY == 0) {
+            if (publisher == Publisher.GUARANTEED && sent % MESSAGES_PER_PROGRESS_LINE == 0) {
                 System.out.println("going on");
                 System.out.flush();
             }

@@ -34,16 +34,16 @@ class SnapshotCrashTest {
     private final String schema = server.newDatabase();
     private final Map<String, Integer> published = new HashMap<>();
     private final Map<String, Integer> acknowledged = new HashMap<>();
-    private final Map<String, Integer> seen = new HashMap<>();
+    private final Map<String, Integer> lastRecovered = new HashMap<>();
 
     @Test
-    void eachSnapshotIsOneThatWasPublishedAndNotOlderThanWhatWasAcknowledged() throws Exception {
+    void recoveredSnapshotIsCompleteAndNotOlderThanTheLastAcknowledged() throws Exception {
         int kills = Integer.getInteger("campaign.snapshot.kills", 4);
         long seed = Long.getLong("campaign.snapshot.seed", Seeds.seed());
         Random random = new Random(seed);
         int checked = 0;
         for (int i = 0; i < kills; i++) {
-            kill(random);
+            runAndKill(random);
             checked += check("kill " + i + " of seed " + seed);
         }
         assertThat(checked).as("snapshots found").isGreaterThan(kills * Publisher.values().length);
@@ -59,7 +59,7 @@ class SnapshotCrashTest {
                         checked);
     }
 
-    private void kill(Random random) throws IOException {
+    private void runAndKill(Random random) throws IOException {
         Path file = folder.resolve("events");
         int from = published.values().stream().mapToInt(Integer::intValue).max().orElse(0);
         try (RetainingProcess process =
@@ -73,27 +73,27 @@ class SnapshotCrashTest {
     }
 
     /** Checks every subject and returns the number of snapshots found. */
-    private int check(String when) {
-        int there = 0;
-        try (TestBroker broker = TestBroker.on(server.url(schema), server.user(), server.password())) {
+    private int check(String context) {
+        int found = 0;
+        try (TestBroker broker = TestBroker.onDatabase(server.url(schema), server.user(), server.password())) {
             for (Publisher publisher : Publisher.values()) {
-                for (int i = 0; i < RetainingProcess.SUBJECTS_A_PUBLISHER; i++) {
-                    there += check(broker, publisher.subject(i), when) ? 1 : 0;
+                for (int i = 0; i < RetainingProcess.SUBJECTS_PER_PUBLISHER; i++) {
+                    found += check(broker, publisher.subject(i), context) ? 1 : 0;
                 }
             }
         }
-        return there;
+        return found;
     }
 
-    private boolean check(TestBroker broker, String subject, String when) {
+    private boolean check(TestBroker broker, String subject, String context) {
         Optional<LiveMessage> snapshot = broker.vpn.live().snapshot(TopicName.of(subject));
         int number = snapshot.map(message -> number(subject, message)).orElse(0);
         assertThat(number)
-                .as("snapshot of %s after %s", subject, when)
+                .as("snapshot of %s after %s", subject, context)
                 .isBetween(
-                        Math.max(acknowledged.getOrDefault(subject, 0), seen.getOrDefault(subject, 0)),
+                        Math.max(acknowledged.getOrDefault(subject, 0), lastRecovered.getOrDefault(subject, 0)),
                         published.getOrDefault(subject, 0));
-        seen.put(subject, number);
+        lastRecovered.put(subject, number);
         return snapshot.isPresent();
     }
 

@@ -13,7 +13,7 @@ import net.jqwik.api.constraints.Size;
 class SnapshotIdsTest {
     /** The ids are consecutive, as in a log, or a power of two apart, which provokes hash collisions. */
     @Property(tries = 300)
-    void holdsWhatAMapHolds(
+    void behavesLikeAHashMap(
             @ForAll @Size(max = 300) List<@IntRange(min = -60, max = 60) Integer> steps,
             @ForAll @IntRange(min = 0, max = 40) int shift) {
         SnapshotIds ids = new SnapshotIds();

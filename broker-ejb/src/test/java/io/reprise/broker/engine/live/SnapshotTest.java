@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SnapshotTest {
     private static final String IBM = "/Stocks/NYSE/IBM";
 
-    private final LiveWorld world = new LiveWorld();
+    private final LiveEngineFixture fixture = new LiveEngineFixture();
 
     /** Each case publishes the first few messages of one fixed series, and then checks the snapshot. */
     @ParameterizedTest
@@ -31,109 +31,109 @@ class SnapshotTest {
         boolean[] retained = {false, false, true, false, true};
 
         for (int i = 0; i < published; i++) {
-            world.publish(IBM, contents[i], retained[i]);
+            fixture.publish(IBM, contents[i], retained[i]);
         }
 
-        assertThat(world.snapshot(IBM)).isEqualTo(snapshot);
-        LiveSubscription subscription = world.subscribe(new LiveStart.Snapshot(), IBM);
+        assertThat(fixture.snapshot(IBM)).isEqualTo(snapshot);
+        LiveSubscription subscription = fixture.subscribe(new LiveStart.Snapshot(), IBM);
         if (snapshot == null) {
-            assertThat(world.heard(subscription)).containsExactly("BEGUN");
+            assertThat(fixture.eventTexts(subscription)).containsExactly("BEGUN");
         } else {
-            assertThat(world.heard(subscription)).containsExactly("SNAPSHOT " + snapshot, "BEGUN");
+            assertThat(fixture.eventTexts(subscription)).containsExactly("SNAPSHOT " + snapshot, "BEGUN");
         }
     }
 
     @ParameterizedTest
     @CsvSource({"1,", "2,", "3,141", "4,141", "5,142"})
-    void theSameTableWithDirectMessages(int published, String snapshot) {
+    void theNewestRetainedDirectMessageIsTheSnapshot(int published, String snapshot) {
         String[] contents = {"140", "150", "141", "144", "142"};
         boolean[] retained = {false, false, true, false, true};
 
         for (int i = 0; i < published; i++) {
-            world.direct(IBM, contents[i], retained[i]);
+            fixture.publishDirect(IBM, contents[i], retained[i]);
         }
 
-        assertThat(world.snapshot(IBM)).isEqualTo(snapshot);
-        world.side.flush();
-        world.restart();
-        assertThat(world.snapshot(IBM)).as("written behind").isEqualTo(snapshot);
+        assertThat(fixture.snapshot(IBM)).isEqualTo(snapshot);
+        fixture.engine.flush();
+        fixture.restart();
+        assertThat(fixture.snapshot(IBM)).as("written behind").isEqualTo(snapshot);
     }
 
     @Test
-    void oneThatIsDeletedWhileItIsMadeReadyDoesNotComeBack() {
-        world.direct(IBM, "141", true);
-        world.whileReadied = () -> world.side.deleteSnapshot(TopicName.of(IBM));
+    void snapshotDeletedWhileItsWriteIsPreparedStaysDeleted() {
+        fixture.publishDirect(IBM, "141", true);
+        fixture.onPrepare = () -> fixture.engine.deleteSnapshot(TopicName.of(IBM));
 
-        world.side.flush();
+        fixture.engine.flush();
 
-        assertThat(world.snapshot(IBM)).isNull();
-        world.restart();
-        assertThat(world.snapshot(IBM)).isNull();
+        assertThat(fixture.snapshot(IBM)).isNull();
+        fixture.restart();
+        assertThat(fixture.snapshot(IBM)).isNull();
     }
 
     @Test
-    void areListedInTheOrderOfSubjectsWhateverHappensToThem() {
+    void snapshotsAreListedInSubjectOrderAfterChangesAndRestart() {
         for (String subject : List.of("/p/c", "/p/a", "/p/b", "/q")) {
-            world.publish(subject, "1", true);
+            fixture.publish(subject, "1", true);
         }
-        world.publish("/p/none", "1", false);
-        world.direct("/p/d", "1", true);
-        world.publish("/p/a", "2", true);
-        world.side.deleteSnapshot(TopicName.of("/p/b"));
+        fixture.publish("/p/none", "1", false);
+        fixture.publishDirect("/p/d", "1", true);
+        fixture.publish("/p/a", "2", true);
+        fixture.engine.deleteSnapshot(TopicName.of("/p/b"));
 
-        assertThat(listed("", 10)).containsExactly("/p/a", "/p/c", "/p/d", "/q");
-        assertThat(listed("/p/a", 2)).containsExactly("/p/c", "/p/d");
-        assertThat(world.side.snapshotView("/p/d").orElseThrow().msgId()).isZero();
-        assertThat(world.side.snapshotView("/p/b")).isEmpty();
-        world.side.flush();
-        world.restart();
-        assertThat(listed("", 10)).containsExactly("/p/a", "/p/c", "/p/d", "/q");
-        assertThat(world.side.snapshotView("/p/d").orElseThrow().msgId()).isPositive();
+        assertThat(listSubjects("", 10)).containsExactly("/p/a", "/p/c", "/p/d", "/q");
+        assertThat(listSubjects("/p/a", 2)).containsExactly("/p/c", "/p/d");
+        assertThat(fixture.engine.snapshotView("/p/d").orElseThrow().msgId()).isZero();
+        assertThat(fixture.engine.snapshotView("/p/b")).isEmpty();
+        fixture.engine.flush();
+        fixture.restart();
+        assertThat(listSubjects("", 10)).containsExactly("/p/a", "/p/c", "/p/d", "/q");
+        assertThat(fixture.engine.snapshotView("/p/d").orElseThrow().msgId()).isPositive();
     }
 
-    private List<String> listed(String after, int limit) {
-        return world.side.snapshots(after, limit).stream()
+    private List<String> listSubjects(String after, int limit) {
+        return fixture.engine.snapshots(after, limit).stream()
                 .map(SnapshotView::subject)
                 .toList();
     }
 
     @Test
-    void theSnapshotHasItsOwnNumberAndTheHeadOfItsSubject() {
-        world.publish(IBM, "141", true);
-        world.publish(IBM, "144", false);
+    void snapshotCarriesItsOwnSeqAndTheSubjectsLatestSeq() {
+        fixture.publish(IBM, "141", true);
+        fixture.publish(IBM, "144", false);
 
-        LiveSubscription subscription = world.subscribe(new LiveStart.Snapshot(), IBM);
-        world.publish(IBM, "145", false);
+        LiveSubscription subscription = fixture.subscribe(new LiveStart.Snapshot(), IBM);
+        fixture.publish(IBM, "145", false);
 
         LiveEvent.Received snapshot =
-                (LiveEvent.Received) world.events(subscription).get(0);
+                (LiveEvent.Received) fixture.events(subscription).get(0);
         assertThat(snapshot.message().position().seq()).isEqualTo(1);
         assertThat(snapshot.message().head().seq()).isEqualTo(2);
     }
 
     @Test
     void aWildcardGivesOneSnapshotOfEachSubject() {
-        world.publish("a/1", "one", true);
-        world.publish("a/2", "two", true);
-        world.publish("b/1", "other", true);
-        world.direct("a/3", "three", true);
+        fixture.publish("a/1", "one", true);
+        fixture.publish("a/2", "two", true);
+        fixture.publish("b/1", "other", true);
+        fixture.publishDirect("a/3", "three", true);
 
-        LiveSubscription subscription = world.subscribe(new LiveStart.Snapshot(), "a/*", "a/1", ">");
+        LiveSubscription subscription = fixture.subscribe(new LiveStart.Snapshot(), "a/*", "a/1", ">");
 
-        assertThat(world.heard(subscription))
+        assertThat(fixture.eventTexts(subscription))
                 .containsExactlyInAnyOrder("SNAPSHOT one", "SNAPSHOT two", "SNAPSHOT three", "SNAPSHOT other", "BEGUN");
     }
 
     @Test
     void theExclamationMarkIsLiteral() {
-        world.publish("!a", "mine", true);
-        world.publish("a", "not mine", true);
+        fixture.publish("!a", "mine", true);
+        fixture.publish("a", "not mine", true);
 
-        LiveSubscription subscription = world.subscribe(new LiveStart.Snapshot(), "!a");
-        world.publish("!a", "live", false);
-        world.publish("a", "not live", false);
+        LiveSubscription subscription = fixture.subscribe(new LiveStart.Snapshot(), "!a");
+        fixture.publish("!a", "live", false);
+        fixture.publish("a", "not live", false);
 
-        assertThat(world.heard(subscription)).containsExactly("SNAPSHOT mine", "BEGUN", "UPDATE live");
+        assertThat(fixture.eventTexts(subscription)).containsExactly("SNAPSHOT mine", "BEGUN", "UPDATE live");
     }
 
     @ParameterizedTest
@@ -145,229 +145,229 @@ class SnapshotTest {
         "10000,false,direct",
         "10001,false,direct"
     })
-    void isThereUntilItsTimeIsOverAndNoLonger(long afterMillis, boolean isThere, String mode) {
-        world.expireSnapshotsAfter(10);
+    void snapshotIsAvailableExactlyUntilItExpires(long afterMillis, boolean isAvailable, String mode) {
+        fixture.expireSnapshotsAfter(10);
         if (mode.equals("direct")) {
-            world.direct(IBM, "141", true);
+            fixture.publishDirect(IBM, "141", true);
         } else {
-            world.publish(IBM, "141", true);
+            fixture.publish(IBM, "141", true);
         }
 
-        LiveSubscription unread = world.subscribe(new LiveStart.Snapshot(), IBM);
-        world.clock.advance(Duration.ofMillis(afterMillis));
+        LiveSubscription unread = fixture.subscribe(new LiveStart.Snapshot(), IBM);
+        fixture.clock.advance(Duration.ofMillis(afterMillis));
 
-        assertThat(world.snapshot(IBM)).isEqualTo(isThere ? "141" : null);
-        assertThat(world.heard(world.subscribe(new LiveStart.Snapshot(), IBM)))
-                .isEqualTo(world.heard(unread))
-                .hasSize(isThere ? 2 : 1);
+        assertThat(fixture.snapshot(IBM)).isEqualTo(isAvailable ? "141" : null);
+        assertThat(fixture.eventTexts(fixture.subscribe(new LiveStart.Snapshot(), IBM)))
+                .isEqualTo(fixture.eventTexts(unread))
+                .hasSize(isAvailable ? 2 : 1);
     }
 
     @Test
-    void aFreshOneRestartsItsTime() {
-        world.expireSnapshotsAfter(10);
-        world.publish(IBM, "141", true);
-        world.clock.advance(Duration.ofSeconds(9));
-        world.publish(IBM, "142", true);
-        world.clock.advance(Duration.ofSeconds(9));
+    void newSnapshotRestartsTheExpiryTime() {
+        fixture.expireSnapshotsAfter(10);
+        fixture.publish(IBM, "141", true);
+        fixture.clock.advance(Duration.ofSeconds(9));
+        fixture.publish(IBM, "142", true);
+        fixture.clock.advance(Duration.ofSeconds(9));
 
-        assertThat(world.snapshot(IBM)).isEqualTo("142");
+        assertThat(fixture.snapshot(IBM)).isEqualTo("142");
     }
 
     @Test
-    void anExpiredOneIsAbsentJustAfterARestart() {
-        world.expireSnapshotsAfter(10);
-        world.publish(IBM, "141", true);
-        world.clock.advance(Duration.ofSeconds(10));
+    void expiredSnapshotIsAbsentRightAfterARestart() {
+        fixture.expireSnapshotsAfter(10);
+        fixture.publish(IBM, "141", true);
+        fixture.clock.advance(Duration.ofSeconds(10));
 
-        world.restart();
+        fixture.restart();
 
-        assertThat(world.snapshot(IBM)).isNull();
+        assertThat(fixture.snapshot(IBM)).isNull();
     }
 
     @Test
-    void whatTheDutyLetsGoIsForgotten() {
-        world.expireSnapshotsAfter(10);
-        world.publish(IBM, "141", true);
-        world.direct("a", "1", true);
-        world.clock.advance(Duration.ofSeconds(200));
+    void expiryTaskRemovesSnapshotsAndTheirSubjects() {
+        fixture.expireSnapshotsAfter(10);
+        fixture.publish(IBM, "141", true);
+        fixture.publishDirect("a", "1", true);
+        fixture.clock.advance(Duration.ofSeconds(200));
 
-        world.side.age();
+        fixture.engine.evictExpired();
 
-        assertThat(world.statistics().snapshots()).isZero();
-        assertThat(world.statistics().subjects()).isZero();
+        assertThat(fixture.statistics().snapshots()).isZero();
+        assertThat(fixture.statistics().subjects()).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"EXPIRED", "PURGED"})
-    void whatTheLogTakesAwayIsGone(Removal reason) {
-        world.publish(IBM, "141", true);
+    void snapshotRemovedFromTheLogIsNoLongerServed(Removal reason) {
+        fixture.publish(IBM, "141", true);
 
-        world.removeSnapshot(IBM, reason);
+        fixture.removeSnapshot(IBM, reason);
 
-        assertThat(world.snapshot(IBM)).isNull();
+        assertThat(fixture.snapshot(IBM)).isNull();
     }
 
     @Test
-    void aReplacedOneThatTheLogTakesAwayLateLeavesTheNewerOne() {
-        world.publish(IBM, "141", true);
-        world.direct(IBM, "142", true);
+    void lateRemovalOfAReplacedSnapshotKeepsTheNewerOne() {
+        fixture.publish(IBM, "141", true);
+        fixture.publishDirect(IBM, "142", true);
 
-        world.removeSnapshot(IBM, Removal.EXPIRED);
+        fixture.removeSnapshot(IBM, Removal.EXPIRED);
 
-        assertThat(world.snapshot(IBM)).isEqualTo("142");
+        assertThat(fixture.snapshot(IBM)).isEqualTo("142");
     }
 
     @Test
-    void isDeletedOnDiskAndInMemory() {
-        world.publish("disk", "1", true);
-        world.direct("memory", "2", true);
-        world.publish("both", "3", true);
-        world.direct("both", "4", true);
+    void deleteRemovesTheSnapshotFromDiskAndMemory() {
+        fixture.publish("disk", "1", true);
+        fixture.publishDirect("memory", "2", true);
+        fixture.publish("both", "3", true);
+        fixture.publishDirect("both", "4", true);
 
         for (String topic : new String[] {"disk", "memory", "both"}) {
-            assertThat(world.side.deleteSnapshot(TopicName.of(topic))).as(topic).isTrue();
-            assertThat(world.snapshot(topic)).as(topic).isNull();
-            assertThat(world.side.deleteSnapshot(TopicName.of(topic))).as(topic).isFalse();
+            assertThat(fixture.engine.deleteSnapshot(TopicName.of(topic))).as(topic).isTrue();
+            assertThat(fixture.snapshot(topic)).as(topic).isNull();
+            assertThat(fixture.engine.deleteSnapshot(TopicName.of(topic))).as(topic).isFalse();
         }
 
-        world.side.flush();
-        world.restart();
-        assertThat(world.snapshot("both")).isNull();
-        assertThat(world.snapshot("memory")).isNull();
+        fixture.engine.flush();
+        fixture.restart();
+        assertThat(fixture.snapshot("both")).isNull();
+        assertThat(fixture.snapshot("memory")).isNull();
     }
 
     @Test
     void anEmptyBodyDoesNotDelete() {
-        world.publish(IBM, "141", true);
-        world.publish(IBM, "", true);
+        fixture.publish(IBM, "141", true);
+        fixture.publish(IBM, "", true);
 
-        assertThat(world.snapshot(IBM)).isEmpty();
+        assertThat(fixture.snapshot(IBM)).isEmpty();
     }
 
     @Test
-    void contentPastTheBoundsIsReadOnDemand() {
-        world.set(VpnAttributes.MAX_SNAPSHOTS, 2L);
+    void contentBeyondTheMemoryLimitsIsReadOnDemand() {
+        fixture.set(VpnAttributes.MAX_SNAPSHOTS, 2L);
         for (int i = 0; i < 10; i++) {
-            world.publish("s/" + i, "value " + i, true);
+            fixture.publish("s/" + i, "value " + i, true);
         }
 
-        assertThat(world.snapshot("s/9")).isEqualTo("value 9");
-        assertThat(world.statistics().snapshotBytes()).isEqualTo(2 * ("value 9".length() + "s/9".length()));
-        assertThat(world.heard(world.subscribe(new LiveStart.Snapshot(), "s/>")))
+        assertThat(fixture.snapshot("s/9")).isEqualTo("value 9");
+        assertThat(fixture.statistics().snapshotBytes()).isEqualTo(2 * ("value 9".length() + "s/9".length()));
+        assertThat(fixture.eventTexts(fixture.subscribe(new LiveStart.Snapshot(), "s/>")))
                 .hasSize(11);
 
-        world.set(VpnAttributes.MAX_SNAPSHOT_BYTES, 0L);
-        world.side.age();
-        assertThat(world.statistics().snapshotBytes()).isZero();
-        assertThat(world.snapshot("s/9")).isEqualTo("value 9");
+        fixture.set(VpnAttributes.MAX_SNAPSHOT_BYTES, 0L);
+        fixture.engine.evictExpired();
+        assertThat(fixture.statistics().snapshotBytes()).isZero();
+        assertThat(fixture.snapshot("s/9")).isEqualTo("value 9");
     }
 
     @Test
-    void aDirectOneStaysInMemoryUntilItIsOnDisk() {
-        world.set(VpnAttributes.MAX_SNAPSHOTS, 0L);
-        world.direct(IBM, "141", true);
-        assertThat(world.snapshot(IBM)).isEqualTo("141");
-        assertThat(world.statistics().snapshotBytes()).isPositive();
+    void directSnapshotStaysInMemoryUntilItIsStored() {
+        fixture.set(VpnAttributes.MAX_SNAPSHOTS, 0L);
+        fixture.publishDirect(IBM, "141", true);
+        assertThat(fixture.snapshot(IBM)).isEqualTo("141");
+        assertThat(fixture.statistics().snapshotBytes()).isPositive();
 
-        world.side.flush();
+        fixture.engine.flush();
 
-        assertThat(world.snapshot(IBM)).isEqualTo("141");
-        assertThat(world.statistics().snapshotBytes()).isZero();
+        assertThat(fixture.snapshot(IBM)).isEqualTo("141");
+        assertThat(fixture.statistics().snapshotBytes()).isZero();
     }
 
     @Test
-    void onlyTheNewestDirectOneIsWrittenAndOneLotAtATime() {
-        world.heldStores = new ArrayList<>();
-        world.direct(IBM, "1", true);
-        world.direct(IBM, "2", true);
-        world.side.flush();
-        world.direct(IBM, "3", true);
-        world.side.flush();
-        assertThat(world.heldStores).hasSize(1);
+    void onlyTheNewestDirectSnapshotIsWrittenOneBatchAtATime() {
+        fixture.deferredWrites = new ArrayList<>();
+        fixture.publishDirect(IBM, "1", true);
+        fixture.publishDirect(IBM, "2", true);
+        fixture.engine.flush();
+        fixture.publishDirect(IBM, "3", true);
+        fixture.engine.flush();
+        assertThat(fixture.deferredWrites).hasSize(1);
 
-        world.releaseStores();
-        world.executor.runAll();
-        assertThat(world.state.lastMsgId()).as("written so far").isEqualTo(1);
-        world.side.flush();
-        world.restart();
-        assertThat(world.snapshot(IBM)).isEqualTo("3");
+        fixture.runDeferredWrites();
+        fixture.executor.runAll();
+        assertThat(fixture.state.lastMsgId()).as("written so far").isEqualTo(1);
+        fixture.engine.flush();
+        fixture.restart();
+        assertThat(fixture.snapshot(IBM)).isEqualTo("3");
     }
 
     /** The stored snapshot's content may leave memory, but the newer snapshot's content must stay. */
     @Test
-    void oneThatIsOnDiskAtLastDoesNotStandForTheNewerOne() {
-        world.set(VpnAttributes.MAX_SNAPSHOTS, 0L);
-        world.heldStores = new ArrayList<>();
-        world.direct(IBM, "1", true);
-        world.side.flush();
-        world.direct(IBM, "2", true);
-        world.releaseStores();
+    void lateWriteOfAnOlderSnapshotDoesNotReplaceTheNewerOne() {
+        fixture.set(VpnAttributes.MAX_SNAPSHOTS, 0L);
+        fixture.deferredWrites = new ArrayList<>();
+        fixture.publishDirect(IBM, "1", true);
+        fixture.engine.flush();
+        fixture.publishDirect(IBM, "2", true);
+        fixture.runDeferredWrites();
 
-        assertThat(world.snapshot(IBM)).isEqualTo("2");
+        assertThat(fixture.snapshot(IBM)).isEqualTo("2");
     }
 
     @Test
-    void oneThatIsDeletedWhileItIsWrittenIsGone() {
-        world.heldStores = new ArrayList<>();
-        world.direct(IBM, "1", true);
-        world.side.flush();
-        world.releaseStores();
-        assertThat(world.side.deleteSnapshot(TopicName.of(IBM))).isTrue();
-        world.executor.runAll();
+    void snapshotDeletedWhileBeingWrittenStaysDeleted() {
+        fixture.deferredWrites = new ArrayList<>();
+        fixture.publishDirect(IBM, "1", true);
+        fixture.engine.flush();
+        fixture.runDeferredWrites();
+        assertThat(fixture.engine.deleteSnapshot(TopicName.of(IBM))).isTrue();
+        fixture.executor.runAll();
 
-        assertThat(world.snapshot(IBM)).isNull();
-        world.restart();
-        assertThat(world.snapshot(IBM)).isNull();
+        assertThat(fixture.snapshot(IBM)).isNull();
+        fixture.restart();
+        assertThat(fixture.snapshot(IBM)).isNull();
     }
 
     @Test
-    void whatCouldNotBeWrittenIsWrittenLater() {
-        world.refusesToStore = true;
-        world.direct(IBM, "1", true);
-        world.side.flush();
-        world.refusesToStore = false;
-        world.side.flush();
-        world.restart();
+    void failedWriteIsRetriedAtTheNextFlush() {
+        fixture.rejectsWrites = true;
+        fixture.publishDirect(IBM, "1", true);
+        fixture.engine.flush();
+        fixture.rejectsWrites = false;
+        fixture.engine.flush();
+        fixture.restart();
 
-        assertThat(world.snapshot(IBM)).isEqualTo("1");
+        assertThat(fixture.snapshot(IBM)).isEqualTo("1");
     }
 
     @Test
-    void aDirectOneNeverReplacesANewerGuaranteedOneOnDisk() {
-        world.direct(IBM, "direct", true);
-        world.publish(IBM, "guaranteed", true);
-        world.side.flush();
+    void directSnapshotNeverReplacesANewerGuaranteedOneOnDisk() {
+        fixture.publishDirect(IBM, "direct", true);
+        fixture.publish(IBM, "guaranteed", true);
+        fixture.engine.flush();
 
-        assertThat(world.snapshot(IBM)).isEqualTo("guaranteed");
-        world.restart();
-        assertThat(world.snapshot(IBM)).isEqualTo("guaranteed");
+        assertThat(fixture.snapshot(IBM)).isEqualTo("guaranteed");
+        fixture.restart();
+        assertThat(fixture.snapshot(IBM)).isEqualTo("guaranteed");
     }
 
     /**
      * Content is read only when the subscriber polls. Skipping is safe because the newer message follows as an update.
      */
     @Test
-    void oneThatIsReplacedAndReclaimedBeforeItIsReadIsSkipped() {
-        world.set(VpnAttributes.MAX_SNAPSHOTS, 0L);
-        world.set(VpnAttributes.CACHE_EXPIRE_TIME, 0L);
-        world.publish(IBM, "141", true);
-        LiveSubscription subscription = world.subscribe(new LiveStart.Snapshot(), IBM);
-        world.publish(IBM, "142", true);
-        world.executor.runAll();
-        world.reclaim();
+    void snapshotReplacedAndReclaimedBeforeItIsReadIsSkipped() {
+        fixture.set(VpnAttributes.MAX_SNAPSHOTS, 0L);
+        fixture.set(VpnAttributes.CACHE_EXPIRE_TIME, 0L);
+        fixture.publish(IBM, "141", true);
+        LiveSubscription subscription = fixture.subscribe(new LiveStart.Snapshot(), IBM);
+        fixture.publish(IBM, "142", true);
+        fixture.executor.runAll();
+        fixture.reclaim();
 
-        assertThat(world.heard(subscription)).containsExactly("BEGUN", "UPDATE 142");
+        assertThat(fixture.eventTexts(subscription)).containsExactly("BEGUN", "UPDATE 142");
     }
 
     @Test
-    void isThereWithItsContentAfterARestart() {
-        world.publish(IBM, "141", true);
-        world.clock.advance(Duration.ofHours(1));
+    void snapshotAndItsContentSurviveARestart() {
+        fixture.publish(IBM, "141", true);
+        fixture.clock.advance(Duration.ofHours(1));
 
-        world.restart();
+        fixture.restart();
 
-        assertThat(world.snapshot(IBM)).isEqualTo("141");
-        assertThat(world.heard(world.subscribe(new LiveStart.Snapshot(), ">")))
+        assertThat(fixture.snapshot(IBM)).isEqualTo("141");
+        assertThat(fixture.eventTexts(fixture.subscribe(new LiveStart.Snapshot(), ">")))
                 .containsExactly("SNAPSHOT 141", "BEGUN");
     }
 }

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
 import io.reprise.broker.engine.log.EntryHead;
@@ -44,7 +44,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void theNewestRetainedMessageIsTheSnapshotWhateverComesAfterIt() {
+    void snapshotIsTheNewestRetainedMessageDespiteLaterUnretainedOnes() {
         publish("140", false);
         assertThat(snapshots()).isEmpty();
         publish("150", false);
@@ -62,7 +62,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void twoOfOneTransactionLeaveOne() {
+    void twoRetainedMessagesInOneTransactionLeaveOneSnapshot() {
         WorkUnit unit = new WorkUnit();
         unit.publish(retained(IBM, "1")).publish(retained("/other", "2")).publish(retained(IBM, "3"));
 
@@ -73,7 +73,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void aRetainedMessageToAQueueIsNoSnapshot() {
+    void retainedMessageSentToAQueueCreatesNoSnapshot() {
         vpn.createQueue("q");
 
         vpn.publish(retained("#P2P/QUE/q", "x"));
@@ -83,7 +83,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void snapshotsCountForNoQuota() {
+    void snapshotsDoNotCountAgainstTheSpoolQuota() {
         vpn.createQueue("q", IBM);
 
         publish("141", true);
@@ -105,7 +105,7 @@ class SnapshotsOnDiskTest {
         }
 
         for (int i = 0; i < 20; i++) {
-            vpn.duties.runAll();
+            vpn.backgroundTasks.runAll();
         }
 
         assertThat(vpn.rows().log()).hasSizeLessThan(1_500);
@@ -114,7 +114,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void guaranteedMessagesAreNumberedWithoutAGapAndAnEpochIsTheIdOfItsFirst() {
+    void sequenceNumbersAreConsecutiveAndEpochIsTheFirstMessageId() {
         publish("a", false);
         vpn.publish(retained("/other", "1"));
         publish("b", false);
@@ -129,7 +129,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void whatWasRefusedOrSentTwiceHasNoNumber() {
+    void rejectedAndDuplicateMessagesUseNoSequenceNumber() {
         vpn.createQueue("small", TestVpn.queue().with(Map.of("maxMsgSize", 20)), IBM);
         Message stamped = Message.to(TopicName.of(IBM))
                 .text("a")
@@ -145,7 +145,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void anEntryThatCouldNotBeWrittenTakesNoNumber() {
+    void failedAppendUsesNoSequenceNumber() {
         publish("a", false);
         vpn.rows().refuseNextAppend("disk full");
         assertThat(vpn.publish(IBM, "lost")).isInstanceOf(CommitOutcome.Rejected.class);
@@ -156,7 +156,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void aBranchTakesItsNumberAndItsPlaceWhenItIsCommitted() {
+    void preparedMessageGetsItsSequenceNumberAndSnapshotAtCommit() {
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[0]);
         vpn.vpn.prepare(branch, WorkUnit.publishing(retained(IBM, "branch")));
         publish("before", true);
@@ -169,7 +169,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void aRestartGoesOnWithTheNumberingWhileTheLogHasItsEnd() {
+    void restartContinuesTheSequenceIfTheLogHasTheLastMessage() {
         publish("a", false);
         publish("b", false);
 
@@ -183,7 +183,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void aRestartBeginsANewNumberingWhereTheEndMayBeMissing() {
+    void restartBeginsANewEpochIfTheLastMessageMayBeMissing() {
         publish("a", true);
         publish("b", false);
         vpn.clock.advance(Duration.ofSeconds(181));
@@ -201,7 +201,7 @@ class SnapshotsOnDiskTest {
      * The subject's last message was reclaimed but an older one was not. The lost sequence number must not be reused.
      */
     @Test
-    void aRestartBeginsANewNumberingWhereTheLogHasAGap() {
+    void restartBeginsANewEpochIfTheLogHasAGap() {
         change(VpnAttributes.MAX_CACHED_MESSAGES, 0L);
         vpn.createQueue("q", IBM, "/other");
         publish("a", false);
@@ -211,7 +211,7 @@ class SnapshotsOnDiskTest {
             vpn.publish("/other", "x");
         }
         for (int i = 0; i < 20; i++) {
-            vpn.duties.runAll();
+            vpn.backgroundTasks.runAll();
         }
         assertThat(slotsOn(IBM))
                 .as("in the log")
@@ -226,17 +226,17 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void anExpiredSnapshotIsTakenOffTheDiskAndANewOneStays() {
+    void expiredSnapshotIsDeletedAndANewerOneIsKept() {
         change(VpnAttributes.SNAPSHOT_EXPIRE_TIME, 10L);
         publish("old", true);
         vpn.clock.advance(Duration.ofSeconds(5));
         vpn.publish(retained("/other", "young"));
         vpn.clock.advance(Duration.ofMillis(4_999));
-        vpn.duties.runAll();
+        vpn.backgroundTasks.runAll();
         assertThat(snapshots()).hasSize(2);
 
         vpn.clock.advance(Duration.ofMillis(1));
-        vpn.duties.runAll();
+        vpn.backgroundTasks.runAll();
 
         assertThat(snapshots()).containsExactly(Map.entry("/other", "young"));
         publish("again", true);
@@ -244,7 +244,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void aDeletedSnapshotIsGoneOnce() {
+    void deletingASnapshotIsDurableAndIdempotent() {
         publish("x", true);
 
         assertThat(vpn.liveStore().delete(IBM).await()).isEqualTo(new Stored(0, 1));
@@ -256,7 +256,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void aDirectSnapshotReplacesWhatIsOlderAndNothingNewer() {
+    void directSnapshotReplacesOnlyOlderSnapshots() {
         publish("guaranteed 1", true);
         long after = lastMsgId();
         store(direct("direct 1"), after);
@@ -274,11 +274,11 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void aDirectMessageIsPromotedAsNonPersistentWithoutANumber() {
+    void promotedDirectMessageHasNoSequenceNumber() {
         vpn.createQueue("q", IBM);
         publish("guaranteed", false);
 
-        vpn.liveStore().promote(direct("direct"), ClientTally.NOBODY);
+        vpn.liveStore().promote(direct("direct"), ClientCounters.ANONYMOUS);
         vpn.clock.advance(Duration.ofSeconds(1));
         vpn.awaitCommitter();
 
@@ -293,32 +293,32 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void aRefusedCopyOfADirectMessageHindersNoOther() {
+    void promotionRejectedByOneQueueStillReachesTheOthers() {
         vpn.createQueue(
                 "closed",
                 TestVpn.queue().with(Map.of("rejectMsgToSenderOnDiscardBehavior", "always", "maxMsgSize", 1)),
                 IBM);
         vpn.createQueue("open", IBM);
 
-        vpn.liveStore().promote(direct("direct"), ClientTally.NOBODY);
+        vpn.liveStore().promote(direct("direct"), ClientCounters.ANONYMOUS);
 
         assertThat(TestVpn.text(TestVpn.next(vpn.consume("open")))).isEqualTo("direct");
         assertThat(vpn.spooled("closed")).isZero();
     }
 
     @Test
-    void aDirectMessageThatOnlyTheReplayLogAttractsIsNotLogged() {
+    void directMessageThatMatchesOnlyTheReplayLogIsNotLogged() {
         ReplayLogs.enable(vpn.administration);
         change(VpnAttributes.REJECT_UNMATCHED, true);
 
-        vpn.liveStore().promote(direct("direct"), ClientTally.NOBODY);
+        vpn.liveStore().promote(direct("direct"), ClientCounters.ANONYMOUS);
         vpn.awaitCommitter();
 
         assertThat(vpn.administration.replayLog().status().messages()).isZero();
     }
 
     @Test
-    void promotionWithoutRoomIsCountedAndNobodyWaits() {
+    void fullPromotionLaneDiscardsAndCountsWithoutBlocking() {
         vpn.createQueue("q", IBM);
         var gate = vpn.holdCommitter();
         byte[] large = new byte[100_000];
@@ -328,7 +328,7 @@ class SnapshotsOnDiskTest {
                 .build();
 
         for (int i = 0; i < 200; i++) {
-            vpn.liveStore().promote(direct, ClientTally.NOBODY);
+            vpn.liveStore().promote(direct, ClientCounters.ANONYMOUS);
         }
         long discarded = vpn.liveStore().promotionDiscards();
         gate.open();
@@ -338,7 +338,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void anyNumberOfSubjectsIsRememberedOnlyToABound() {
+    void sequenceNumbersAreKeptForABoundedNumberOfSubjects() {
         publish("a", true);
         for (int i = 0; i < 2_100; i++) {
             WorkUnit unit = new WorkUnit();
@@ -378,7 +378,7 @@ class SnapshotsOnDiskTest {
 
     private CommitOutcome store(Message direct, long afterMsgId) {
         return vpn.liveStore()
-                .ready(List.of(new DirectSnapshot(direct, SubjectPosition.NONE, afterMsgId, vpn.clock.millis(), 0)))
+                .prepare(List.of(new DirectSnapshot(direct, SubjectPosition.NONE, afterMsgId, vpn.clock.millis(), 0)))
                 .store(any -> true)
                 .await();
     }
@@ -389,7 +389,7 @@ class SnapshotsOnDiskTest {
     }
 
     private List<Long> snapshotIds() {
-        return vpn.core().atBoundary(state -> {
+        return vpn.core().callOnCommitter(state -> {
             List<Long> ids = new ArrayList<>();
             state.snapshots().forEach((lane, msgId) -> ids.add(msgId));
             return ids;

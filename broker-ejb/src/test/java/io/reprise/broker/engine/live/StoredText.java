@@ -6,8 +6,8 @@ import java.util.Objects;
 
 /** The number that a model run wrote as the text of a stored message. */
 record StoredText(int number) {
-    static StoredText of(LiveWorld world, long msgId) {
-        byte[] content = Objects.requireNonNull(world.reader.read(msgId)).content();
+    static StoredText of(LiveEngineFixture fixture, long msgId) {
+        byte[] content = Objects.requireNonNull(fixture.reader.read(msgId)).content();
         return new StoredText(
                 Integer.parseInt(new String(MessageCodec.decode(content).body(), StandardCharsets.UTF_8)));
     }

@@ -27,30 +27,30 @@ final class StreamModel {
     final LiveSubscription subscription;
 
     /** All matching messages that were published since it subscribed, in order. */
-    private final List<Told> later = new ArrayList<>();
+    private final List<ModelMessage> publishedSince = new ArrayList<>();
 
     /** The matching guaranteed messages that existed when it subscribed. */
-    private final List<Told> before;
+    private final List<ModelMessage> publishedBefore;
 
-    private final Map<String, Told> snapshots;
+    private final Map<String, ModelMessage> snapshots;
     private final long lastMsgIdBefore;
 
     /** Whether recovery must be complete, or null if the model cannot predict it. */
     private final @Nullable Boolean mustBeInSync;
 
-    private final Map<String, List<Told>> mustBeHistory;
+    private final Map<String, List<ModelMessage>> expectedHistory;
 
     private final List<Integer> recovered = new ArrayList<>();
     private final Map<String, List<Integer>> historical = new HashMap<>();
-    private final Map<String, Told> unreadSnapshots;
+    private final Map<String, ModelMessage> unreadSnapshots;
     private boolean hasBegun;
-    private int next;
+    private int nextIndex;
     private long skipped;
 
     /** The number of guaranteed messages received since the buffer was last empty. */
-    private int waited;
+    private int bufferedCount;
 
-    private long waitedBytes;
+    private long bufferedBytes;
     private long discarded;
     private final Map<String, Integer> lastOfSubject = new HashMap<>();
 
@@ -67,28 +67,28 @@ final class StreamModel {
     StreamModel(
             LiveRequest request,
             LiveSubscription subscription,
-            List<Told> before,
-            Map<String, Told> snapshots,
-            Map<String, List<Told>> mustBeHistory,
+            List<ModelMessage> publishedBefore,
+            Map<String, ModelMessage> snapshots,
+            Map<String, List<ModelMessage>> expectedHistory,
             long lastMsgIdBefore,
             @Nullable Boolean mustBeInSync) {
         this.request = request;
         this.subscription = subscription;
-        this.before = before;
+        this.publishedBefore = publishedBefore;
         this.snapshots = snapshots;
         this.unreadSnapshots = new LinkedHashMap<>(snapshots);
-        this.mustBeHistory = mustBeHistory;
+        this.expectedHistory = expectedHistory;
         this.lastMsgIdBefore = lastMsgIdBefore;
         this.mustBeInSync = mustBeInSync;
     }
 
-    boolean wants(String topic) {
+    boolean matches(String topic) {
         TopicName name = TopicName.of(topic);
         return request.filters().stream().anyMatch(filter -> filter.matches(name));
     }
 
-    void published(Told told) {
-        later.add(told);
+    void published(ModelMessage published) {
+        publishedSince.add(published);
     }
 
     /** Stops expecting the subject's initial snapshot, because it was replaced or removed. */
@@ -96,54 +96,54 @@ final class StreamModel {
         unreadSnapshots.remove(topic);
     }
 
-    void heard(LiveEvent event) {
-        if (event instanceof LiveEvent.Recovered word) {
-            recovered(word.complete());
+    void onEvent(LiveEvent event) {
+        if (event instanceof LiveEvent.Recovered status) {
+            checkRecovery(status.complete());
         } else if (event instanceof LiveEvent.Begun begun) {
-            begun(begun);
+            checkBegun(begun);
         } else {
             Received received = (Received) event;
             assertThat(received.discardedBefore() == 0 || received.type() == LiveMessageType.UPDATE)
                     .as("losses told with %s", received.type())
                     .isTrue();
-            received(received, Integer.parseInt(LiveWorld.text(received)));
+            checkReceived(received, Integer.parseInt(LiveEngineFixture.text(received)));
         }
     }
 
-    private void received(Received received, int number) {
+    private void checkReceived(Received received, int number) {
         switch (received.type()) {
-            case SNAPSHOT -> snapshot(received, number);
+            case SNAPSHOT -> checkSnapshot(received, number);
             case HISTORICAL ->
                 historical
                         .computeIfAbsent(received.message().message().topic().text(), topic -> new ArrayList<>())
                         .add(number);
             case RECOVERED -> {
                 recovered.add(number);
-                seen(received);
+                advancePosition(received);
             }
-            case UPDATE -> update(received, number);
+            case UPDATE -> checkUpdate(received, number);
         }
     }
 
-    private void snapshot(Received received, int number) {
+    private void checkSnapshot(Received received, int number) {
         assertThat(hasBegun).isFalse();
         String topic = received.message().message().topic().text();
-        Told expected = snapshots.get(topic);
+        ModelMessage expected = snapshots.get(topic);
         if (expected == null) {
             throw new AssertionError("snapshot of " + topic + ": " + number);
         }
         assertThat(number).as("snapshot of %s", topic).isEqualTo(expected.number());
         assertThat(received.message().guaranteed()).isEqualTo(expected.guaranteed());
-        lastOfSubject.merge(topic, number, (was, is) -> {
+        lastOfSubject.merge(topic, number, (previous, duplicate) -> {
             throw new AssertionError("two snapshots of " + topic);
         });
         unreadSnapshots.remove(topic);
         position = received.message().head();
     }
 
-    private void recovered(boolean isComplete) {
+    private void checkRecovery(boolean isComplete) {
         assertThat(hasBegun).isFalse();
-        List<Integer> missed = missed();
+        List<Integer> missed = missedNumbers();
         if (isComplete) {
             assertThat(recovered).as("told to be everything missed").isEqualTo(missed);
         } else {
@@ -157,28 +157,28 @@ final class StreamModel {
     /**
      * Returns the numbers of the messages that recovery must send. The list contains -1 if recovery cannot be complete.
      */
-    private List<Integer> missed() {
+    private List<Integer> missedNumbers() {
         if (request.start() instanceof LiveStart.AfterMessage after) {
-            return before.stream()
-                    .filter(told -> told.msgId() > after.msgId())
-                    .map(Told::number)
+            return publishedBefore.stream()
+                    .filter(published -> published.msgId() > after.msgId())
+                    .map(ModelMessage::number)
                     .toList();
         }
         SubjectPosition from = ((LiveStart.AfterPosition) request.start()).position();
         // All later messages must be in the position's epoch. Messages of a newer epoch were missed too, and cannot be
         // recovered.
-        long fromMsgId = before.stream()
-                .filter(told -> told.position().equals(from))
-                .mapToLong(Told::msgId)
+        long fromMsgId = publishedBefore.stream()
+                .filter(published -> published.position().equals(from))
+                .mapToLong(ModelMessage::msgId)
                 .findAny()
                 .orElse(from.seq() == 0 ? from.epoch() - 1 : Long.MAX_VALUE);
-        return before.stream()
-                .filter(told -> told.msgId() > fromMsgId)
-                .map(told -> told.position().epoch() == from.epoch() ? told.number() : -1)
+        return publishedBefore.stream()
+                .filter(published -> published.msgId() > fromMsgId)
+                .map(published -> published.position().epoch() == from.epoch() ? published.number() : -1)
                 .toList();
     }
 
-    private void begun(LiveEvent.Begun begun) {
+    private void checkBegun(LiveEvent.Begun begun) {
         assertThat(hasBegun).isFalse();
         hasBegun = true;
         assertThat(begun.covers()).isEqualTo(lastMsgIdBefore);
@@ -188,98 +188,98 @@ final class StreamModel {
                 .as("snapshots that did not come")
                 .isEmpty();
         historical.forEach(this::checkHistory);
-        mustBeHistory.forEach((topic, expected) -> assertThat(historical.getOrDefault(topic, List.of()))
+        expectedHistory.forEach((topic, expected) -> assertThat(historical.getOrDefault(topic, List.of()))
                 .as("history of %s: %s", topic, expected)
-                .isEqualTo(expected.stream().map(Told::number).toList()));
+                .isEqualTo(expected.stream().map(ModelMessage::number).toList()));
     }
 
     /** Checks that history is the subject's newest messages, without gaps and within the requested count. */
     private void checkHistory(String topic, List<Integer> numbers) {
-        List<Integer> all = before.stream()
-                .filter(told -> told.topic().equals(topic))
-                .map(Told::number)
+        List<Integer> all = publishedBefore.stream()
+                .filter(published -> published.topic().equals(topic))
+                .map(ModelMessage::number)
                 .toList();
         assertThat(numbers.size()).isLessThanOrEqualTo(((LiveStart.History) request.start()).newest());
         assertThat(numbers).as("history of %s", topic).isEqualTo(all.subList(all.size() - numbers.size(), all.size()));
         assertThat(lastOfSubject).as("snapshot and history").doesNotContainKey(topic);
     }
 
-    private void update(Received received, int number) {
+    private void checkUpdate(Received received, int number) {
         assertThat(hasBegun).isTrue();
-        Told told = later.get(next++);
-        while (told.number() != number) {
-            assertThat(told.guaranteed() && !isConflated())
-                    .as("%s was left out, %d came", told, number)
+        ModelMessage published = publishedSince.get(nextIndex++);
+        while (published.number() != number) {
+            assertThat(published.guaranteed() && !isConflated())
+                    .as("%s was left out, %d came", published, number)
                     .isFalse();
-            skipped += told.guaranteed() ? 0 : 1;
-            assertThat(next)
+            skipped += published.guaranteed() ? 0 : 1;
+            assertThat(nextIndex)
                     .as("%d came, and nothing like it was published", number)
-                    .isLessThan(later.size());
-            told = later.get(next++);
+                    .isLessThan(publishedSince.size());
+            published = publishedSince.get(nextIndex++);
         }
-        waited += told.guaranteed() ? 1 : 0;
-        waitedBytes += told.guaranteed() ? told.sizeBytes() : 0;
+        bufferedCount += published.guaranteed() ? 1 : 0;
+        bufferedBytes += published.guaranteed() ? published.sizeBytes() : 0;
         discarded += received.discardedBefore();
         assertThat(skipped <= discarded || isConflated())
                 .as("direct messages lost without a word")
                 .isTrue();
-        assertThat(received.message().guaranteed()).isEqualTo(told.guaranteed());
-        SubjectPosition place = received.message().position();
-        assertThat(place.equals(told.position()) || (!told.guaranteed() && place.equals(SubjectPosition.NONE)))
-                .as("place of %s: %s", told, place)
+        assertThat(received.message().guaranteed()).isEqualTo(published.guaranteed());
+        SubjectPosition actualPosition = received.message().position();
+        assertThat(actualPosition.equals(published.position()) || (!published.guaranteed() && actualPosition.equals(SubjectPosition.NONE)))
+                .as("place of %s: %s", published, actualPosition)
                 .isTrue();
-        seen(received);
+        advancePosition(received);
     }
 
     private boolean isConflated() {
         return !request.conflation().isZero();
     }
 
-    private void seen(Received received) {
-        long now = received.covers().orElseThrow();
-        assertThat(now).as("covers").isGreaterThanOrEqualTo(covers);
-        covers = now;
+    private void advancePosition(Received received) {
+        long coveredThrough = received.covers().orElseThrow();
+        assertThat(coveredThrough).as("covers").isGreaterThanOrEqualTo(covers);
+        covers = coveredThrough;
         if (received.message().guaranteed()) {
             position = received.message().position();
         }
     }
 
     /** Returns the guaranteed message that did not fit in the buffer. */
-    private Told refused() {
-        return later.stream().skip(next).filter(Told::guaranteed).findFirst().orElseThrow();
+    private ModelMessage overflowingMessage() {
+        return publishedSince.stream().skip(nextIndex).filter(ModelMessage::guaranteed).findFirst().orElseThrow();
     }
 
     /** Records that a poll returned no event. */
-    void heardNothing() {
-        waited = subscription.isEnded() ? waited : 0;
-        waitedBytes = subscription.isEnded() ? waitedBytes : 0;
+    void onEmptyPoll() {
+        bufferedCount = subscription.isEnded() ? bufferedCount : 0;
+        bufferedBytes = subscription.isEnded() ? bufferedBytes : 0;
     }
 
     /** Checks that nothing is missing after all available events were polled. */
-    void drained() {
+    void checkDrained() {
         if (subscription.isEnded()) {
             String reason = subscription.endReason();
             assertThat(reason.contains("did not keep up") || (maybeUnreadable && reason.contains("before it was read")))
                     .as("ended: %s", reason)
                     .isTrue();
             if (reason.contains("did not keep up")) {
-                boolean wasFull = waited >= request.bufferMessages()
-                        || waitedBytes + refused().sizeBytes() > request.bufferBytes();
+                boolean wasFull = bufferedCount >= request.bufferMessages()
+                        || bufferedBytes + overflowingMessage().sizeBytes() > request.bufferBytes();
                 assertThat(wasFull || isConflated())
-                        .as("%d messages, %d B waited", waited, waitedBytes)
+                        .as("%d messages, %d B waited", bufferedCount, bufferedBytes)
                         .isTrue();
             }
             return;
         }
         assertThat(hasBegun).isTrue();
-        while (next < later.size()) {
-            Told left = later.get(next++);
-            boolean isNewest = later.subList(next, later.size()).stream()
-                    .noneMatch(other -> other.topic().equals(left.topic()));
-            assertThat(left.guaranteed() && (isNewest || !isConflated()))
-                    .as("%s never came", left)
+        while (nextIndex < publishedSince.size()) {
+            ModelMessage undelivered = publishedSince.get(nextIndex++);
+            boolean isNewest = publishedSince.subList(nextIndex, publishedSince.size()).stream()
+                    .noneMatch(other -> other.topic().equals(undelivered.topic()));
+            assertThat(undelivered.guaranteed() && (isNewest || !isConflated()))
+                    .as("%s never came", undelivered)
                     .isFalse();
-            skipped += left.guaranteed() ? 0 : 1;
+            skipped += undelivered.guaranteed() ? 0 : 1;
         }
         assertThat(skipped == discarded || isConflated())
                 .as("%d direct messages lost, %d told", skipped, discarded)

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WildcardSearchTest {
     @Test
-    void findsWhatTheFilterMatches() {
+    void findsExactlyTheTopicsThatTheFilterMatches() {
         Random random = new Random(Seeds.seed());
         NavigableMap<String, TopicName> topics = new TreeMap<>();
         for (int i = 0; i < 1_000; i++) {

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.log.Effect.Opened;
+import io.reprise.broker.engine.log.Effect.EpochOpened;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireWriter;
@@ -22,30 +22,30 @@ class EntryCodecTest {
 
     @Provide
     Arbitrary<EntryHead> heads() {
-        return Heads.heads();
+        return EntryHeadArbitraries.heads();
     }
 
     @Provide
     Arbitrary<PreparedWork> works() {
-        return Heads.works();
+        return EntryHeadArbitraries.works();
     }
 
     @Property(tries = 500)
-    void decodesWhatItEncoded(@ForAll("heads") EntryHead head) {
+    void headRoundTrips(@ForAll("heads") EntryHead head) {
         assertThat(EntryCodec.decode(EntryCodec.encode(head)))
                 .usingRecursiveComparison()
                 .isEqualTo(head);
     }
 
     @Property(tries = 300)
-    void decodesTheWorkOfABranchOnItsOwn(@ForAll("works") PreparedWork work) {
+    void preparedWorkRoundTrips(@ForAll("works") PreparedWork work) {
         assertThat(EntryCodec.decodeWork(EntryCodec.encodeWork(work)))
                 .usingRecursiveComparison()
                 .isEqualTo(work);
     }
 
     @Property(tries = 60)
-    void refusesEveryHeadWithOneBitChanged(@ForAll("heads") EntryHead head) {
+    void rejectsEveryHeadWithOneBitFlipped(@ForAll("heads") EntryHead head) {
         byte[] bytes = EntryCodec.encode(head);
 
         for (int bit = 0; bit < bytes.length * 8; bit++) {
@@ -56,7 +56,7 @@ class EntryCodecTest {
     }
 
     @Property(tries = 60)
-    void refusesEveryBeginningOfAHeadAndWhatStandsBehindIt(@ForAll("heads") EntryHead head) {
+    void rejectsTruncatedHeadAndTrailingBytes(@ForAll("heads") EntryHead head) {
         byte[] bytes = EntryCodec.encode(head);
 
         for (int length = 0; length < bytes.length + 3; length++) {
@@ -69,28 +69,28 @@ class EntryCodecTest {
 
     /** Simulates a faulty writer: the content is corrupt, but its checksum is valid. */
     @Property(tries = 60)
-    void whatDoesNotFollowTheFormatIsMalformedEvenIfItsChecksumIsRight(@ForAll("heads") EntryHead head) {
+    void corruptContentWithValidChecksumDecodesOrIsRejected(@ForAll("heads") EntryHead head) {
         byte[] content = contentOf(EntryCodec.encode(head));
 
         for (int bit = 8; bit < content.length * 8; bit++) {
             byte[] other = content.clone();
             other[bit / 8] ^= (byte) (1 << bit % 8);
-            decodesOrRefuses(other);
-            decodesOrRefuses(Arrays.copyOf(other, bit / 8));
+            assertDecodesOrRejects(other);
+            assertDecodesOrRejects(Arrays.copyOf(other, bit / 8));
         }
     }
 
     @Property
-    void randomContentIsRefusedAsMalformed(@ForAll byte[] content) {
+    void randomContentDecodesOrIsRejectedAsMalformed(@ForAll byte[] content) {
         byte[] versioned = new byte[content.length + 1];
         versioned[0] = 1;
         System.arraycopy(content, 0, versioned, 1, content.length);
 
-        decodesOrRefuses(versioned);
+        assertDecodesOrRejects(versioned);
     }
 
     @Property(tries = 60)
-    void damagedWorkOfABranchIsOtherWorkOrMalformed(@ForAll("works") PreparedWork work) {
+    void corruptPreparedWorkDecodesOrIsRejectedAsMalformed(@ForAll("works") PreparedWork work) {
         byte[] bytes = EntryCodec.encodeWork(work);
 
         for (int bit = 0; bit < bytes.length * 8; bit++) {
@@ -107,60 +107,60 @@ class EntryCodecTest {
     }
 
     @Property
-    void refusesAnotherVersion(@ForAll @IntRange(max = 255) int version) {
+    void rejectsUnknownFormatVersion(@ForAll @IntRange(max = 255) int version) {
         byte[] content = contentOf(EntryCodec.emptyHead());
         if (version == content[0]) {
             return;
         }
         content[0] = (byte) version;
 
-        assertThatThrownBy(() -> EntryCodec.decode(checksummed(content)))
+        assertThatThrownBy(() -> EntryCodec.decode(withChecksum(content)))
                 .isInstanceOf(MalformedWireException.class)
                 .hasMessageContaining("format " + version);
     }
 
     @Property
-    void refusesAnEffectOfANewerBroker(@ForAll @IntRange(min = 127, max = 255) int tag) {
+    void rejectsUnknownEffectFromANewerBroker(@ForAll @IntRange(min = 127, max = 255) int tag) {
         byte[] content = contentOf(EntryCodec.openingHead(1));
         content[content.length - 2] = (byte) tag;
 
-        assertThatThrownBy(() -> EntryCodec.decode(checksummed(content)))
+        assertThatThrownBy(() -> EntryCodec.decode(withChecksum(content)))
                 .isInstanceOf(MalformedWireException.class)
                 .hasMessageContaining("effect " + tag);
     }
 
     @Test
-    void refusesSomethingMoreBehindTheEffects() {
+    void rejectsTrailingBytesAfterTheEffects() {
         byte[] content = contentOf(EntryCodec.emptyHead());
 
-        assertThatThrownBy(() -> EntryCodec.decode(checksummed(Arrays.copyOf(content, content.length + 1))))
+        assertThatThrownBy(() -> EntryCodec.decode(withChecksum(Arrays.copyOf(content, content.length + 1))))
                 .isInstanceOf(MalformedWireException.class);
     }
 
     @Test
-    void refusesACountThatCannotBeTrueBeforeMakingRoomForIt() {
+    void rejectsImpossibleCountBeforeAllocating() {
         byte[] noMessagesAndTooManyEffects = new WireWriter(16)
                 .writeByte(1)
                 .writeRaw(new byte[5], 0, 5)
                 .writeVarInt(Integer.MAX_VALUE)
                 .toByteArray();
 
-        assertThatThrownBy(() -> EntryCodec.decode(checksummed(noMessagesAndTooManyEffects)))
+        assertThatThrownBy(() -> EntryCodec.decode(withChecksum(noMessagesAndTooManyEffects)))
                 .isInstanceOf(MalformedWireException.class);
     }
 
     @Test
-    void anOpeningEntryBringsItsEpochAndNothingElse() {
+    void openingEntryContainsOnlyItsEpoch() {
         EntryHead head = EntryCodec.decode(EntryCodec.openingHead(7));
 
-        assertThat(head).isEqualTo(new EntryHead(0, 0, 0, 0, List.of(), List.of(new Opened(7))));
+        assertThat(head).isEqualTo(new EntryHead(0, 0, 0, 0, List.of(), List.of(new EpochOpened(7))));
         assertThat(EntryCodec.decode(EntryCodec.emptyHead()))
                 .isEqualTo(new EntryHead(0, 0, 0, 0, List.of(), List.of()));
     }
 
-    private static void decodesOrRefuses(byte[] content) {
+    private static void assertDecodesOrRejects(byte[] content) {
         try {
-            EntryCodec.decode(checksummed(content));
+            EntryCodec.decode(withChecksum(content));
         } catch (MalformedWireException expected) {
             assertThat(expected).hasMessageMatching("(?s).+");
         }
@@ -170,7 +170,7 @@ class EntryCodecTest {
         return Arrays.copyOf(head, head.length - CHECKSUM_BYTES);
     }
 
-    private static byte[] checksummed(byte[] content) {
+    private static byte[] withChecksum(byte[] content) {
         return new WireWriter(content.length + CHECKSUM_BYTES)
                 .writeRaw(content, 0, content.length)
                 .writeInt(EntryCodec.crc32c(content, 0, content.length))

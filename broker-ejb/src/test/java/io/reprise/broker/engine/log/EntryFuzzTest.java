@@ -25,7 +25,7 @@ class EntryFuzzTest {
 
     @Provide
     Arbitrary<List<byte[]>> samples() {
-        return Heads.heads()
+        return EntryHeadArbitraries.heads()
                 .map(EntryCodec::encode)
                 .map(head -> Arrays.copyOf(head, head.length - Integer.BYTES))
                 .list()

@@ -17,27 +17,27 @@ class LanesTest {
 
         assertThat(Lanes.priority(lane)).isEqualTo(priority);
         assertThat(Lanes.expires(lane)).isTrue();
-        assertThat(leastTimeToLiveMillis(lane)).isLessThanOrEqualTo(timeToLiveMillis);
-        assertThat(leastTimeToLiveMillis(lane))
+        assertThat(minTimeToLiveMillis(lane)).isLessThanOrEqualTo(timeToLiveMillis);
+        assertThat(minTimeToLiveMillis(lane))
                 .isGreaterThanOrEqualTo(timeToLiveMillis < 2_000 ? 0 : timeToLiveMillis / 2 - 999);
         assertThat(lane >>> 10).as("the bits kept for the lane's role").isZero();
     }
 
     /** Returns the shortest time to live in the lane. As documented, bits 4–9 hold 1 + log2 of the seconds. */
-    private static long leastTimeToLiveMillis(int lane) {
+    private static long minTimeToLiveMillis(int lane) {
         int bucket = lane >> 4 & 0x3F;
         return bucket <= 1 ? 0 : 1000L << bucket - 1;
     }
 
     @Property
-    void aPartitionLeavesTheRestOfTheLaneAsItIs(
+    void settingThePartitionKeepsTheOtherBits(
             @ForAll @IntRange(max = 9) int priority,
             @ForAll @LongRange(min = 0) long timeToLiveMillis,
             @ForAll @IntRange(max = 999) int before,
             @ForAll @IntRange(max = 999) int partition) {
         int plain = Lanes.backlog(priority, timeToLiveMillis);
 
-        int lane = Lanes.ofPartition(Lanes.ofPartition(plain, before), partition);
+        int lane = Lanes.withPartition(Lanes.withPartition(plain, before), partition);
 
         assertThat(Lanes.partition(lane)).isEqualTo(partition);
         assertThat(lane & 0x3FFF).isEqualTo(plain);
@@ -46,7 +46,7 @@ class LanesTest {
     }
 
     @Test
-    void whatNeverExpiresHasALaneOfItsOwn() {
+    void messagesWithoutExpiryHaveTheirOwnLane() {
         int lane = Lanes.backlog(4, 0);
 
         assertThat(lane).isEqualTo(4);
@@ -54,7 +54,7 @@ class LanesTest {
     }
 
     @Test
-    void numbersStayAsTheyWereStored() {
+    void storedLaneNumbersDoNotChange() {
         assertThat(Lanes.backlog(0, 1)).isEqualTo(0x10);
         assertThat(Lanes.backlog(9, 1_999)).isEqualTo(0x19);
         assertThat(Lanes.backlog(4, 2_000)).isEqualTo(0x24);

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.log.Effect.BranchDecided;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
-import io.reprise.broker.engine.log.Effect.Counted;
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
-import io.reprise.broker.engine.log.Effect.Opened;
+import io.reprise.broker.engine.log.Effect.EpochOpened;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Removal;
@@ -28,12 +28,12 @@ import org.junit.jupiter.api.Test;
  */
 class StoredFormat1Test {
     @Test
-    void readsTheHeadThatFormat1Wrote() throws IOException {
+    void decodesTheGoldenBytes() throws IOException {
         assertThat(EntryCodec.decode(golden())).usingRecursiveComparison().isEqualTo(head());
     }
 
     @Test
-    void stillWritesIt() throws IOException {
+    void encodesToTheGoldenBytes() throws IOException {
         assertThat(HexFormat.of().formatHex(EntryCodec.encode(head())))
                 .isEqualTo(HexFormat.of().formatHex(golden()));
     }
@@ -67,8 +67,8 @@ class StoredFormat1Test {
                 time - 1,
                 List.of(new Placement(2, 0, time)),
                 new BodyLocation(new UploadRef(7, 3), 100, 10_000_160, 1));
-        MessageSlot unwanted =
-                TestSlots.published(1_000_003, "a", 1, 4, true, false, time, 0, List.of(), BodyLocation.NOWHERE);
+        MessageSlot unrouted =
+                TestSlots.published(1_000_003, "a", 1, 4, true, false, time, 0, List.of(), BodyLocation.NOT_STORED);
         MessageSlot prepared = TestSlots.published(
                 0, "b", 5, 4, true, true, time, 0, List.of(new Placement(1, 4, 0)), new BodyLocation(null, 9, 5, 2));
         BranchId branch = new BranchId(-131_077, new byte[] {1, 2, (byte) 0xFF}, new byte[] {});
@@ -77,14 +77,14 @@ class StoredFormat1Test {
                 time + 1,
                 77,
                 88_000,
-                List.of(first, second, unwanted),
+                List.of(first, second, unrouted),
                 List.of(
-                        new Opened(8),
+                        new EpochOpened(8),
                         new Removed(1, 1, Removal.ACKNOWLEDGED, new long[] {5, 6, 7, 900_000}, 4_000),
                         new Removed(1, 1, Removal.EXPIRED, new long[] {8}, 1),
                         new Removed(2, 3, Removal.REPLACED, new long[] {9}, 2),
                         new Removed(2, 3, Removal.PURGED, new long[] {}, 0),
-                        new Counted(1, 1, 12, 3),
+                        new AttemptsCounted(1, 1, 12, 3),
                         new PublisherAccepted("sensor-ü", Long.MAX_VALUE),
                         new BranchPrepared(
                                 branch,

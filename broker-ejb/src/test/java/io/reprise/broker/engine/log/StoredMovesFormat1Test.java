@@ -2,7 +2,7 @@ package io.reprise.broker.engine.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.log.Effect.Counted;
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Delayed;
 import io.reprise.broker.engine.log.Effect.Horizon;
 import io.reprise.broker.engine.log.Effect.Presented;
@@ -26,18 +26,18 @@ import org.junit.jupiter.api.Test;
  */
 class StoredMovesFormat1Test {
     @Test
-    void readsTheHeadThatFormat1Wrote() throws IOException {
+    void decodesTheGoldenBytes() throws IOException {
         assertThat(EntryCodec.decode(golden())).usingRecursiveComparison().isEqualTo(head());
     }
 
     @Test
-    void stillWritesIt() throws IOException {
+    void encodesToTheGoldenBytes() throws IOException {
         assertThat(HexFormat.of().formatHex(EntryCodec.encode(head())))
                 .isEqualTo(HexFormat.of().formatHex(golden()));
     }
 
     @Test
-    void storesADoubtAsTagAndFourVarints() {
+    void storesDoubtedEffectAsTagAndFourVarints() {
         EntryHead head = new EntryHead(15, 1, 0, 0, List.of(), List.of(new Effect.Doubted(300, 1, 15, 3)));
 
         byte[] stored = EntryCodec.encode(head);
@@ -47,9 +47,9 @@ class StoredMovesFormat1Test {
     }
 
     @Test
-    void writesTheExceptionAfterTheDeath() {
+    void writesTheExceptionAfterTheDeadLetterEvent() {
         Alias alias =
-                new Alias(7, true, 2, "q", new Death(DeathReason.REDELIVERY, "q", 1, 5), new DeliveryFailure("E", "m"));
+                new Alias(7, true, 2, "q", new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5), new DeliveryFailure("E", "m"));
         byte[] head = EntryCodec.encode(new EntryHead(8, 1, 0, 0, List.of(moved(8, true, alias)), List.of()));
 
         assertThat(HexFormat.of().formatHex(head)).contains("0703020171" + "0001710105" + "0145016d");
@@ -57,7 +57,7 @@ class StoredMovesFormat1Test {
 
     @Test
     void writesEarlierSourcesAfterTheKind() {
-        Alias alias = new Alias(7, true, 2, "d", new Death(DeathReason.REDELIVERY, "q", 1, 5), null, List.of(300L, 9L));
+        Alias alias = new Alias(7, true, 2, "d", new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5), null, List.of(300L, 9L));
 
         byte[] head = EntryCodec.encode(new EntryHead(8, 1, 0, 0, List.of(moved(8, true, alias)), List.of()));
 
@@ -67,26 +67,26 @@ class StoredMovesFormat1Test {
 
     private static EntryHead head() {
         long time = 1_700_000_000_000L;
-        MessageSlot dead = moved(
+        MessageSlot deadLettered = moved(
                 2_000_001,
                 true,
-                new Alias(1_000_001, true, 300, "orders-ü", death(DeathReason.REDELIVERY, "orders-ü", 5)));
-        MessageSlot deadOfAge =
-                moved(2_000_002, false, new Alias(7, true, 2, "q", death(DeathReason.TTL, "#topic", 0)));
+                new Alias(1_000_001, true, 300, "orders-ü", deadLetterEvent(DeathReason.REDELIVERY, "orders-ü", 5)));
+        MessageSlot expired =
+                moved(2_000_002, false, new Alias(7, true, 2, "q", deadLetterEvent(DeathReason.TTL, "#topic", 0)));
         MessageSlot retried =
-                moved(2_000_003, true, new Alias(1_000_002, false, 1, "q1", death(DeathReason.OVERFLOW, "first", 256)));
+                moved(2_000_003, true, new Alias(1_000_002, false, 1, "q1", deadLetterEvent(DeathReason.OVERFLOW, "first", 256)));
         return new EntryHead(
                 2_000_003,
                 time + 5,
                 0,
                 0,
-                List.of(dead, deadOfAge, retried),
+                List.of(deadLettered, expired, retried),
                 List.of(
                         new Removed(300, 1, Removal.REDELIVERY_LIMIT, new long[] {1_000_001}, 1_234),
                         new Removed(2, 1, Removal.OVERFLOW, new long[] {7}, 1),
                         new Removed(9, 1, Removal.RETRIED, new long[] {1_500_000, 1_500_001}, 2),
-                        new Counted(1, 1, 12, 3, time + 64_000),
-                        new Counted(1, 2, 13, 255),
+                        new AttemptsCounted(1, 1, 12, 3, time + 64_000),
+                        new AttemptsCounted(1, 2, 13, 255),
                         new Presented(1, 1, 14, 1),
                         new Presented(300, 1, 1_999_999, 0),
                         new Horizon(300, 9, 2_001_003),
@@ -109,15 +109,15 @@ class StoredMovesFormat1Test {
                 time + 60_000,
                 SubjectPosition.NONE,
                 List.of(new Placement(9, Lanes.backlog(9, 0), 0)),
-                BodyLocation.NOWHERE,
+                BodyLocation.NOT_STORED,
                 dmqEligible,
                 alias.dead() ? 0 : time + 1_000,
                 false,
                 alias);
     }
 
-    private static Death death(DeathReason reason, String where, int deliveries) {
-        return new Death(reason, where, 1_700_000_000_000L, deliveries);
+    private static DeadLetterEvent deadLetterEvent(DeathReason reason, String source, int deliveries) {
+        return new DeadLetterEvent(reason, source, 1_700_000_000_000L, deliveries);
     }
 
     private static byte[] golden() throws IOException {

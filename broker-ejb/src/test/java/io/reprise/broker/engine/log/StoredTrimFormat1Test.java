@@ -20,7 +20,7 @@ class StoredTrimFormat1Test {
             1_000_001, 1_700_000_000_000L, 1_337, 113_856, List.of(), List.of(new Trimmed(900_000, 1_000, 70_000)));
 
     @Test
-    void readsTheTrimThatFormat1Wrote() {
+    void decodesAndEncodesTheGoldenBytes() {
         byte[] content = HexFormat.of().parseHex(GOLDEN);
         int checksum = EntryCodec.crc32c(content, 0, content.length);
         byte[] stored = HexFormat.of().parseHex(GOLDEN + HexFormat.of().toHexDigits(checksum));

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 
 class EndpointIdsTest {
     @Test
-    void ofSortsAndDropsRepetitions() {
+    void factorySortsAndRemovesDuplicates() {
         assertThat(EndpointIds.of(3, 1, 3, 2, 1).toArray()).containsExactly(1, 2, 3);
         assertThat(EndpointIds.of()).isSameAs(EndpointIds.none());
     }
 
     @Test
-    void changeThatChangesNothingGivesTheSameSet() {
+    void noOpChangeReturnsTheSameInstance() {
         EndpointIds ids = EndpointIds.of(1, 2);
 
         assertThat(ids.with(2)).isSameAs(ids);
@@ -37,7 +37,7 @@ class EndpointIdsTest {
             ids = apply(ids, model, change);
         }
 
-        assertSame(ids, model);
+        assertMatchesModel(ids, model);
     }
 
     /** Uses enough ids for the internal arrays to be split, emptied and merged again. */
@@ -50,8 +50,8 @@ class EndpointIdsTest {
         for (int i = 0; i < 6000; i++) {
             ids = apply(ids, model, random.nextInt(1, 4000));
         }
-        assertThat(model).hasSizeGreaterThan(ManyIds.CHUNK_MAX);
-        assertSame(ids, model);
+        assertThat(model).hasSizeGreaterThan(ChunkedIds.CHUNK_MAX);
+        assertMatchesModel(ids, model);
 
         List<Long> order = new ArrayList<>(model);
         java.util.Collections.shuffle(order, random);
@@ -74,15 +74,15 @@ class EndpointIdsTest {
         return ids.with(change);
     }
 
-    private static void assertSame(EndpointIds ids, TreeSet<Long> model) {
-        List<Long> each = new ArrayList<>();
-        ids.forEach(each::add);
-        assertThat(each).containsExactlyElementsOf(model);
+    private static void assertMatchesModel(EndpointIds ids, TreeSet<Long> model) {
+        List<Long> iterated = new ArrayList<>();
+        ids.forEach(iterated::add);
+        assertThat(iterated).containsExactlyElementsOf(model);
         assertThat(ids.toArray())
                 .containsExactly(model.stream().mapToLong(id -> id).toArray());
         assertThat(ids.size()).isEqualTo(model.size());
         for (int i = 0; i < ids.size(); i += 97) {
-            assertThat(ids.get(i)).isEqualTo(each.get(i));
+            assertThat(ids.get(i)).isEqualTo(iterated.get(i));
         }
         assertThat(ids).isEqualTo(EndpointIds.of(ids.toArray()));
         assertThat(ids).hasSameHashCodeAs(EndpointIds.of(ids.toArray()));

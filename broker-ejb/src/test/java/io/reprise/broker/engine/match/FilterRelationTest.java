@@ -19,7 +19,7 @@ class FilterRelationTest {
     private static final List<String> FILTER_LEVELS =
             List.of("", "a", "ab", "a*", "ab*", "*", ">", "$a", "$a*", "$*", "#P2P", "#*", "b");
 
-    private static List<String> upToThree(List<String> levels) {
+    private static List<String> pathsOfUpToThreeLevels(List<String> levels) {
         List<String> texts = new ArrayList<>(levels);
         for (String first : levels) {
             for (String second : levels) {
@@ -33,25 +33,25 @@ class FilterRelationTest {
     }
 
     @Test
-    void saysOfTwoFiltersWhatTheTopicsSay() {
+    void relationsAgreeWithTheSetsOfMatchedTopics() {
         List<TopicName> topics =
-                upToThree(TOPIC_LEVELS).stream().map(TopicName::of).toList();
-        List<TopicFilter> filters = upToThree(FILTER_LEVELS).stream()
+                pathsOfUpToThreeLevels(TOPIC_LEVELS).stream().map(TopicName::of).toList();
+        List<TopicFilter> filters = pathsOfUpToThreeLevels(FILTER_LEVELS).stream()
                 .map(TopicFilter::ofDirectSubscriber)
                 .filter(filter -> filter.text().chars().filter(c -> c == '/').count() < 2
                         || filter.text().hashCode() % 7 == 0)
                 .toList();
         List<BitSet> selected =
-                filters.stream().map(filter -> selection(filter, topics)).toList();
+                filters.stream().map(filter -> matchedTopics(filter, topics)).toList();
 
-        for (int one = 0; one < filters.size(); one++) {
+        for (int first = 0; first < filters.size(); first++) {
             for (int other = 0; other < filters.size(); other++) {
-                check(filters.get(one), selected.get(one), filters.get(other), selected.get(other));
+                check(filters.get(first), selected.get(first), filters.get(other), selected.get(other));
             }
         }
     }
 
-    private static BitSet selection(TopicFilter filter, List<TopicName> topics) {
+    private static BitSet matchedTopics(TopicFilter filter, List<TopicName> topics) {
         BitSet bits = new BitSet();
         for (int i = 0; i < topics.size(); i++) {
             bits.set(i, filter.matches(topics.get(i)));
@@ -63,23 +63,23 @@ class FilterRelationTest {
      * Checks that {@code covers} has no false positives, and that the overlap test has no false negatives and is
      * symmetric.
      */
-    private static void check(TopicFilter one, BitSet ofOne, TopicFilter other, BitSet ofOther) {
-        BitSet left = (BitSet) ofOther.clone();
-        left.andNot(ofOne);
-        if (FilterRelation.covers(one, other)) {
-            assertThat(left.isEmpty()).as("%s covers %s", one, other).isTrue();
+    private static void check(TopicFilter first, BitSet firstMatches, TopicFilter other, BitSet otherMatches) {
+        BitSet uncovered = (BitSet) otherMatches.clone();
+        uncovered.andNot(firstMatches);
+        if (FilterRelation.covers(first, other)) {
+            assertThat(uncovered.isEmpty()).as("%s covers %s", first, other).isTrue();
         }
-        boolean meet = ofOne.intersects(ofOther);
-        if (meet) {
-            assertThat(FilterRelation.meet(one, other))
-                    .as("%s meets %s", one, other)
+        boolean intersect = firstMatches.intersects(otherMatches);
+        if (intersect) {
+            assertThat(FilterRelation.overlap(first, other))
+                    .as("%s meets %s", first, other)
                     .isTrue();
         }
-        assertThat(FilterRelation.meet(one, other)).isEqualTo(FilterRelation.meet(other, one));
+        assertThat(FilterRelation.overlap(first, other)).isEqualTo(FilterRelation.overlap(other, first));
     }
 
     @Test
-    void isNotStricterThanItMustBe() {
+    void typicalFilterPairsHaveExactRelations() {
         assertThat(covers("orders/>", "orders/eu/*")).isTrue();
         assertThat(covers("orders/*/new", "orders/e*/new")).isTrue();
         assertThat(covers("orders/e*", "orders/eu")).isTrue();
@@ -90,19 +90,19 @@ class FilterRelationTest {
         assertThat(covers(">", "#P2P/QUE/q")).isFalse();
         assertThat(covers("#P2P/>", "#P2P/QUE/q")).isTrue();
         assertThat(covers(">", "$state/x")).isFalse();
-        assertThat(meet("a/*/c", "a/b/>")).isTrue();
-        assertThat(meet("a/b*", "a/c*")).isFalse();
-        assertThat(meet("a/b*", "a/bc*")).isTrue();
-        assertThat(meet("a", "a/>")).isFalse();
-        assertThat(meet("*", "$a")).isFalse();
-        assertThat(meet(">", "#P2P/QUE/q")).isFalse();
+        assertThat(overlaps("a/*/c", "a/b/>")).isTrue();
+        assertThat(overlaps("a/b*", "a/c*")).isFalse();
+        assertThat(overlaps("a/b*", "a/bc*")).isTrue();
+        assertThat(overlaps("a", "a/>")).isFalse();
+        assertThat(overlaps("*", "$a")).isFalse();
+        assertThat(overlaps(">", "#P2P/QUE/q")).isFalse();
     }
 
     private static boolean covers(String whole, String part) {
         return FilterRelation.covers(TopicFilter.ofDirectSubscriber(whole), TopicFilter.ofDirectSubscriber(part));
     }
 
-    private static boolean meet(String one, String other) {
-        return FilterRelation.meet(TopicFilter.ofDirectSubscriber(one), TopicFilter.ofDirectSubscriber(other));
+    private static boolean overlaps(String first, String other) {
+        return FilterRelation.overlap(TopicFilter.ofDirectSubscriber(first), TopicFilter.ofDirectSubscriber(other));
     }
 }

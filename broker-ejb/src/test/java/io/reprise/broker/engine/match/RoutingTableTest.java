@@ -14,7 +14,7 @@ class RoutingTableTest {
     private final RoutingTable table = new RoutingTable();
 
     @Test
-    void queueGetsWhatIsSentToItByName() {
+    void queueMatchesItsQueueTopic() {
         table.addQueue(1, "orders/new", filters());
 
         assertThat(matched("#P2P/QUE/orders/new")).containsExactly(1);
@@ -24,7 +24,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void queueGetsWhatIsSentToItByNameWhateverItsExceptionsSay() {
+    void queueMatchesItsQueueTopicDespiteSubscriptionExceptions() {
         table.addQueue(1, "q", filters("!#P2P/>", "!#P2P/QUE/q", "!a"));
 
         assertThat(matched("#P2P/QUE/q")).containsExactly(1);
@@ -32,7 +32,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void topicOfAMissingQueueIsToldApartFromATopicThatNobodyWants() {
+    void missingQueueIsDistinguishedFromAnUnsubscribedTopic() {
         table.addQueue(1, "q", filters());
 
         assertThat(table.addressesMissingQueue(TopicName.queueTopic("other"))).isTrue();
@@ -41,7 +41,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void otherEndpointsAttractAQueuesTopicOnlyByNamingIt() {
+    void otherEndpointsMatchAQueueTopicOnlyWithAnExplicitPrefix() {
         table.addQueue(5, "q", filters());
         table.addQueue(2, "all", filters(">", "*/>", "#*/>"));
         table.addQueue(9, "tap", filters("#P2P/QUE/*"));
@@ -58,7 +58,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void topicEndpointHasNoNameToSendTo() {
+    void topicEndpointCannotBeAddressedByName() {
         table.addTopicEndpoint(3, filters("a/b"));
 
         assertThat(matched("a/b")).containsExactly(3);
@@ -66,7 +66,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void changeIsSeenByTheNextMatchOfATopicAskedBefore() {
+    void subscriptionChangeInvalidatesCachedMatches() {
         table.addQueue(1, "q", filters());
         assertThat(matched("a")).isEmpty();
 
@@ -81,7 +81,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void repeatedMatchOfATopicGivesTheSameAnswerWithoutLookingAgain() {
+    void repeatedMatchIsServedFromTheCache() {
         table.addQueue(1, "q", filters("a", "*"));
         table.addQueue(2, "r", filters("a"));
 
@@ -91,7 +91,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void removedEndpointLeavesNothingAndItsNameIsFree() {
+    void removingAnEndpointDropsItsSubscriptionsAndFreesItsName() {
         table.addQueue(1, "q", filters("a", "!a/b", ">"));
         table.addQueue(2, "r", filters("a"));
 
@@ -105,7 +105,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void changesOfUnknownEndpointsAndRepeatedOnesAreIgnored() {
+    void ignoresRepeatedChangesAndUnknownEndpoints() {
         table.addQueue(1, "q", filters("a"));
 
         table.addQueue(1, "other", filters("b"));
@@ -121,14 +121,14 @@ class RoutingTableTest {
     }
 
     @Test
-    void listsSubscriptionsInTheOrderOfTheirText() {
+    void listsSubscriptionsSortedByText() {
         table.addQueue(1, "q", filters("b", "!z", "a/>"));
 
         assertThat(table.subscriptions(1)).extracting(TopicFilter::text).containsExactly("!z", "a/>", "b");
     }
 
     @Test
-    void refusesMoreSubscriptionsThanTheVpnMayHold() {
+    void rejectsSubscriptionsBeyondTheVpnLimit() {
         RoutingTable small = new RoutingTable(3);
         small.addQueue(1, "q", filters("a", "b"));
 

@@ -33,7 +33,7 @@ class RoutingUnderChangeTest {
     }
 
     @Test
-    void exceptionMadeBeforeItsInclusionAndRemovedAfterItIsNeverMissed() throws Exception {
+    void exceptionAddedBeforeAndRemovedAfterItsFilterIsNeverMissed() throws Exception {
         table.addQueue(1, "guarded", List.of());
         table.addQueue(2, "steady", List.of(TopicFilter.of("site/>"), TopicFilter.of("site/*/temperature")));
         List<Future<?>> readers = startReaders(() -> {
@@ -56,7 +56,7 @@ class RoutingUnderChangeTest {
      * orders are covered.
      */
     @Test
-    void endpointComesAndGoesWithAllItsSubscriptions() throws Exception {
+    void endpointIsAddedAndRemovedAtomicallyWithItsSubscriptions() throws Exception {
         TopicName early = TopicName.of(" site/7");
         List<TopicFilter> inclusionFirst = List.of(TopicFilter.of(" site/*"), TopicFilter.of("! site/7"));
         List<TopicFilter> exceptionFirst = List.of(TopicFilter.of("site/7/*"), TopicFilter.of("!site/*/temperature"));
@@ -79,7 +79,7 @@ class RoutingUnderChangeTest {
      * match, with every kind of filter.
      */
     @Test
-    void subscriptionHandedRoundIsSeenAtOneEndpointOrAtTwoNeighbours() throws Exception {
+    void rotatingSubscriptionMatchesOneEndpointOrTwoNeighbours() throws Exception {
         List<TopicFilter> filters = Stream.of(
                         "site/7/temperature", "*/7/>", "site/7*/temp*", ">", "site/*/*", "si*/7/t*")
                 .map(TopicFilter::of)

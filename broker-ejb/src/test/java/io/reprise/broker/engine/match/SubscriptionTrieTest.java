@@ -25,7 +25,7 @@ class SubscriptionTrieTest {
     record Change(boolean added, long endpointId, String filter) {}
 
     @Property(tries = 2000)
-    void matchesWhatTheNaiveMatcherMatches(
+    void agreesWithTheNaiveMatcher(
             @ForAll("changes") List<Change> changes, @ForAll("topics") List<String> topics) {
         Map<Long, TreeSet<TopicFilter>> model = new TreeMap<>();
         SubscriptionTrie trie = SubscriptionTrie.EMPTY;
@@ -39,7 +39,7 @@ class SubscriptionTrieTest {
         for (String topic : topics) {
             assertThat(trie.match(TopicName.of(topic)).toArray())
                     .as("%s on %s", topic, model)
-                    .containsExactly(naive(model, TopicName.of(topic)));
+                    .containsExactly(naiveMatch(model, TopicName.of(topic)));
         }
     }
 
@@ -57,27 +57,27 @@ class SubscriptionTrieTest {
         }
 
         assertThat(trie.size()).isZero();
-        assertThat(trie.holdsNothing()).isTrue();
+        assertThat(trie.hasNoNodes()).isTrue();
     }
 
     @Property(tries = 300)
-    void olderTriesStayAsTheyWere(@ForAll("changes") List<Change> changes, @ForAll("topics") List<String> topics) {
+    void olderVersionsAreUnchanged(@ForAll("changes") List<Change> changes, @ForAll("topics") List<String> topics) {
         List<SubscriptionTrie> tries = new ArrayList<>();
-        List<List<long[]>> answers = new ArrayList<>();
+        List<List<long[]>> results = new ArrayList<>();
         SubscriptionTrie trie = SubscriptionTrie.EMPTY;
         for (Change change : changes) {
             trie = apply(trie, new TreeMap<>(), change);
             tries.add(trie);
-            answers.add(answers(trie, topics));
+            results.add(matchAll(trie, topics));
         }
 
         for (int i = 0; i < tries.size(); i++) {
-            assertThat(answers(tries.get(i), topics)).usingRecursiveComparison().isEqualTo(answers.get(i));
+            assertThat(matchAll(tries.get(i), topics)).usingRecursiveComparison().isEqualTo(results.get(i));
         }
     }
 
     @Test
-    void addingTwiceAndRemovingWhatIsNotThereChangesNothing() {
+    void duplicateAddAndRemovalOfAnAbsentFilterChangeNothing() {
         SubscriptionTrie trie = SubscriptionTrie.EMPTY.with(1, TopicFilter.of("a/*"));
 
         assertThat(trie.with(1, TopicFilter.of("a/*"))).isSameAs(trie);
@@ -98,7 +98,7 @@ class SubscriptionTrieTest {
     }
 
     @Test
-    void exceptionOfOneEndpointDoesNotConcernAnother() {
+    void exceptionOfOneEndpointDoesNotAffectAnother() {
         SubscriptionTrie trie = SubscriptionTrie.EMPTY
                 .with(1, TopicFilter.of("!a/b"))
                 .with(1, TopicFilter.of("a/>"))
@@ -172,14 +172,14 @@ class SubscriptionTrieTest {
         return trie.without(change.endpointId, filter);
     }
 
-    private static long[] naive(Map<Long, TreeSet<TopicFilter>> model, TopicName topic) {
+    private static long[] naiveMatch(Map<Long, TreeSet<TopicFilter>> model, TopicName topic) {
         return model.entrySet().stream()
-                .filter(entry -> FilterSet.of(entry.getValue()).attracts(topic))
+                .filter(entry -> FilterSet.of(entry.getValue()).matches(topic))
                 .mapToLong(Map.Entry::getKey)
                 .toArray();
     }
 
-    private static List<long[]> answers(SubscriptionTrie trie, List<String> topics) {
+    private static List<long[]> matchAll(SubscriptionTrie trie, List<String> topics) {
         return topics.stream()
                 .map(topic -> trie.match(TopicName.of(topic)).toArray())
                 .toList();

@@ -51,7 +51,7 @@ class TextMapTest {
     }
 
     @Test
-    void olderVersionsStayAsTheyWere() {
+    void olderVersionsAreUnchanged() {
         TextMap<Value> one = TextMap.<Value>empty().with(new Value("a", 1));
         TextMap<Value> two = one.with(new Value("b", 2)).with(new Value("a", 3));
 
@@ -71,7 +71,7 @@ class TextMapTest {
     }
 
     @Property(tries = 50)
-    void behavesLikeAHashMapAlsoWhereHashesAreEqual(@ForAll long seed) {
+    void behavesLikeAHashMapWithCollidingKeys(@ForAll long seed) {
         Random random = new Random(seed);
         List<String> keys = collidingKeys();
         keys.addAll(keys.stream().map(key -> key + "x").toList());
@@ -88,8 +88,8 @@ class TextMapTest {
                 model.put(key, i);
                 map = map.with(new Value(key, i));
             }
-            for (String each : keys) {
-                assertThat(numberOf(map, each)).isEqualTo(model.get(each));
+            for (String candidate : keys) {
+                assertThat(numberOf(map, candidate)).isEqualTo(model.get(candidate));
             }
         }
     }
@@ -99,7 +99,7 @@ class TextMapTest {
      * blocks.
      */
     private static List<String> collidingKeys() {
-        List<String> blocks = blocksOfOneHash();
+        List<String> blocks = collidingBlocks();
         List<String> keys = new ArrayList<>();
         for (int choice = 0; choice < 8; choice++) {
             keys.add(blocks.get(choice & 1) + blocks.get(choice >> 1 & 1) + blocks.get(choice >> 2 & 1));
@@ -114,7 +114,7 @@ class TextMapTest {
      * Finds two colliding blocks. By Dirichlet's theorem, k times the multiplier is within 65,535 of a multiple of 2^32
      * for some k below 65,536.
      */
-    private static List<String> blocksOfOneHash() {
+    private static List<String> collidingBlocks() {
         int multiplier = LevelHash.of("\u0001\0", 0, 2);
         for (int times = 1; times <= 0xFFFF; times++) {
             int rest = times * multiplier;

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitListener;
-import io.reprise.broker.engine.state.StorageFigures;
+import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -14,7 +14,7 @@ import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
-import io.reprise.broker.model.spi.management.PushFigures;
+import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.io.ByteArrayOutputStream;
@@ -27,33 +27,33 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that docs/metrics.md lists exactly the metrics that a scrape returns. */
 class MetricsDocumentTest {
-    private static final VpnStatistics NOTHING = new VpnStatistics(
+    private static final VpnStatistics EMPTY_STATISTICS = new VpnStatistics(
             "ACTIVE", 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
             0);
 
-    private static String scraped() throws IOException {
+    private static String scrape() throws IOException {
         EngineMetrics metrics = new EngineMetrics();
-        metrics.clockRefused(each -> each.accept("default", true));
-        metrics.waitingOperations(each -> each.accept("default", 3));
-        metrics.alarmsAndEvents(() -> List.of("default"), new Alarms(), new Events());
-        metrics.readFrom(each -> each.accept("default", NOTHING));
-        metrics.replayLogsFrom(each -> each.accept(
+        metrics.registerClockRefused(sink -> sink.accept("default", true));
+        metrics.registerWaitingOperations(sink -> sink.accept("default", 3));
+        metrics.registerAlarmsAndEvents(() -> List.of("default"), new Alarms(), new Events());
+        metrics.registerVpnStatistics(sink -> sink.accept("default", EMPTY_STATISTICS));
+        metrics.registerReplayLogs(sink -> sink.accept(
                 "default",
-                new ReplayLogFigures(new ReplayLogStatus(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0), 1_000_000)));
-        metrics.rejectionsFrom(each -> each.accept("default", Map.of(ErrorCode.BACK_PRESSURE, 2L)));
-        metrics.endpointsFrom(each -> each.accept(
+                new ReplayLogMetrics(new ReplayLogStatus(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0), 1_000_000)));
+        metrics.registerRejections(sink -> sink.accept("default", Map.of(ErrorCode.BACK_PRESSURE, 2L)));
+        metrics.registerEndpoints(sink -> sink.accept(
                 "default",
                 new EndpointSeries(List.of(new EndpointSeries.Sample(EndpointKind.QUEUE, "q", 0, 0, 0, 0, 0)), 0)));
-        metrics.storageFrom(each -> each.accept("default", new StorageFigures(0, 0, 0)));
-        metrics.memoryFrom(new MemoryBudget(0, task -> {}), new ThreadFailures());
-        metrics.databaseHistory(() -> 7);
-        metrics.clusterFrom(List::of);
-        metrics.listenersFrom(new WireRegistry());
-        metrics.pushesFrom(each -> each.accept("default", List.of(new PushFigures().now())));
-        metrics.liveFrom(each -> each.accept("default", LiveStatistics.NONE));
+        metrics.registerStorage(sink -> sink.accept("default", new StorageUsage(0, 0, 0)));
+        metrics.registerMemory(new MemoryBudget(0, task -> {}), new ThreadFailures());
+        metrics.registerDatabaseHistory(() -> 7);
+        metrics.registerCluster(List::of);
+        metrics.registerListeners(new WireRegistry());
+        metrics.registerPushes(sink -> sink.accept("default", List.of(new PushCounters().snapshot())));
+        metrics.registerLive(sink -> sink.accept("default", LiveStatistics.NONE));
         CommitListener listener = metrics.commitListener("default");
         listener.committed(1_000_000, 1, 1, 1_000);
-        listener.answered(1_500_000);
+        listener.publishConfirmed(1_500_000);
         listener.delivered(3);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         metrics.write(out);
@@ -61,15 +61,15 @@ class MetricsDocumentTest {
     }
 
     @Test
-    void anAlarmThatHoldsIsOne() throws IOException {
-        assertThat(scraped()).contains("reprise_clock_refused{vpn=\"default\"} 1.0");
+    void activeAlarmIsExportedAsOne() throws IOException {
+        assertThat(scrape()).contains("reprise_clock_refused{vpn=\"default\"} 1.0");
     }
 
     @Test
-    void thePageIsWhatIsScraped() throws IOException {
+    void documentIsCurrent() throws IOException {
         Map<String, String> helps = new TreeMap<>();
         Map<String, String> types = new TreeMap<>();
-        scraped().lines().filter(line -> line.startsWith("# ")).forEach(line -> {
+        scrape().lines().filter(line -> line.startsWith("# ")).forEach(line -> {
             String[] words = line.split(" ", 4);
             (words[1].equals("HELP") ? helps : types).put(words[2], words[3]);
         });
@@ -79,7 +79,7 @@ class MetricsDocumentTest {
                 .forEach(help -> table.row(
                         "`" + help.getKey() + "`", String.valueOf(types.get(help.getKey())), help.getValue()));
 
-        CheckedInDocument.named("metrics.md").mustBe("""
+        CheckedInDocument.named("metrics.md").assertContentEquals("""
                         # Metrics of the engine
 
                         Generated from the engine's registry; do not edit. `/reprise/metrics` serves these in Prometheus

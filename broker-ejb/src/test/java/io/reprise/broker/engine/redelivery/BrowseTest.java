@@ -36,7 +36,7 @@ class BrowseTest {
         return broker.vpn.browse(EndpointKind.QUEUE, "q", selector);
     }
 
-    private static List<String> rest(Browse browse) {
+    private static List<String> readRemaining(Browse browse) {
         List<String> texts = new ArrayList<>();
         for (StoredMessage next = browse.next(); next != null; next = browse.next()) {
             texts.add(new String(next.message().body(), StandardCharsets.UTF_8) + "#" + next.deliveryCount());
@@ -54,7 +54,7 @@ class BrowseTest {
     }
 
     @Test
-    void showsWhatIsInFlightTooAndTakesNothing() {
+    void includesMessagesInFlightAndConsumesNothing() {
         broker.createQueue("q", "q");
         broker.publish("q", "a");
         broker.publish("q", "b");
@@ -63,16 +63,16 @@ class BrowseTest {
         broker.awaitCommitter();
         next(session);
 
-        assertThat(rest(browse(""))).containsExactly("a#2", "b#1");
+        assertThat(readRemaining(browse(""))).containsExactly("a#2", "b#1");
 
-        assertThat(broker.figures("q").inFlightMsgCount()).isEqualTo(1);
-        assertThat(broker.figures("q").bindCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").bindCount()).isEqualTo(1);
         assertThat(broker.spooled("q")).isEqualTo(2);
         assertThat(TestVpn.nextText(session)).isEqualTo("b");
     }
 
     @Test
-    void goesByPriorityOverAllLanesAndInOrderWithinOne() {
+    void returnsMessagesInDeliveryOrderAcrossPriorityLanes() {
         broker.createQueue(
                 "q",
                 queue().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true)
@@ -81,7 +81,7 @@ class BrowseTest {
         for (int i = 0; i < 40; i++) {
             publish(i * 7 % 10, "m" + i);
         }
-        List<String> browsed = rest(browse(""));
+        List<String> browsed = readRemaining(browse(""));
 
         assertThat(browsed).hasSize(40);
         assertThat(browsed)
@@ -91,7 +91,7 @@ class BrowseTest {
     }
 
     @Test
-    void goesThroughManyPagesAndGoesOnWithWhatComes() {
+    void readsManyPagesAndContinuesWithNewMessages() {
         broker.createQueue("q", "q");
         List<String> expected = new ArrayList<>();
         WorkUnit unit = new WorkUnit();
@@ -102,14 +102,14 @@ class BrowseTest {
         broker.vpn.commit(unit).orThrow();
         Browse browse = browse("");
 
-        assertThat(rest(browse)).isEqualTo(expected);
+        assertThat(readRemaining(browse)).isEqualTo(expected);
         assertThat(browse.next()).isNull();
         broker.publish("q", "late");
-        assertThat(rest(browse)).containsExactly("late#1");
+        assertThat(readRemaining(browse)).containsExactly("late#1");
     }
 
     @Test
-    void showsWhatASelectorWants() {
+    void returnsOnlyMessagesThatMatchTheSelector() {
         broker.createQueue("q", "q");
         for (int i = 0; i < 10; i++) {
             broker.publish(Message.to(TopicName.of("q"))
@@ -119,7 +119,7 @@ class BrowseTest {
                     .orThrow();
         }
 
-        assertThat(rest(browse("n BETWEEN 3 AND 5"))).containsExactly("m3#1", "m4#1", "m5#1");
+        assertThat(readRemaining(browse("n BETWEEN 3 AND 5"))).containsExactly("m3#1", "m4#1", "m5#1");
         assertThatThrownBy(() -> browse("n ="))
                 .isInstanceOfSatisfying(
                         BrokerException.class,
@@ -127,7 +127,7 @@ class BrowseTest {
     }
 
     @Test
-    void ofWhatIsNotThereIsRefusedAndOfWhatIsDeletedEnds() {
+    void deletingTheEndpointEndsOpenBrowsesAndRejectsNewOnes() {
         broker.createQueue("q", "q");
         broker.publish("q", "a");
         Browse browse = browse("");
@@ -142,7 +142,7 @@ class BrowseTest {
     }
 
     @Test
-    void goesOnWhereTheDatabaseWasAway() {
+    void resumesAtTheSamePositionAfterAFailedRead() {
         broker.createQueue("q", "q");
         broker.publish("q", "a");
         broker = broker.restarted();
@@ -154,6 +154,6 @@ class BrowseTest {
                         BrokerException.class,
                         refused -> assertThat(refused.code()).isEqualTo(ErrorCode.DATABASE_UNAVAILABLE));
 
-        assertThat(rest(browse)).containsExactly("a#1");
+        assertThat(readRemaining(browse)).containsExactly("a#1");
     }
 }

@@ -5,7 +5,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.log.Alias;
-import io.reprise.broker.engine.log.Death;
+import io.reprise.broker.engine.log.DeadLetterEvent;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -70,11 +70,11 @@ class DeadLetterChainTest {
     }
 
     @Test
-    void onTheWayBackItIgnoresItsSendersTimeToLiveAndCanBeParkedAgain() {
+    void retriedMessageIgnoresItsOriginalTtlAndCanBeDeadLetteredAgain() {
         park(2);
         retry(2);
         broker.clock.advance(Duration.ofSeconds(10));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(messages(1).deadLetter("")).isEqualTo(1);
         retry(2);
@@ -104,7 +104,7 @@ class DeadLetterChainTest {
     }
 
     @Test
-    void aRecreatedSourceIsNotTheSource() {
+    void recreatedQueueIsNotTreatedAsTheOriginalSource() {
         park(2);
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q0", -1);
         broker.createQueue("q0");
@@ -122,12 +122,12 @@ class DeadLetterChainTest {
         long msgId = broker.publish("t", "m").orThrow().firstMsgId();
         MessageSlot slot = Objects.requireNonNull(broker.core().reader().slot(msgId));
         Placement at = new Placement(broker.endpointId(retriedOnce ? "q1" : "q2"), Lanes.backlog(4, 0), 0);
-        Death first = new Death(DeathReason.REDELIVERY, "q0", 1, 1);
+        DeadLetterEvent first = new DeadLetterEvent(DeathReason.REDELIVERY, "q0", 1, 1);
         Alias alias = new Alias(msgId, !retriedOnce, broker.endpointId("q1"), "q1", first);
         var source = Objects.requireNonNull(broker.core().dispatch().endpoint(broker.endpointId("q0")));
         broker.core()
                 .write(draft -> {
-                    draft.place(slot.moved(at, 0, alias));
+                    draft.place(slot.movedTo(at, 0, alias));
                     draft.remove(source.ref(msgId, slot.sizeBytes()), Removal.REDELIVERY_LIMIT);
                 })
                 .await()

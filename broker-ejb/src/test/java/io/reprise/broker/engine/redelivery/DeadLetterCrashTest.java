@@ -51,7 +51,7 @@ class DeadLetterCrashTest {
 
     @BeforeEach
     void createQueueWithTwoMessages() throws IOException {
-        try (TestBroker broker = TestBroker.on(server.url(schema), server.user(), server.password())) {
+        try (TestBroker broker = TestBroker.onDatabase(server.url(schema), server.user(), server.password())) {
             EndpointSettings once =
                     EndpointSettings.clientCreated(EndpointKind.QUEUE).with(EndpointAttributes.MAX_REDELIVERY, 1L);
             broker.createQueue(QUEUE, once, "q");
@@ -70,8 +70,8 @@ class DeadLetterCrashTest {
     @EnumSource(
             value = Fault.class,
             names = {"CUT_BEFORE", "CUT_AFTER", "CUT_WHILE", "CUT_DELIVER_LATE"})
-    void itIsMovedOnceWhenTheConnectionIsCutMeanwhile(Fault cut) {
-        try (TestBroker broker = TestBroker.on(server.url(schema, proxy.port()), server.user(), server.password())) {
+    void messageIsMovedOnceIfTheConnectionIsCutDuringTheMove(Fault cut) {
+        try (TestBroker broker = TestBroker.onDatabase(server.url(schema, proxy.port()), server.user(), server.password())) {
             DeliverySession session = broker.consume(QUEUE);
             Delivery first = next(session);
             proxy.arm(cut);
@@ -81,21 +81,21 @@ class DeadLetterCrashTest {
             Awaitility.await()
                     .atMost(SOON)
                     .until(() -> texts(broker, DEAD_MESSAGES).size() == 1);
-            assertThat(proxy.marked()).as("the move was met, and repeated").isEqualTo(2);
+            assertThat(proxy.markedCount()).as("the move was met, and repeated").isEqualTo(2);
             proxy.deliverLate();
-            requireMoved(broker);
+            assertMoved(broker);
         }
-        requireMovedAfterRecovery();
+        assertMovedAfterRecovery();
     }
 
     @Test
     @Tag("system")
-    void killedJustBeforeItsCommitTheBrokerHasNotMovedItAndItGoesAtItsNextTurn() throws Exception {
+    void killBeforeTheCommitLeavesTheMessageToBeMovedAtItsNextDelivery() throws Exception {
         killWhileMoving(Fault.HOLD_REQUEST);
 
         try (TestBroker broker = open()) {
             // The killed broker's insert arrives only now, when its commit number is already taken.
-            proxy.letGo();
+            proxy.resume();
             assertThat(texts(broker, QUEUE)).containsExactly("m", "next");
             assertThat(texts(broker, DEAD_MESSAGES)).isEmpty();
 
@@ -109,41 +109,41 @@ class DeadLetterCrashTest {
                         .until(() -> texts(broker, DEAD_MESSAGES).size() == 1);
             }
             session.giveBack(first);
-            requireMoved(broker);
+            assertMoved(broker);
         }
-        requireMovedAfterRecovery();
+        assertMovedAfterRecovery();
     }
 
     @Test
     @Tag("system")
-    void killedJustAfterItsCommitTheBrokerHasMovedIt() throws Exception {
+    void killAfterTheCommitLeavesTheMessageOnTheDeadMessageQueue() throws Exception {
         killWhileMoving(Fault.HOLD_ANSWER);
 
-        requireMovedAfterRecovery();
+        assertMovedAfterRecovery();
     }
 
     private void killWhileMoving(Fault moment) throws Exception {
-        try (MovingProcess process =
-                MovingProcess.start(server.url(schema, proxy.port()), server.user(), server.password(), QUEUE)) {
+        try (DeadLetteringProcess process =
+                DeadLetteringProcess.start(server.url(schema, proxy.port()), server.user(), server.password(), QUEUE)) {
             proxy.arm(moment);
             process.fail();
             proxy.awaitHeld();
         }
     }
 
-    private void requireMovedAfterRecovery() {
+    private void assertMovedAfterRecovery() {
         try (TestBroker broker = open()) {
-            requireMoved(broker);
+            assertMoved(broker);
         }
     }
 
-    private static void requireMoved(TestBroker broker) {
+    private static void assertMoved(TestBroker broker) {
         assertThat(texts(broker, QUEUE)).containsExactly("next");
         assertThat(texts(broker, DEAD_MESSAGES)).containsExactly("m");
     }
 
     private TestBroker open() {
-        return TestBroker.on(server.url(schema), server.user(), server.password());
+        return TestBroker.onDatabase(server.url(schema), server.user(), server.password());
     }
 
     private static Delivery next(DeliverySession session) {

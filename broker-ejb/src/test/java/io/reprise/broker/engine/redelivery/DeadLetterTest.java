@@ -72,7 +72,7 @@ class DeadLetterTest {
         "maxRedeliveryCount, 2, 3",
         "maxRedeliveryCount, 254, 255"
     })
-    void aMessageIsDeliveredAsOftenAsItsLimitSays(String name, int value, int deliveries) {
+    void messageIsDeliveredUpToTheLimitAndThenDeadLettered(String name, int value, int deliveries) {
         broker.createQueue("q", nonExclusive().with(Map.of(name, value)), "q");
         broker.publish("q", "m");
 
@@ -83,11 +83,11 @@ class DeadLetterTest {
 
         assertThat(broker.spooled("q")).isZero();
         assertThat(broker.spooled(DMQ)).isEqualTo(1);
-        assertThat(broker.figures("q").maxRedeliveryExceededMsgs()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").maxRedeliveryExceededMsgs()).isEqualTo(1);
     }
 
     @Test
-    void oneThatItsConsumerRejectsDiesWithoutALimit() {
+    void rejectedMessageIsDeadLetteredEvenWithoutARedeliveryLimit() {
         createQueue(0);
         broker.publish("q", "poison");
         broker.publish("q", "good");
@@ -97,8 +97,8 @@ class DeadLetterTest {
 
         assertThat(outcome).isEqualTo(new CommitOutcome.Stored(0, 1));
         assertThat(text(next(session))).isEqualTo("good");
-        assertThat(broker.figures("q").consumerRejectedMsgs()).isEqualTo(1);
-        assertThat(broker.figures("q").maxRedeliveryExceededMsgs()).isZero();
+        assertThat(broker.queueStatistics("q").consumerRejectedMsgs()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").maxRedeliveryExceededMsgs()).isZero();
         assertThat(next(broker.consume(DMQ)).deadLetter()).hasValueSatisfying(letter -> {
             assertThat(letter.reason()).isEqualTo(DeathReason.REJECTED);
             assertThat(letter.deliveryCount()).isEqualTo(1);
@@ -106,7 +106,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void oneThatIsRejectedAndHasNowhereToGoHasFailed() {
+    void rejectCountsAsAFailureIfTheDeadMessageQueueIsMissing() {
         broker.createQueue("dead", nonExclusive());
         broker.createQueue("q", nonExclusive().with(EndpointAttributes.DEAD_MSG_QUEUE, "dead"), "q");
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "dead", -1);
@@ -120,7 +120,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void oneThatNobodyHasSeenCanNotBeRejected() {
+    void rejectingAnUnpresentedMessageReturnsItUncounted() {
         createQueue(0);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
@@ -134,25 +134,25 @@ class DeadLetterTest {
 
     @ParameterizedTest
     @CsvSource({"true", "false"})
-    void itsConsumerIsToldWhenItIsOnDisk(boolean rejected) {
+    void rejectOrFailCompletesOnlyAfterItIsStored(boolean rejected) {
         createQueue(0);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
-        List<CommitOutcome> told = new CopyOnWriteArrayList<>();
-        broker.rows().goAway();
+        List<CommitOutcome> outcomes = new CopyOnWriteArrayList<>();
+        broker.rows().beginOutage();
 
         PendingOutcome pending = rejected ? broker.vpn.reject(delivery) : broker.vpn.fail(delivery);
-        pending.whenSettled(Runnable::run, told::add);
+        pending.whenSettled(Runnable::run, outcomes::add);
         broker.awaitWriting();
-        assertThat(told).isEmpty();
-        broker.rows().comeBack();
+        assertThat(outcomes).isEmpty();
+        broker.rows().endOutage();
 
         assertThat(pending.await()).isEqualTo(new CommitOutcome.Stored(0, rejected ? 1 : 0));
     }
 
     @Test
-    void withoutALimitItComesForEver() {
+    void messageIsRedeliveredIndefinitelyWithoutALimit() {
         createQueue(0);
         broker.publish("q", "m");
 
@@ -164,7 +164,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void redeliveryDisabledIsOneDelivery() {
+    void disablingRedeliveryAllowsOneDelivery() {
         broker.createQueue("q", nonExclusive().with(Map.of("redeliveryEnabled", false)), "q");
         broker.publish("q", "m");
 
@@ -174,7 +174,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void theDeadMessageIsTheSameAndTellsWhereItComesFrom() {
+    void deadLetterKeepsTheMessageAndRecordsReasonAndSource() {
         createQueue(2);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
@@ -199,7 +199,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void fiveSentAheadAndOnlyTheFirstSeenFourTimesGivesOneDeadMessage() {
+    void prefetchedMessagesAreNotCountedWhenThePresentedOneFails() {
         createQueue(4);
         for (int i = 1; i <= 5; i++) {
             broker.publish("q", "m" + i);
@@ -223,7 +223,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void anExpiredMessageGoesThereToo() {
+    void expiredMessageIsDeadLettered() {
         createQueue(0);
         broker.vpn
                 .commit(WorkUnit.publishing(
@@ -241,7 +241,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void nothingInADeadMessageQueueExpiresByItsOldTime() {
+    void deadLetterDoesNotExpireByItsOriginalTtl() {
         createQueue(0);
         broker.administration.changeEndpoint(
                 EndpointKind.QUEUE,
@@ -253,15 +253,15 @@ class DeadLetterTest {
                         Message.to(TopicName.of("q")).ttlMillis(100).text("m").build()))
                 .orThrow();
         broker.clock.advance(Duration.ofSeconds(1));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         broker.clock.advance(Duration.ofDays(1));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(broker.spooled(DMQ)).isEqualTo(1);
     }
 
     @Test
-    void aQueueThatNamesNoneDeletes() {
+    void queueWithoutADeadMessageQueueDeletesTheMessage() {
         broker.createQueue(
                 "q",
                 nonExclusive().with(EndpointAttributes.MAX_REDELIVERY, 1L).with(EndpointAttributes.DEAD_MSG_QUEUE, ""),
@@ -276,7 +276,7 @@ class DeadLetterTest {
 
     @ParameterizedTest
     @CsvSource({"true, true, 0", "false, false, 1", "true, false, 1", "false, true, 1"})
-    void onlyAnExplicitNoIsNotKeptAndOnlyWhereThatIsRespected(boolean refused, boolean respected, int kept) {
+    void ineligibleMessageIsDeletedOnlyIfTheQueueRespectsDmqEligible(boolean ineligible, boolean respected, int kept) {
         broker.createQueue(
                 "q",
                 nonExclusive()
@@ -285,7 +285,7 @@ class DeadLetterTest {
                 "q");
         broker.vpn
                 .commit(WorkUnit.publishing(Message.to(TopicName.of("q"))
-                        .dmqEligible(!refused)
+                        .dmqEligible(!ineligible)
                         .text("m")
                         .build()))
                 .orThrow();
@@ -297,7 +297,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void withNowhereToGoItIsHeldVisiblyAndGoesWhenThereIsRoom() {
+    void messageIsHeldUntilItsDeadMessageQueueExists() {
         broker.createQueue("dead", nonExclusive());
         broker.createQueue(
                 "q",
@@ -313,18 +313,18 @@ class DeadLetterTest {
         DeliverySession session = broker.consume("q");
         assertThat(text(next(session))).as("it blocks nobody").isEqualTo("next");
         broker.awaitCommitter();
-        assertThat(broker.figures("q").heldMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isEqualTo(1);
         assertThat(broker.spooled("q")).isEqualTo(2);
         broker.createQueue("dead", nonExclusive());
         assertThat(session.receive(NOW)).isNull();
         broker.awaitCommitter();
 
         assertThat(text(next(broker.consume("dead")))).isEqualTo("m");
-        assertThat(broker.figures("q").heldMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isZero();
     }
 
     @Test
-    void anAttemptThatTheDatabaseRefusedIsAmongThoseItDiedOf() {
+    void deadLetterCountIncludesAnAttemptThatCouldNotBeStored() {
         createQueue(1);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
@@ -340,26 +340,26 @@ class DeadLetterTest {
     }
 
     @Test
-    void aPurgeTakesWhatIsHeldToo() {
+    void purgeRemovesHeldMessages() {
         createQueue(1);
         broker.change(DMQ, EndpointAttributes.INGRESS_ENABLED, false);
         broker.publish("q", "m");
         fail("q");
         assertThat(broker.consume("q").receive(NOW)).isNull();
         broker.awaitCommitter();
-        assertThat(broker.figures("q").heldMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isEqualTo(1);
 
         assertThat(broker.administration.purge(EndpointKind.QUEUE, "q")).isEqualTo(1);
 
         assertThat(broker.spooled("q")).isZero();
-        assertThat(broker.figures("q").heldMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isZero();
     }
 
     private CommitOutcome retry(String deadMessageQueue) {
         VpnCore core = broker.core();
         EndpointDispatch dispatch =
                 Objects.requireNonNull(core.dispatch().endpoint(broker.endpointId(deadMessageQueue)));
-        List<DeadMessage> messages = dispatch.seizures().seize(100, Long.MAX_VALUE).stream()
+        List<DeadMessage> messages = dispatch.reservations().reserve(100, Long.MAX_VALUE).stream()
                 .map(msgId ->
                         new DeadMessage(Objects.requireNonNull(core.reader().slot(msgId)), 0))
                 .toList();
@@ -367,7 +367,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void aRetriedMessageComesHomeAsNewAndMayDieAgain() {
+    void retryResetsTheDeliveryCountAndAllowsDeadLetteringAgain() {
         createQueue(1);
         broker.publish("q", "m");
         fail("q");
@@ -400,7 +400,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void aLoweredLimitHoldsAtTheMessagesNextTurn() {
+    void loweredLimitAppliesAtTheNextDelivery() {
         createQueue(0);
         broker.publish("q", "m");
         fail("q");
@@ -420,23 +420,23 @@ class DeadLetterTest {
         broker.publish("q", "m");
         fail("q");
         broker = broker.restarted();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         broker = broker.restarted();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(text(next(broker.consume(DMQ)))).isEqualTo("m");
     }
 
     @ParameterizedTest
     @CsvSource({"true", "false"})
-    void theMoveIsWholeOrNotAtAllWhereverTheBrokerDies(boolean written) {
+    void moveIsAtomicIfTheBrokerCrashesBeforeOrAfterTheAppend(boolean written) {
         createQueue(1);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
         broker.awaitCommitter();
-        broker.script.once((entry, really) -> {
-            String when = written ? "after " + really.get().kind() : "before";
+        broker.script.interceptNextAppend((entry, realAppend) -> {
+            String when = written ? "after " + realAppend.get().kind() : "before";
             return AppendResult.of(AppendResult.Kind.ABANDONED, "the broker dies " + when);
         });
 
@@ -449,7 +449,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void aMessageOnTwoQueuesDiesOnEachForItself() {
+    void messageOnTwoQueuesIsDeadLetteredSeparatelyFromEach() {
         createQueue(1);
         broker.createQueue("p", nonExclusive().with(EndpointAttributes.MAX_REDELIVERY, 1L), "q");
         broker.publish("q", "m");
@@ -464,7 +464,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void theBodyOfADeadMessageOutlivesItsOriginsAcknowledgement() {
+    void deadLetterKeepsItsBodyAfterOtherQueuesAcknowledgeTheOriginal() {
         createQueue(1);
         broker.createQueue("p", nonExclusive(), "q");
         broker.publish("q", "m");
@@ -473,15 +473,15 @@ class DeadLetterTest {
         for (int i = 0; i < 2_100; i++) {
             broker.publish("nobody's", "filler");
         }
-        broker.duties.runAll();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
+        broker.backgroundTasks.runAll();
         broker = broker.restarted();
 
         assertThat(text(next(broker.consume(DMQ)))).isEqualTo("m");
     }
 
     @Test
-    void aMessageWaitsAfterAFailureByItsOwnCount() {
+    void redeliveryDelayGrowsWithTheDeliveryCountAndSurvivesRestarts() {
         broker.createQueue(
                 "q",
                 nonExclusive()
@@ -499,25 +499,25 @@ class DeadLetterTest {
             assertThat(text(delivery)).isEqualTo("m");
             session.release(delivery);
             broker.awaitCommitter();
-            assertThat(broker.figures("q").delayedMsgCount()).isEqualTo(1);
+            assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(1);
             Delivery overtaking = next(session);
             assertThat(text(overtaking)).as("later messages overtake it").isEqualTo("later");
             session.giveBack(overtaking);
             session.close();
             broker = broker.restarted();
             broker.awaitCommitter();
-            assertThat(broker.figures("q").delayedMsgCount())
+            assertThat(broker.queueStatistics("q").delayedMsgCount())
                     .as("after a restart")
                     .isEqualTo(1);
             broker.clock.advance(Duration.ofMillis(waitMillis - 1));
-            assertThat(broker.figures("q").delayedMsgCount()).isEqualTo(1);
+            assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(1);
             broker.clock.advance(Duration.ofMillis(1));
-            assertThat(broker.figures("q").delayedMsgCount()).isZero();
+            assertThat(broker.queueStatistics("q").delayedMsgCount()).isZero();
         }
     }
 
     @Test
-    void deadMessageQueuesThatLeadBackAreRefused() {
+    void cyclicOrMissingDeadMessageQueueIsRejected() {
         broker.createQueue("a", nonExclusive());
         broker.createQueue("b", nonExclusive().with(EndpointAttributes.DEAD_MSG_QUEUE, "a"));
 

@@ -43,28 +43,28 @@ class DeliveryDelayTest {
                 .with(EndpointAttributes.DELIVERY_DELAY, seconds);
     }
 
-    private MessageBuilder in(Duration delay, String text) {
+    private MessageBuilder messageDueIn(Duration delay, String text) {
         return Message.to(TopicName.of("q")).text(text).deliveryTimeMillis(broker.clock.millis() + delay.toMillis());
     }
 
     @ParameterizedTest
     @CsvSource({"5, 0, 5000", "0, 1500, 1500", "5, 1500, 5000", "1, 1500, 1500", "0, -10, 0"})
-    void aMessageWaitsForTheLaterOfItsSendersTimeAndItsEndpointsDelay(
-            long endpointSeconds, long senderMillis, long waitsMillis) {
+    void messageIsDueAtTheLaterOfDeliveryTimeAndEndpointDelay(
+            long endpointSeconds, long senderMillis, long expectedDelayMillis) {
         broker.createQueue("q", delayed(endpointSeconds), "q");
         DeliverySession session = broker.consume("q");
-        broker.publish(in(Duration.ofMillis(senderMillis), "m").build());
+        broker.publish(messageDueIn(Duration.ofMillis(senderMillis), "m").build());
 
-        if (waitsMillis > 0) {
-            assertThat(broker.figures("q").delayedMsgCount()).isEqualTo(1);
-            broker.clock.advance(Duration.ofMillis(waitsMillis - 1));
+        if (expectedDelayMillis > 0) {
+            assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(1);
+            broker.clock.advance(Duration.ofMillis(expectedDelayMillis - 1));
             assertThat(session.receive(NOW)).isNull();
             broker.clock.advance(Duration.ofMillis(1));
         }
 
         Delivery delivery = next(session);
         assertThat(delivery.deliveryCount()).isEqualTo(1);
-        assertThat(broker.figures("q").delayedMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").delayedMsgCount()).isZero();
     }
 
     @Test
@@ -75,21 +75,21 @@ class DeliveryDelayTest {
 
         assertThat(nextText(broker.consume("at once"))).isEqualTo("m");
         assertThat(nextText(broker.consume("q"))).isNull();
-        assertThat(broker.figures("at once").delayedMsgCount()).isZero();
+        assertThat(broker.queueStatistics("at once").delayedMsgCount()).isZero();
     }
 
     @Test
-    void itsWaitIsInTheEntryThatPlacesItAndSurvivesARestart() {
+    void delayIsStoredInThePublishEntryAndSurvivesARestart() {
         broker.createQueue("q", delayed(0), "q");
         long before = broker.lastCommitNo();
-        broker.publish(in(Duration.ofSeconds(10), "late").build());
+        broker.publish(messageDueIn(Duration.ofSeconds(10), "late").build());
         assertThat(broker.entriesFrom(before + 1)).hasSize(1);
         broker.publish("q", "soon");
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         broker = broker.restarted();
 
         DeliverySession session = broker.consume("q");
-        assertThat(broker.figures("q").delayedMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(1);
         assertThat(broker.drain(session)).containsExactly("soon");
         broker.clock.advance(Duration.ofSeconds(10));
         assertThat(broker.drain(session)).containsExactly("late");
@@ -97,7 +97,7 @@ class DeliveryDelayTest {
     }
 
     @Test
-    void aWaitingSessionGetsItWhenItsTimeComesAndNotBefore() throws Exception {
+    void waitingSessionReceivesADelayedMessageOnlyWhenItIsDue() throws Exception {
         broker.createQueue("q", delayed(3), "q");
         DeliverySession session = broker.consume("q");
         Future<Delivery> waiting = broker.inBackground(() -> next(session));
@@ -105,7 +105,7 @@ class DeliveryDelayTest {
             broker.publish("q", "m" + i);
         }
         assertThat(waiting.isDone()).isFalse();
-        assertThat(broker.figures("q").delayedMsgCount()).isEqualTo(200);
+        assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(200);
 
         broker.clock.advance(Duration.ofSeconds(3));
 
@@ -113,12 +113,12 @@ class DeliveryDelayTest {
     }
 
     @Test
-    void thoseWithoutAWaitOvertakeAndEachComesAtItsTime() {
+    void undelayedMessagesOvertakeAndDelayedOnesArriveWhenDue() {
         broker.createQueue("q", delayed(0), "q");
         DeliverySession session = broker.consume("q");
-        broker.publish(in(Duration.ofSeconds(3), "c").build());
-        broker.publish(in(Duration.ofSeconds(1), "a").build());
-        broker.publish(in(Duration.ofSeconds(2), "b").build());
+        broker.publish(messageDueIn(Duration.ofSeconds(3), "c").build());
+        broker.publish(messageDueIn(Duration.ofSeconds(1), "a").build());
+        broker.publish(messageDueIn(Duration.ofSeconds(2), "b").build());
         broker.publish("q", "now");
 
         assertThat(broker.drain(session)).containsExactly("now");
@@ -129,28 +129,28 @@ class DeliveryDelayTest {
     }
 
     @Test
-    void expiryRunsFromThePublishAndAWaitingMessageExpires() {
+    void ttlCountsFromThePublishAndExpiresADelayedMessage() {
         broker.createQueue("q", delayed(0), "q");
-        broker.publish(in(Duration.ofSeconds(10), "m").ttlMillis(4_000).build());
+        broker.publish(messageDueIn(Duration.ofSeconds(10), "m").ttlMillis(4_000).build());
         broker.clock.advance(Duration.ofSeconds(4));
 
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(broker.spooled("q")).isZero();
-        assertThat(broker.figures("q").expiredMsgs()).isEqualTo(1);
-        assertThat(broker.figures("q").delayedMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").expiredMsgs()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").delayedMsgCount()).isZero();
     }
 
     /** The sender's delivery time is fixed at the send. The endpoint's delay starts when the branch commits. */
     @ParameterizedTest
     @CsvSource({"0, 4000", "3, 6000"})
-    void aPreparedMessageWaitsFromItsSendAndFromItsCommit(long endpointSeconds, long dueMillis) {
+    void preparedMessageCountsSenderDelayFromSendAndEndpointDelayFromCommit(long endpointSeconds, long dueMillis) {
         broker.createQueue("q", delayed(endpointSeconds), "q");
         long sent = broker.clock.millis();
         broker.vpn
                 .prepare(
                         BRANCH,
-                        WorkUnit.publishing(in(Duration.ofMillis(4_000), "m").build()))
+                        WorkUnit.publishing(messageDueIn(Duration.ofMillis(4_000), "m").build()))
                 .orThrow();
         broker.clock.advance(Duration.ofSeconds(3));
         broker.vpn.commitPrepared(BRANCH).orThrow();
@@ -164,16 +164,16 @@ class DeliveryDelayTest {
     }
 
     @Test
-    void aLastValueQueueForgetsTheWaitOfWhatWasReplaced() {
+    void lastValueQueueDropsTheDelayOfAReplacedMessage() {
         broker.createQueue("q", delayed(2).with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
         broker.vpn
-                .commit(WorkUnit.publishing(in(Duration.ZERO, "old").build())
-                        .publish(in(Duration.ZERO, "newer").build()))
+                .commit(WorkUnit.publishing(messageDueIn(Duration.ZERO, "old").build())
+                        .publish(messageDueIn(Duration.ZERO, "newer").build()))
                 .orThrow();
         broker.clock.advance(Duration.ofSeconds(1));
         broker.publish("q", "newest");
 
-        assertThat(broker.figures("q").delayedMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(1);
         broker.clock.advance(Duration.ofSeconds(2));
 
         assertThat(broker.drain(broker.consume("q"))).containsExactly("newest");

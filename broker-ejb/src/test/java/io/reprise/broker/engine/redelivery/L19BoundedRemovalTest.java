@@ -52,21 +52,21 @@ class L19BoundedRemovalTest {
             assertThat(removed.sizeBytes()).isPositive();
         });
         assertThat(broker.spooled("q")).isZero();
-        assertThat(broker.figures("q").spooledBytes()).isZero();
+        assertThat(broker.queueStatistics("q").spooledBytes()).isZero();
     }
 
     @Test
-    void l19_expiryTakesAtMostAThousandAnEntry() {
+    void l19_expiryRemovesAtMostAThousandMessagesPerEntry() {
         fill();
         broker.clock.advance(Duration.ofSeconds(10));
 
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertBounded(Removal.EXPIRED);
     }
 
     @Test
-    void l19_purgeTakesAtMostAThousandAnEntry() {
+    void l19_purgeRemovesAtMostAThousandMessagesPerEntry() {
         fill();
 
         broker.administration.purge(EndpointKind.QUEUE, "q");

@@ -33,7 +33,7 @@ class LastAttemptTest {
         broker.vpn.fail(next(session)).await().orThrow();
         session.giveBack(before);
         broker.awaitCommitter();
-        broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "crash"));
+        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "crash"));
         broker.publish("unrouted", "x");
         broker.awaitServing();
         broker.awaitCommitter();

@@ -65,7 +65,7 @@ class MessageActionsTest {
         return broker.administration.messages(EndpointKind.QUEUE, queue);
     }
 
-    private MessageView only(String queue) {
+    private MessageView onlyMessageOn(String queue) {
         List<MessageView> all = messages(queue).after(0, 100);
         assertThat(all).hasSize(1);
         return all.get(0);
@@ -93,19 +93,19 @@ class MessageActionsTest {
     }
 
     @Test
-    void aCopyOfAQueuesMessageIsAnEndpointsOwn() {
+    void copiedMessageIsIndependentOfItsOriginal() {
         broker.createQueue("q", onceOnly(), "q");
         broker.createQueue("other", nonExclusive());
         publish("q", "m", "red", 0);
         failAll("q");
-        MessageView dead = only(DMQ);
+        MessageView dead = onlyMessageOn(DMQ);
 
         long copy = messages("other").copyFrom(DMQ, dead.replicationGroupMsgId());
         messages(DMQ).deleteOne(dead.msgId());
         broker = broker.restarted();
 
-        assertThat(only("other").msgId()).isEqualTo(copy);
-        assertThat(only("other").deadLetter()).isEmpty();
+        assertThat(onlyMessageOn("other").msgId()).isEqualTo(copy);
+        assertThat(onlyMessageOn("other").deadLetter()).isEmpty();
         Delivery delivery = next(broker.consume("other"));
         assertThat(text(delivery)).isEqualTo("m");
         assertThat(delivery.deliveryCount()).isEqualTo(1);
@@ -115,11 +115,11 @@ class MessageActionsTest {
     }
 
     @Test
-    void whatIsNotOnTheQueueIsNotCopied() {
+    void copyOfAMessageThatIsNotOnTheSourceQueueIsRejected() {
         broker.createQueue("q", nonExclusive(), "q");
         broker.createQueue("other", nonExclusive());
         publish("q", "m", "red", 0);
-        ReplicationGroupMsgId id = only("q").replicationGroupMsgId();
+        ReplicationGroupMsgId id = onlyMessageOn("q").replicationGroupMsgId();
 
         assertThatThrownBy(() -> messages("other").copyFrom("none", id)).hasMessageContaining("queue 'none'");
         assertThatThrownBy(() -> messages("q").copyFrom("other", id)).hasMessageContaining("is not on queue 'other'");
@@ -130,7 +130,7 @@ class MessageActionsTest {
     }
 
     @Test
-    void aDeadMessageGoesHomeAsNew() {
+    void retryReturnsADeadLetterToItsSourceWithFreshCountAndTtl() {
         broker.createQueue("q", onceOnly(), "q");
         publish("q", "m", "red", 60_000);
         failAll("q");
@@ -140,7 +140,7 @@ class MessageActionsTest {
 
         assertThat(result).isEqualTo(new RetryResult(1, Map.of()));
         assertThat(broker.spooled(DMQ)).isZero();
-        assertThat(broker.figures(DMQ).retriedMsgs()).isEqualTo(1);
+        assertThat(broker.queueStatistics(DMQ).retriedMsgs()).isEqualTo(1);
         Delivery again = next(broker.consume("q"));
         assertThat(text(again)).isEqualTo("m");
         assertThat(again.deliveryCount()).isEqualTo(1);
@@ -180,20 +180,20 @@ class MessageActionsTest {
     }
 
     @Test
-    void whoDiesAgainAfterARetryTellsOfTheFirstDeath() {
+    void secondDeadLetteringAfterARetryKeepsTheFirstTime() {
         broker.createQueue("q", onceOnly(), "q");
         broker.publish("q", "m");
         failAll("q");
-        long firstDeath = broker.clock.millis();
+        long firstDeadLetterMillis = broker.clock.millis();
         broker.clock.advance(Duration.ofHours(1));
         messages(DMQ).retry("");
         failAll("q");
 
-        assertThat(only(DMQ).deadLetter().orElseThrow().timeMillis()).isEqualTo(firstDeath);
+        assertThat(onlyMessageOn(DMQ).deadLetter().orElseThrow().timeMillis()).isEqualTo(firstDeadLetterMillis);
     }
 
     @Test
-    void onlyTheChosenOnesGoHome() {
+    void retryMovesOnlyMessagesThatMatchTheSelector() {
         broker.createQueue("q", onceOnly(), "q");
         broker.createQueue("p", onceOnly(), "p");
         publish("q", "a", "red", 0);
@@ -210,7 +210,7 @@ class MessageActionsTest {
     }
 
     @Test
-    void aConsumerOfADeadMessageQueueSelectsByDeath() {
+    void selectorCanFilterOnDeadLetterSourceAndReason() {
         broker.createQueue("q", onceOnly(), "q");
         broker.createQueue("p", onceOnly(), "p");
         broker.publish("q", "a");
@@ -230,7 +230,7 @@ class MessageActionsTest {
     }
 
     @Test
-    void thoseThatCannotGoStayAndSayWhy() {
+    void messagesThatCannotBeRetriedRemainAndAreCountedByReason() {
         broker.createQueue("gone", onceOnly(), "gone");
         broker.createQueue("closed", onceOnly(), "closed");
         broker.createQueue("q", onceOnly(), "q");
@@ -266,27 +266,27 @@ class MessageActionsTest {
     }
 
     @Test
-    void oneThatCannotGoIsRefusedWithWhatIsInItsWay() {
+    void failedRetryOfOneMessageReportsTheReason() {
         broker.createQueue("q", onceOnly(), "q");
         broker.publish("q", "a message");
         failAll("q");
-        long dead = only(DMQ).msgId();
+        long dead = onlyMessageOn(DMQ).msgId();
 
         broker.change("q", EndpointAttributes.INGRESS_ENABLED, false);
-        assertStays(dead, "no-room, queue 'q' refused: ingressEnabled=false, allowed: ingressEnabled=true");
+        assertRetryRejected(dead, "no-room, queue 'q' refused: ingressEnabled=false, allowed: ingressEnabled=true");
         broker.change("q", EndpointAttributes.INGRESS_ENABLED, true);
         broker.change("q", EndpointAttributes.MAX_MSG_SIZE, 5L);
-        assertStays(dead, "no-room, queue 'q' refused: message of ", "allowed: maxMsgSize=5 B");
+        assertRetryRejected(dead, "no-room, queue 'q' refused: message of ", "allowed: maxMsgSize=5 B");
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q", -1);
         broker.createQueue("q", onceOnly(), "q");
-        assertStays(dead, "origin-deleted, 'q' was deleted");
+        assertRetryRejected(dead, "origin-deleted, 'q' was deleted");
         assertThat(broker.spooled(DMQ)).isEqualTo(1);
         assertThat(broker.spooled("q")).isZero();
     }
 
     /** Dead-letter metadata is stored outside the message, so a sender cannot forge it with properties. */
     @Test
-    void oneWhoseSenderSaysThatItDiedDidNot() {
+    void messageWithForgedDeadLetterPropertiesCannotBeRetried() {
         broker.createQueue("q", onceOnly(), "q");
         Message forged = Message.to(TopicName.queueTopic(DMQ))
                 .property("JMS_Reprise_DeathQueue", "q")
@@ -296,25 +296,25 @@ class MessageActionsTest {
                 .build();
         broker.vpn.commit(WorkUnit.publishing(forged)).orThrow();
 
-        assertStays(only(DMQ).msgId(), "not-dead, it was published to this queue, not dead-lettered");
+        assertRetryRejected(onlyMessageOn(DMQ).msgId(), "not-dead, it was published to this queue, not dead-lettered");
         assertThat(messages(DMQ).retry("")).isEqualTo(new RetryResult(0, Map.of(RetryObstacle.NOT_DEAD, 1L)));
         assertThat(broker.spooled("q")).isZero();
     }
 
-    private void assertStays(long msgId, String... why) {
+    private void assertRetryRejected(long msgId, String... expectedTexts) {
         assertThatThrownBy(() -> messages(DMQ).retryOne(msgId))
                 .hasMessageContaining("cannot be retried to its source endpoint: ")
-                .hasMessageContainingAll(why);
+                .hasMessageContainingAll(expectedTexts);
     }
 
     @Test
-    void thousandsGoHomeInBatchesAndInOrder() {
+    void thousandsOfMessagesAreRetriedInOrder() {
         broker.createQueue("q", nonExclusive(), "q");
         for (int i = 0; i < 2_500; i++) {
             publish("q", String.valueOf(i), "red", 1);
         }
         broker.clock.advance(Duration.ofSeconds(1));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled(DMQ)).isEqualTo(2_500);
 
         RetryResult result = messages(DMQ).retry("colour = 'red'");
@@ -325,18 +325,18 @@ class MessageActionsTest {
     }
 
     @Test
-    void oneIsRetriedDeletedAndRefusedByItsId() {
+    void retryAndDeleteByIdCheckTheMessageState() {
         broker.createQueue("q", onceOnly(), "q");
         broker.publish("q", "m");
-        long live = only("q").msgId();
+        long live = onlyMessageOn("q").msgId();
         failAll("q");
-        long dead = only(DMQ).msgId();
+        long dead = onlyMessageOn(DMQ).msgId();
 
         assertThatThrownBy(() -> messages(DMQ).retryOne(live))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_FOUND));
         messages(DMQ).retryOne(dead);
-        long again = only("q").msgId();
+        long again = onlyMessageOn("q").msgId();
         assertThatThrownBy(() -> messages("q").retryOne(again))
                 .isInstanceOf(BrokerException.class)
                 .hasMessageContaining("not-dead");
@@ -355,7 +355,7 @@ class MessageActionsTest {
     }
 
     @Test
-    void aSelectorDeletesWhatItWantsAndABadOneNothing() {
+    void deleteRemovesSelectedMessagesAndRejectsAnInvalidSelector() {
         broker.createQueue("q", nonExclusive(), "q");
         publish("q", "a", "red", 0);
         publish("q", "b", "blue", 0);
@@ -385,7 +385,7 @@ class MessageActionsTest {
     }
 
     @Test
-    void whatCanNotBeMovedStaysAsItWas() {
+    void messageThatCannotBeDeadLetteredManuallyStaysDeliverable() {
         broker.createQueue("full", nonExclusive().with(EndpointAttributes.MAX_MSG_SIZE, 1L));
         broker.createQueue("q", nonExclusive().with(EndpointAttributes.DEAD_MSG_QUEUE, "full"), "q");
         broker.createQueue("none", nonExclusive().with(EndpointAttributes.DEAD_MSG_QUEUE, ""), "none");
@@ -396,12 +396,12 @@ class MessageActionsTest {
                 .isInstanceOf(BrokerException.class)
                 .hasMessageContaining("no dead message queue");
 
-        assertThat(broker.figures("q").heldMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isZero();
         assertThat(broker.drain(broker.consume("q"))).containsExactly("a");
     }
 
     @Test
-    void delayedOnesAreShownAndReleased() {
+    void delayedMessagesAreListedAndCanBeReleased() {
         broker.createQueue("q", delaying(), "q");
         broker.publish("q", "a");
         broker.publish("q", "b");
@@ -418,14 +418,14 @@ class MessageActionsTest {
         assertThat(messages("q").releaseDelayed()).isEqualTo(1);
         broker = broker.restarted();
 
-        assertThat(broker.figures("q").delayedMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").delayedMsgCount()).isZero();
         Delivery a = next(broker.consume("q"));
         assertThat(text(a)).isEqualTo("a");
         assertThat(a.deliveryCount()).as("its attempt stays").isEqualTo(2);
     }
 
     @Test
-    void theListSaysWhereEachMessageIs() {
+    void listingShowsTheStateOfEachMessage() {
         broker.createQueue("q", nonExclusive(), "q");
         for (int i = 0; i < 4; i++) {
             publish("q", "m" + i, "red", 0);
@@ -465,7 +465,7 @@ class MessageActionsTest {
     }
 
     @Test
-    void aHeldOneSaysWhyAndCanBeDeleted() {
+    void heldMessageShowsItsReasonAndCanBePurged() {
         broker.createQueue("dead", nonExclusive());
         broker.createQueue("q", onceOnly().with(EndpointAttributes.DEAD_MSG_QUEUE, "dead"), "q");
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "dead", -1);
@@ -474,23 +474,23 @@ class MessageActionsTest {
         broker.consume("q").receive(NOW);
         broker.awaitCommitter();
 
-        MessageView held = only("q");
+        MessageView held = onlyMessageOn("q");
         assertThat(held.state()).isEqualTo(MessageState.HELD);
         assertThat(held.heldReason()).isEqualTo("dead, and its dead message queue 'dead' does not exist");
         assertThat(broker.administration.purge(EndpointKind.QUEUE, "q")).isEqualTo(1);
 
         assertThat(broker.spooled("q")).isZero();
-        assertThat(broker.figures("q").heldMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isZero();
     }
 
     @Test
-    void aDeadOneTellsItsDeath() {
+    void listedDeadLetterShowsItsReasonAndOriginalId() {
         broker.createQueue("q", onceOnly(), "q");
         broker.publish("q", "m");
-        long original = only("q").replicationGroupMsgId().msgId();
+        long original = onlyMessageOn("q").replicationGroupMsgId().msgId();
         failAll("q");
 
-        MessageView dead = only(DMQ);
+        MessageView dead = onlyMessageOn(DMQ);
 
         assertThat(dead.replicationGroupMsgId().msgId()).isEqualTo(original);
         assertThat(dead.deadLetter().orElseThrow().reason()).isEqualTo(DeathReason.REDELIVERY);

@@ -96,14 +96,14 @@ class RedeliveryDelayTest {
                 .hasMessageContaining("disk full");
 
         assertThat(broker.consume("q").receive(NOW)).isNull();
-        assertThat(broker.figures("q").delayedMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(1);
         broker.clock.advance(Duration.ofSeconds(1));
         assertThat(nextText(broker.consume("q"))).isEqualTo("m");
     }
 
     /** A failure must not leave behind an extra timer for the message with the longest delay. */
     @Test
-    void timersDoNotPileUpBehindOneThatWaitsLong() {
+    void timersDoNotAccumulateBehindALongDelay() {
         broker.publish("q", "long");
         failNext();
         broker.clock.advance(Duration.ofSeconds(1));
@@ -118,14 +118,14 @@ class RedeliveryDelayTest {
             assertThat(broker.drain(broker.consume("q"))).containsExactly("short " + i);
         }
 
-        assertThat(broker.figures("q").delayedMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(1);
         assertThat(broker.clock.timers()).isLessThanOrEqualTo(2);
         broker.clock.advance(Duration.ofSeconds(5));
         assertThat(nextText(broker.consume("q"))).isEqualTo("long");
     }
 
     @Test
-    void severalThatWaitForTheSameTimeAllComeThen() {
+    void messagesWithTheSameDueTimeAreAllRedelivered() {
         for (int i = 0; i < 3; i++) {
             broker.publish("q", "m" + i);
         }
@@ -142,7 +142,7 @@ class RedeliveryDelayTest {
     }
 
     @Test
-    void aClockThatGoesBackMakesItWaitLongerAndLosesNothing() {
+    void clockSetBackExtendsTheDelayAndLosesNothing() {
         broker.publish("q", "m");
         failNext();
         long due = broker.clock.millis() + 1_000;
@@ -155,12 +155,12 @@ class RedeliveryDelayTest {
     }
 
     @Test
-    void aClockThatJumpsOverItsTimeBringsItWithTheNextDuty() {
+    void backgroundTaskRedeliversAfterTheClockJumpsPastTheDueTime() {
         broker.publish("q", "m");
         failNext();
 
         broker.clock.jump(Duration.ofSeconds(1));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(nextText(broker.consume("q"))).isEqualTo("m");
     }

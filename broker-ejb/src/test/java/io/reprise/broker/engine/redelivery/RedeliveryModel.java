@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
-import io.reprise.broker.engine.log.Death;
+import io.reprise.broker.engine.log.DeadLetterEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** A reference model of failures, redelivery delays, dead-lettering and retries. */
 final class RedeliveryModel {
     /** The state of a message. */
-    enum Place {
+    enum State {
         /** On its queue and not claimed by a consumer. The message may be delayed or held. */
         FREE,
         IN_FLIGHT,
@@ -22,21 +22,21 @@ final class RedeliveryModel {
     static final class Queue {
         final String name;
         final boolean inOrder;
-        final boolean delays;
+        final boolean delaysRedelivery;
         long endpointId;
         /** The maximum number of deliveries, or 0 for no limit. */
         int limit;
         /** The name of the dead message queue. If empty, messages are deleted instead of dead-lettered. */
         final String deadMsgQueue;
 
-        boolean takesDead = true;
+        boolean ingressEnabled = true;
         boolean exists = true;
         final long maxBytes;
 
-        Queue(String name, boolean inOrder, boolean delays, int limit, String deadMsgQueue, long maxBytes) {
+        Queue(String name, boolean inOrder, boolean delaysRedelivery, int limit, String deadMsgQueue, long maxBytes) {
             this.name = name;
             this.inOrder = inOrder;
-            this.delays = delays;
+            this.delaysRedelivery = delaysRedelivery;
             this.limit = limit;
             this.deadMsgQueue = deadMsgQueue;
             this.maxBytes = maxBytes;
@@ -57,7 +57,7 @@ final class RedeliveryModel {
 
         int sizeBytes;
         long expiresMillis;
-        Place place = Place.FREE;
+        State state = State.FREE;
         /** The counted attempts, including those that could not be stored. */
         int attempts;
 
@@ -65,10 +65,10 @@ final class RedeliveryModel {
         int markOnDisk;
         long dueOnDisk;
         /** The end of the redelivery delay as kept in memory. */
-        long waitsUntilMillis;
+        long delayedUntilMillis;
 
         /** The number of the last attempt if the message is to be dead-lettered, otherwise 0. */
-        int diesAfter;
+        int finalAttempt;
 
         /** Whether a consumer rejected the message. */
         boolean rejected;
@@ -77,10 +77,10 @@ final class RedeliveryModel {
         boolean dead;
 
         /** The ids of the queues that the message was dead-lettered from, oldest first. */
-        final List<Long> homeIds = new ArrayList<>();
+        final List<Long> sourceIds = new ArrayList<>();
 
         @Nullable
-        Death first;
+        DeadLetterEvent firstDeadLetter;
 
         Copy(String text, boolean eligible, long ttlMillis, Queue queue, long nowMillis) {
             this.text = text;
@@ -91,7 +91,7 @@ final class RedeliveryModel {
         }
 
         boolean isAlive() {
-            return place != Place.ACKNOWLEDGED && place != Place.DELETED;
+            return state != State.ACKNOWLEDGED && state != State.DELETED;
         }
 
         boolean isExpired(long nowMillis) {
@@ -99,24 +99,24 @@ final class RedeliveryModel {
         }
 
         /** Puts the message on a queue with its delivery state reset. */
-        private void comesTo(Queue to, long expires) {
+        private void resetOn(Queue to, long expires) {
             queue = to;
             msgId = 0;
-            place = Place.FREE;
+            state = State.FREE;
             expiresMillis = expires;
             attempts = 0;
             attemptsOnDisk = 0;
             markOnDisk = 0;
             dueOnDisk = 0;
-            waitsUntilMillis = 0;
-            diesAfter = 0;
+            delayedUntilMillis = 0;
+            finalAttempt = 0;
             rejected = false;
             suspect = false;
         }
 
         @Override
         public String toString() {
-            return text.substring(0, Math.min(8, text.length())) + " (" + msgId + ") on " + queue.name + ", " + place
+            return text.substring(0, Math.min(8, text.length())) + " (" + msgId + ") on " + queue.name + ", " + state
                     + ", attempts "
                     + attempts + "/" + attemptsOnDisk + ", mark " + markOnDisk + (suspect ? ", suspect" : "")
                     + (dead ? ", dead" : "");
@@ -131,14 +131,14 @@ final class RedeliveryModel {
         return queue;
     }
 
-    List<Copy> on(Queue queue) {
+    List<Copy> copiesOn(Queue queue) {
         return copies.stream()
                 .filter(copy -> copy.isAlive() && copy.queue == queue)
                 .toList();
     }
 
-    long count(Queue queue, Place place) {
-        return on(queue).stream().filter(copy -> copy.place == place).count();
+    long count(Queue queue, State state) {
+        return copiesOn(queue).stream().filter(copy -> copy.state == state).count();
     }
 
     // ---- dead-lettering ----
@@ -157,39 +157,39 @@ final class RedeliveryModel {
      * Returns whether the message is deleted instead of dead-lettered. No queue in the model respects {@code
      * dmqEligible}, so the flag matters only if the target is missing.
      */
-    boolean isDeletedByDeath(Copy copy) {
+    boolean isDeletedInsteadOfMoved(Copy copy) {
         return copy.queue.deadMsgQueue.isEmpty() || !copy.eligible && target(copy) == null;
     }
 
     private boolean hasRoom(Queue target, Copy copy) {
-        long used = on(target).stream().mapToLong(each -> each.sizeBytes).sum();
-        return target.takesDead && used + copy.sizeBytes <= target.maxBytes;
+        long used = copiesOn(target).stream().mapToLong(each -> each.sizeBytes).sum();
+        return target.ingressEnabled && used + copy.sizeBytes <= target.maxBytes;
     }
 
     /** Returns whether dead-lettering would remove the message from its queue now. Otherwise it would be held. */
-    boolean leavesByDeath(Copy copy) {
+    boolean canBeDeadLettered(Copy copy) {
         Queue target = target(copy);
-        return isDeletedByDeath(copy) || target != null && target != copy.queue && hasRoom(target, copy);
+        return isDeletedInsteadOfMoved(copy) || target != null && target != copy.queue && hasRoom(target, copy);
     }
 
-    void moved(Copy copy, Queue to, Death first) {
-        copy.homeIds.add(copy.queue.endpointId);
-        copy.first = first;
+    void moveToDeadMessageQueue(Copy copy, Queue to, DeadLetterEvent firstDeadLetter) {
+        copy.sourceIds.add(copy.queue.endpointId);
+        copy.firstDeadLetter = firstDeadLetter;
         copy.dead = true;
-        copy.comesTo(to, 0);
+        copy.resetOn(to, 0);
     }
 
     /** Moves the message back to its most recent source that still exists, and returns whether it moved. */
     boolean retry(Copy copy, long nowMillis) {
-        for (int i = copy.homeIds.size() - 1; i >= 0; i--) {
-            for (Queue home : queues.values()) {
-                if (home.exists && home.endpointId == copy.homeIds.get(i)) {
-                    if (home == copy.queue || !hasRoom(home, copy)) {
+        for (int i = copy.sourceIds.size() - 1; i >= 0; i--) {
+            for (Queue source : queues.values()) {
+                if (source.exists && source.endpointId == copy.sourceIds.get(i)) {
+                    if (source == copy.queue || !hasRoom(source, copy)) {
                         return false;
                     }
-                    copy.homeIds.subList(i, copy.homeIds.size()).clear();
+                    copy.sourceIds.subList(i, copy.sourceIds.size()).clear();
                     copy.dead = i > 0;
-                    copy.comesTo(home, copy.dead || copy.ttlMillis == 0 ? 0 : nowMillis + copy.ttlMillis);
+                    copy.resetOn(source, copy.dead || copy.ttlMillis == 0 ? 0 : nowMillis + copy.ttlMillis);
                     return true;
                 }
             }
@@ -202,51 +202,51 @@ final class RedeliveryModel {
     /**
      * @param marked whether the delivery is marked in the log immediately
      */
-    static void presented(Copy copy, boolean marked) {
-        copy.place = Place.IN_FLIGHT;
+    static void recordPresented(Copy copy, boolean marked) {
+        copy.state = State.IN_FLIGHT;
         copy.markOnDisk = marked || copy.attempts > 0 || copy.suspect ? copy.attempts + 1 : 0;
     }
 
-    static void givenBack(Copy copy) {
-        copy.place = Place.FREE;
+    static void recordReturned(Copy copy) {
+        copy.state = State.FREE;
         copy.markOnDisk = 0;
-        copy.waitsUntilMillis = 0;
+        copy.delayedUntilMillis = 0;
     }
 
     /**
      * @param dueMillis the end of the redelivery delay, or 0 for none
      */
-    static void counted(Copy copy, int attempts, long dueMillis) {
-        copy.place = Place.FREE;
+    static void recordStoredAttempts(Copy copy, int attempts, long dueMillis) {
+        copy.state = State.FREE;
         copy.attempts = Math.max(copy.attempts, attempts);
         copy.attemptsOnDisk = attempts;
         copy.markOnDisk = 0;
         copy.dueOnDisk = dueMillis;
-        copy.waitsUntilMillis = dueMillis;
+        copy.delayedUntilMillis = dueMillis;
     }
 
     /** Counts an attempt that could not be stored. */
-    static void countedInMemory(Copy copy) {
-        copy.place = Place.FREE;
+    static void recordUnstoredAttempt(Copy copy) {
+        copy.state = State.FREE;
         copy.attempts++;
-        copy.waitsUntilMillis = 0;
+        copy.delayedUntilMillis = 0;
     }
 
-    static void waitsNoLonger(Copy copy) {
+    static void clearDelay(Copy copy) {
         copy.dueOnDisk = 0;
-        copy.waitsUntilMillis = 0;
+        copy.delayedUntilMillis = 0;
     }
 
     /** Applies a restart. Marked deliveries count as attempts, unless they are in a prepared branch. */
-    void forgetMemory() {
+    void loseVolatileState() {
         for (Copy copy : copies) {
             copy.preparedLimit = -1;
-            if (copy.isAlive() && copy.place != Place.IN_DOUBT) {
+            if (copy.isAlive() && copy.state != State.IN_DOUBT) {
                 if (copy.markOnDisk > 0) {
-                    counted(copy, copy.markOnDisk, 0);
+                    recordStoredAttempts(copy, copy.markOnDisk, 0);
                 }
-                copy.place = Place.FREE;
-                copy.waitsUntilMillis = copy.dueOnDisk;
+                copy.state = State.FREE;
+                copy.delayedUntilMillis = copy.dueOnDisk;
             }
             copy.attempts = copy.attemptsOnDisk;
         }

@@ -16,12 +16,12 @@ class RedeliveryModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void everyMessageIsWhereTheModelHasItWithItsCount(long seed) {
+    void locationsAndCountsMatchTheModelWithFixedSeeds(long seed) {
         run(seed, STEPS);
     }
 
     @Test
-    void everyMessageIsWhereTheModelHasItWithAnySeed() {
+    void locationsAndCountsMatchTheModelWithARandomSeed() {
         long seed = Long.getLong("campaign.redelivery.seed", new Random(Seeds.seed()).nextLong());
         int steps = Integer.getInteger("campaign.redelivery", STEPS);
         System.getLogger(RedeliveryModelTest.class.getName())

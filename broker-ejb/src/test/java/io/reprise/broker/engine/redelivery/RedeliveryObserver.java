@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.deliver.StoredContent;
 import io.reprise.broker.engine.log.Alias;
-import io.reprise.broker.engine.log.Death;
+import io.reprise.broker.engine.log.DeadLetterEvent;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Copy;
-import io.reprise.broker.engine.redelivery.RedeliveryModel.Place;
+import io.reprise.broker.engine.redelivery.RedeliveryModel.State;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Queue;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RedeliveryObserver {
     private final RedeliveryModel model;
-    private final Predicate<Copy> doomed;
-    private final Predicate<Copy> mayHaveDied;
+    private final Predicate<Copy> dueForDeadLettering;
+    private final Predicate<Copy> removable;
 
     /** The stored state of one message on one queue. */
     private record Stored(int attempts, int presented, long dueMillis) {}
@@ -40,14 +40,14 @@ final class RedeliveryObserver {
      * @param dueForDeadLettering whether the engine may dead-letter a message the next time it examines it
      * @param removable whether the message can then be moved or deleted
      */
-    RedeliveryObserver(RedeliveryModel model, Predicate<Copy> doomed, Predicate<Copy> mayHaveDied) {
+    RedeliveryObserver(RedeliveryModel model, Predicate<Copy> dueForDeadLettering, Predicate<Copy> removable) {
         this.model = model;
-        this.doomed = doomed;
-        this.mayHaveDied = mayHaveDied;
+        this.dueForDeadLettering = dueForDeadLettering;
+        this.removable = removable;
     }
 
     private Map<Queue, TreeMap<Long, Stored>> stored(TestVpn broker) {
-        return broker.core().atBoundary(state -> {
+        return broker.core().callOnCommitter(state -> {
             Map<Queue, TreeMap<Long, Stored>> result = new HashMap<>();
             for (Queue queue : model.queues.values()) {
                 TreeMap<Long, Stored> messages = new TreeMap<>();
@@ -68,49 +68,49 @@ final class RedeliveryObserver {
 
     void observe(TestVpn broker) {
         Map<Queue, TreeMap<Long, Stored>> stored = stored(broker);
-        List<Copy> left = new ArrayList<>();
+        List<Copy> departed = new ArrayList<>();
         Map<Queue, TreeMap<Long, Stored>> unknown = new HashMap<>();
         stored.forEach((queue, messages) -> unknown.put(queue, new TreeMap<>(messages)));
         for (Copy copy : model.copies) {
-            if (copy.isAlive() && copy.msgId != 0 && of(unknown, copy.queue).remove(copy.msgId) == null) {
-                assertThat(doomed.test(copy) && mayHaveDied.test(copy))
+            if (copy.isAlive() && copy.msgId != 0 && messagesOf(unknown, copy.queue).remove(copy.msgId) == null) {
+                assertThat(dueForDeadLettering.test(copy) && removable.test(copy))
                         .as("gone, and had not died: %s", copy)
                         .isTrue();
-                left.add(copy);
+                departed.add(copy);
             }
         }
         for (Queue queue : model.queues.values()) {
-            for (long msgId : of(unknown, queue).keySet()) {
-                identify(broker, queue, msgId, left);
+            for (long msgId : messagesOf(unknown, queue).keySet()) {
+                identify(broker, queue, msgId, departed);
             }
         }
-        for (Copy copy : left) {
-            assertThat(model.isDeletedByDeath(copy))
+        for (Copy copy : departed) {
+            assertThat(model.isDeletedInsteadOfMoved(copy))
                     .as("gone, nowhere to be found: %s", copy)
                     .isTrue();
-            copy.place = Place.DELETED;
+            copy.state = State.DELETED;
         }
         model.copies.stream().filter(Copy::isAlive).forEach(copy -> check(copy, stored));
     }
 
-    private static TreeMap<Long, Stored> of(Map<Queue, TreeMap<Long, Stored>> all, Queue queue) {
+    private static TreeMap<Long, Stored> messagesOf(Map<Queue, TreeMap<Long, Stored>> all, Queue queue) {
         return Objects.requireNonNull(all.get(queue));
     }
 
     private static void check(Copy copy, Map<Queue, TreeMap<Long, Stored>> stored) {
         assertThat(copy.msgId).as("nowhere: %s", copy).isNotZero();
-        assertThat(of(stored, copy.queue).get(copy.msgId))
+        assertThat(messagesOf(stored, copy.queue).get(copy.msgId))
                 .as("on disk of %s", copy)
                 .isEqualTo(new Stored(copy.attemptsOnDisk, copy.markOnDisk, copy.dueOnDisk));
     }
 
     /** Matches a new message id with the model's copy, which was just published, retried or dead-lettered. */
-    private void identify(TestVpn broker, Queue queue, long msgId, List<Copy> left) {
+    private void identify(TestVpn broker, Queue queue, long msgId, List<Copy> departed) {
         StoredContent content = Objects.requireNonNull(broker.core().reader().read(msgId), "its body is gone");
         Message message = MessageCodec.decode(content.content());
         String text = new String(message.body(), StandardCharsets.UTF_8);
         Alias alias = content.slot().alias();
-        Copy known = alias != null && alias.dead() ? died(queue, text, alias, left) : came(queue, text);
+        Copy known = alias != null && alias.dead() ? findDeadLettered(queue, text, alias, departed) : findUnidentified(queue, text);
         assertThat(known)
                 .as("message %d on %s, which the model does not have there", msgId, queue.name)
                 .isNotNull();
@@ -118,40 +118,40 @@ final class RedeliveryObserver {
         copy.msgId = msgId;
         copy.sizeBytes = content.slot().sizeBytes();
         if (alias != null) {
-            Death first = Objects.requireNonNull(copy.first);
-            assertThat(alias.first()).as("first death of %s", copy).isEqualTo(first);
+            DeadLetterEvent first = Objects.requireNonNull(copy.firstDeadLetter);
+            assertThat(alias.firstDeath()).as("first death of %s", copy).isEqualTo(first);
         }
     }
 
-    private @Nullable Copy came(Queue queue, String text) {
-        return model.on(queue).stream()
+    private @Nullable Copy findUnidentified(Queue queue, String text) {
+        return model.copiesOn(queue).stream()
                 .filter(copy -> copy.msgId == 0 && copy.text.equals(text))
                 .findFirst()
                 .orElse(null);
     }
 
-    private @Nullable Copy died(Queue to, String text, Alias alias, List<Copy> left) {
-        for (Copy copy : left) {
-            if (copy.text.equals(text) && copy.queue.endpointId == alias.home()) {
+    private @Nullable Copy findDeadLettered(Queue to, String text, Alias alias, List<Copy> departed) {
+        for (Copy copy : departed) {
+            if (copy.text.equals(text) && copy.queue.endpointId == alias.sourceId()) {
                 assertThat(model.target(copy)).as("where %s went", copy).isSameAs(to);
-                left.remove(copy);
-                Death first = copy.first;
+                departed.remove(copy);
+                DeadLetterEvent first = copy.firstDeadLetter;
                 if (first == null) {
-                    first = Objects.requireNonNull(alias.first());
-                    checkFirst(copy, first);
+                    first = Objects.requireNonNull(alias.firstDeath());
+                    checkFirstDeadLetter(copy, first);
                 }
-                model.moved(copy, to, first);
+                model.moveToDeadMessageQueue(copy, to, first);
                 return copy;
             }
         }
         return null;
     }
 
-    private static void checkFirst(Copy copy, Death first) {
+    private static void checkFirstDeadLetter(Copy copy, DeadLetterEvent first) {
         assertThat(first.endpointName()).isEqualTo(copy.queue.name);
         assertThat(first.deliveries())
                 .as("deliveries of %s", copy)
-                .isIn(copy.diesAfter, copy.attempts, copy.attemptsOnDisk);
+                .isIn(copy.finalAttempt, copy.attempts, copy.attemptsOnDisk);
         if (first.reason() == DeathReason.TTL) {
             assertThat(copy.expiresMillis).as("expiry of %s", copy).isBetween(1L, first.timeMillis());
         } else {
@@ -167,17 +167,17 @@ final class RedeliveryObserver {
                 .mapToLong(queue -> broker.spooled(queue.name))
                 .sum();
         long acknowledged = model.copies.stream()
-                .filter(copy -> copy.place == Place.ACKNOWLEDGED)
+                .filter(copy -> copy.state == State.ACKNOWLEDGED)
                 .count();
         long deleted = model.copies.stream()
-                .filter(copy -> copy.place == Place.DELETED)
+                .filter(copy -> copy.state == State.DELETED)
                 .count();
         assertThat(spooled + acknowledged + deleted).as("what was sent").isEqualTo(model.copies.size());
     }
 
     /** Returns the highest suspect message id of each queue. */
     Map<Queue, Long> suspects(TestVpn broker) {
-        return broker.core().atBoundary(state -> {
+        return broker.core().callOnCommitter(state -> {
             Map<Queue, Long> result = new HashMap<>();
             for (Queue queue : model.queues.values()) {
                 EndpointState endpoint = state.endpoint(queue.endpointId);

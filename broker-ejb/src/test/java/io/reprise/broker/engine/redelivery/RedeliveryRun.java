@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Copy;
-import io.reprise.broker.engine.redelivery.RedeliveryModel.Place;
+import io.reprise.broker.engine.redelivery.RedeliveryModel.State;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Queue;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
@@ -27,7 +27,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /** The steps of one random run of {@link RedeliveryModelTest}. */
-final class RedeliveryRun extends RedeliveryWorld {
+final class RedeliveryRun extends RedeliveryRunFixture {
     RedeliveryRun(long seed) {
         super(seed);
     }
@@ -38,36 +38,36 @@ final class RedeliveryRun extends RedeliveryWorld {
                 step();
                 observer.observe(broker);
                 if (i % 250 == 0 || i == steps) {
-                    quietPoint();
+                    quiesceAndVerify();
                 }
             }
         } catch (RuntimeException | AssertionError e) {
-            throw new AssertionError(e.getMessage() + "\nlately:\n  " + String.join("\n  ", lately), e);
+            throw new AssertionError(e.getMessage() + "\nlately:\n  " + String.join("\n  ", recentEvents), e);
         }
     }
 
     private void step() {
-        fate = switch (random.nextInt(40)) {
-            case 0 -> Fate.CUT_OFF_BEFORE;
-            case 1 -> Fate.CUT_OFF_AFTER;
-            case 2, 3 -> Fate.REFUSED;
-            default -> Fate.NORMAL;
+        fault = switch (random.nextInt(40)) {
+            case 0 -> AppendFault.CUT_OFF_BEFORE;
+            case 1 -> AppendFault.CUT_OFF_AFTER;
+            case 2, 3 -> AppendFault.REFUSED;
+            default -> AppendFault.NORMAL;
         };
         int choice = random.nextInt(40);
-        happened("step " + choice + " under " + fate);
+        trace("step " + choice + " under " + fault);
         switch (choice) {
             case 0, 1, 2, 3, 4, 5 -> publish();
             case 6, 7, 8, 9, 10, 11, 12, 13, 14 -> receive(any(consumers));
             case 15, 16, 17, 18, 19, 20 -> release(false);
             case 21 -> release(true);
-            case 22, 23 -> giveBack();
+            case 22, 23 -> returnRandomDelivery();
             case 24, 25, 26 -> acknowledge();
             case 27 -> prepare();
-            case 28, 29 -> decide();
+            case 28, 29 -> completeBranch();
             case 30 -> closeSession(anyBound());
             case 31 -> closeFlow(anyBound());
             case 32 -> passTime();
-            case 33 -> occasionally(2, () -> releaseDelayed(any(work)));
+            case 33 -> occasionally(2, () -> releaseDelayed(any(workQueues)));
             case 34 -> retry(any(deadMessageQueues));
             case 35 -> occasionally(3, () -> purge(any(List.copyOf(model.queues.values()))));
             case 36 -> changeLimit();
@@ -84,22 +84,22 @@ final class RedeliveryRun extends RedeliveryWorld {
     }
 
     private void publish() {
-        if (model.copies.stream().filter(Copy::isAlive).count() > MOST_ALIVE) {
+        if (model.copies.stream().filter(Copy::isAlive).count() > MAX_QUEUED_MESSAGES) {
             return;
         }
-        Queue to = any(work);
+        Queue to = any(workQueues);
         boolean both = random.nextInt(5) == 0;
         boolean eligible = random.nextInt(8) > 0;
         long ttlMillis = random.nextInt(4) == 0 ? 1 + random.nextInt(8_000) : 0;
-        String text = "m" + made++ + "-" + (to.name.equals("w3") && !both ? "x".repeat(random.nextInt(400_000)) : "");
+        String text = "m" + nameCounter++ + "-" + (to.name.equals("w3") && !both ? "x".repeat(random.nextInt(400_000)) : "");
         Message message = Message.to(TopicName.of(both ? BOTH : "#P2P/QUE/" + to.name))
                 .dmqEligible(eligible)
                 .ttlMillis(ttlMillis)
                 .text(text)
                 .build();
-        underFate(() -> broker.vpn.commit(WorkUnit.publishing(message)));
-        if (fate.isDone()) {
-            for (Queue each : both ? List.of(work.get(0), work.get(1)) : List.of(to)) {
+        runWithFault(() -> broker.vpn.commit(WorkUnit.publishing(message)));
+        if (fault.takesEffect()) {
+            for (Queue each : both ? List.of(workQueues.get(0), workQueues.get(1)) : List.of(to)) {
                 model.copies.add(new Copy(text, eligible, ttlMillis, each, now()));
             }
         }
@@ -107,24 +107,24 @@ final class RedeliveryRun extends RedeliveryWorld {
     }
 
     private void receive(Consumer consumer) {
-        List<Copy> mayCome = new ArrayList<>();
-        List<Copy> mustCome = new ArrayList<>();
-        for (Copy copy : model.on(consumer.queue)) {
-            boolean deliverable = copy.place == Place.FREE
-                    && copy.waitsUntilMillis <= now()
+        List<Copy> allowed = new ArrayList<>();
+        List<Copy> required = new ArrayList<>();
+        for (Copy copy : model.copiesOn(consumer.queue)) {
+            boolean deliverable = copy.state == State.FREE
+                    && copy.delayedUntilMillis <= now()
                     && !copy.isExpired(now())
                     && !RedeliveryModel.isExhausted(consumer.limit(), copy.attempts);
             if (deliverable) {
-                (doomed(copy) ? mayCome : mustCome).add(copy);
+                (isDueForDeadLettering(copy) ? allowed : required).add(copy);
             }
         }
         Delivery delivery = consumer.session.receive(NOW);
         if (delivery == null) {
             if (!mayWaitForASoloAttempt(consumer)) {
-                assertThat(mustCome).as("to be delivered").isEmpty();
+                assertThat(required).as("to be delivered").isEmpty();
             }
         } else {
-            presented(consumer, delivery, mayCome, mustCome);
+            verifyDelivery(consumer, delivery, allowed, required);
         }
         broker.awaitCommitter();
     }
@@ -137,24 +137,24 @@ final class RedeliveryRun extends RedeliveryWorld {
         List<Consumer> ofQueue =
                 consumers.stream().filter(each -> each.queue == consumer.queue).toList();
         return ofQueue.stream()
-                        .flatMap(each -> each.hands.stream())
-                        .anyMatch(held -> held.session() != consumer.session)
-                && model.on(consumer.queue).stream()
+                        .flatMap(each -> each.unsettledDeliveries.stream())
+                        .anyMatch(unsettled -> unsettled.session() != consumer.session)
+                && model.copiesOn(consumer.queue).stream()
                         .anyMatch(copy -> copy.suspect
                                 && ofQueue.stream()
                                         .anyMatch(
                                                 each -> RedeliveryModel.isExhausted(each.limit(), copy.attempts + 1)));
     }
 
-    private void presented(Consumer consumer, Delivery delivery, List<Copy> mayCome, List<Copy> mustCome) {
-        mayCome.addAll(mustCome);
-        Copy copy = mayCome.stream()
+    private void verifyDelivery(Consumer consumer, Delivery delivery, List<Copy> allowed, List<Copy> required) {
+        allowed.addAll(required);
+        Copy copy = allowed.stream()
                 .filter(each -> each.msgId == delivery.msgId())
                 .findFirst()
                 .orElseThrow(
-                        () -> new AssertionError(delivery + " on " + consumer.queue.name + ", not one of " + mayCome));
+                        () -> new AssertionError(delivery + " on " + consumer.queue.name + ", not one of " + allowed));
         if (consumer.queue.inOrder) {
-            assertThat(mustCome).as("before %s", copy).noneMatch(each -> each.msgId < copy.msgId);
+            assertThat(required).as("before %s", copy).noneMatch(each -> each.msgId < copy.msgId);
         }
         assertThat(TestVpn.text(delivery)).isEqualTo(copy.text);
         assertThat(delivery.deliveryCount()).as("deliveries of %s", copy).isEqualTo(copy.attempts + 1);
@@ -162,10 +162,10 @@ final class RedeliveryRun extends RedeliveryWorld {
         assertThat(delivery.deadLetter().isPresent()).as("dead: %s", copy).isEqualTo(copy.dead);
         delivery.deadLetter()
                 .ifPresent(letter -> assertThat(letter.endpointName())
-                        .isEqualTo(Objects.requireNonNull(copy.first).endpointName()));
-        happened("presented " + copy);
-        RedeliveryModel.presented(copy, marking);
-        consumer.hands.add(new InHand(delivery, consumer, consumer.session, copy));
+                        .isEqualTo(Objects.requireNonNull(copy.firstDeadLetter).endpointName()));
+        trace("presented " + copy);
+        RedeliveryModel.recordPresented(copy, marksEveryDelivery);
+        consumer.unsettledDeliveries.add(new UnsettledDelivery(delivery, consumer, consumer.session, copy));
     }
 
     /**
@@ -173,31 +173,31 @@ final class RedeliveryRun extends RedeliveryWorld {
      */
     private void release(boolean rejecting) {
         Consumer consumer = any(consumers);
-        if (consumer.hands.isEmpty()) {
+        if (consumer.unsettledDeliveries.isEmpty()) {
             return;
         }
-        InHand held = consumer.hands.remove(random.nextInt(consumer.hands.size()));
-        Copy copy = held.copy();
+        UnsettledDelivery unsettled = consumer.unsettledDeliveries.remove(random.nextInt(consumer.unsettledDeliveries.size()));
+        Copy copy = unsettled.copy();
         Queue before = copy.queue;
-        happened((rejecting ? "to reject " : "to fail ") + copy);
-        CommitOutcome outcome = underFate(() -> {
+        trace((rejecting ? "to reject " : "to fail ") + copy);
+        CommitOutcome outcome = runWithFault(() -> {
             if (rejecting) {
-                return broker.vpn.reject(held.delivery()).await();
+                return broker.vpn.reject(unsettled.delivery()).await();
             }
-            held.session().release(held.delivery());
-            return decided();
+            unsettled.session().release(unsettled.delivery());
+            return awaitOutcome();
         });
-        boolean dies = false;
-        if (fate == Fate.REFUSED) {
-            RedeliveryModel.countedInMemory(copy);
-        } else if (fate.isDone()) {
-            dies = failed(consumer, copy, rejecting);
+        boolean deadLettered = false;
+        if (fault == AppendFault.REFUSED) {
+            RedeliveryModel.recordUnstoredAttempt(copy);
+        } else if (fault.takesEffect()) {
+            deadLettered = recordFailure(consumer, copy, rejecting);
         }
-        if (rejecting && fate == Fate.NORMAL) {
-            assertThat(outcome).as("rejected %s", copy).isEqualTo(new CommitOutcome.Stored(0, dies ? 1 : 0));
+        if (rejecting && fault == AppendFault.NORMAL) {
+            assertThat(outcome).as("rejected %s", copy).isEqualTo(new CommitOutcome.Stored(0, deadLettered ? 1 : 0));
         }
         recover();
-        if (dies) {
+        if (deadLettered) {
             observer.observe(broker);
             assertThat(copy.queue == before && copy.isAlive())
                     .as("still there: %s", copy)
@@ -205,76 +205,76 @@ final class RedeliveryRun extends RedeliveryWorld {
         }
     }
 
-    private void giveBack() {
+    private void returnRandomDelivery() {
         Consumer consumer = any(consumers);
-        if (!consumer.hands.isEmpty()) {
-            giveBack(consumer.hands.remove(random.nextInt(consumer.hands.size())));
+        if (!consumer.unsettledDeliveries.isEmpty()) {
+            giveBack(consumer.unsettledDeliveries.remove(random.nextInt(consumer.unsettledDeliveries.size())));
         }
     }
 
-    private WorkUnit taking(List<InHand> taken) {
+    private WorkUnit buildAcknowledgements(List<UnsettledDelivery> taken) {
         WorkUnit unit = new WorkUnit();
         for (int i = 0; i < 2; i++) {
             Consumer consumer = any(consumers);
-            if (!consumer.hands.isEmpty()) {
-                InHand held = consumer.hands.remove(0);
-                taken.add(held);
-                unit.acknowledge(held.delivery());
+            if (!consumer.unsettledDeliveries.isEmpty()) {
+                UnsettledDelivery unsettled = consumer.unsettledDeliveries.remove(0);
+                taken.add(unsettled);
+                unit.acknowledge(unsettled.delivery());
             }
         }
         return unit;
     }
 
     private void acknowledge() {
-        List<InHand> taken = new ArrayList<>();
-        WorkUnit unit = taking(taken);
-        underFate(() -> broker.vpn.commit(unit));
-        happened("acknowledging " + taken.stream().map(InHand::copy).toList());
+        List<UnsettledDelivery> taken = new ArrayList<>();
+        WorkUnit unit = buildAcknowledgements(taken);
+        runWithFault(() -> broker.vpn.commit(unit));
+        trace("acknowledging " + taken.stream().map(UnsettledDelivery::copy).toList());
         if (taken.isEmpty()) {
             return;
         }
-        if (fate.isDone()) {
-            taken.forEach(held -> held.copy().place = Place.ACKNOWLEDGED);
+        if (fault.takesEffect()) {
+            taken.forEach(unsettled -> unsettled.copy().state = State.ACKNOWLEDGED);
         } else {
-            backInHands(taken);
+            restoreUnsettled(taken);
         }
         recover();
     }
 
-    private static void backInHands(List<InHand> taken) {
-        taken.forEach(held -> held.of().hands.add(held));
+    private static void restoreUnsettled(List<UnsettledDelivery> taken) {
+        taken.forEach(unsettled -> unsettled.consumer().unsettledDeliveries.add(unsettled));
     }
 
     private void prepare() {
-        List<InHand> taken = new ArrayList<>();
-        WorkUnit unit = taking(taken);
+        List<UnsettledDelivery> taken = new ArrayList<>();
+        WorkUnit unit = buildAcknowledgements(taken);
         if (taken.isEmpty()) {
             return;
         }
-        BranchId branch = new BranchId(1, new byte[] {(byte) (made >> 8), (byte) made++}, new byte[] {1});
-        underFate(() -> broker.vpn.prepare(branch, unit));
-        if (fate.isDone()) {
-            branches.put(branch, taken.stream().map(InHand::copy).toList());
-            taken.forEach(held -> held.copy().place = Place.IN_DOUBT);
-            taken.forEach(held -> held.copy().preparedLimit = held.of().ownLimit);
+        BranchId branch = new BranchId(1, new byte[] {(byte) (nameCounter >> 8), (byte) nameCounter++}, new byte[] {1});
+        runWithFault(() -> broker.vpn.prepare(branch, unit));
+        if (fault.takesEffect()) {
+            branches.put(branch, taken.stream().map(UnsettledDelivery::copy).toList());
+            taken.forEach(unsettled -> unsettled.copy().state = State.IN_DOUBT);
+            taken.forEach(unsettled -> unsettled.copy().preparedLimit = unsettled.consumer().ownLimit);
         } else {
-            backInHands(taken);
+            restoreUnsettled(taken);
         }
         recover();
     }
 
-    private void decide() {
+    private void completeBranch() {
         if (branches.isEmpty()) {
             return;
         }
         BranchId branch = any(List.copyOf(branches.keySet()));
-        happened("deciding " + branches.get(branch));
+        trace("deciding " + branches.get(branch));
         boolean commit = random.nextBoolean();
-        underFate(() -> commit ? broker.vpn.commitPrepared(branch) : broker.vpn.rollbackPrepared(branch));
-        if (fate.isDone()) {
+        runWithFault(() -> commit ? broker.vpn.commitPrepared(branch) : broker.vpn.rollbackPrepared(branch));
+        if (fault.takesEffect()) {
             for (Copy copy : Objects.requireNonNull(branches.remove(branch))) {
                 if (commit) {
-                    copy.place = Place.ACKNOWLEDGED;
+                    copy.state = State.ACKNOWLEDGED;
                 } else {
                     rolledBack(copy);
                 }
@@ -288,21 +288,21 @@ final class RedeliveryRun extends RedeliveryWorld {
      * full.
      */
     private void closeSession(Consumer consumer) {
-        List<InHand> own = consumer.hands.stream()
-                .filter(held -> held.session() == consumer.session)
+        List<UnsettledDelivery> own = consumer.unsettledDeliveries.stream()
+                .filter(unsettled -> unsettled.session() == consumer.session)
                 .toList();
         for (int i = 1; i < own.size(); i++) {
             own.get(i).session().release(own.get(i).delivery());
             broker.awaitCommitter();
-            failed(consumer, own.get(i).copy(), false);
+            recordFailure(consumer, own.get(i).copy(), false);
             observer.observe(broker);
         }
         consumer.session.close();
         broker.awaitCommitter();
         if (!own.isEmpty()) {
-            failed(consumer, own.get(0).copy(), false);
+            recordFailure(consumer, own.get(0).copy(), false);
         }
-        consumer.hands.removeAll(own);
+        consumer.unsettledDeliveries.removeAll(own);
         consumer.session = consumer.flow.openSession();
     }
 
@@ -315,7 +315,7 @@ final class RedeliveryRun extends RedeliveryWorld {
     private void passTime() {
         broker.clock.advance(Duration.ofMillis(random.nextInt(3_000)));
         if (random.nextInt(3) == 0) {
-            broker.duties.runAll();
+            broker.backgroundTasks.runAll();
         }
     }
 
@@ -323,14 +323,14 @@ final class RedeliveryRun extends RedeliveryWorld {
     private void releaseDelayed(Queue queue) {
         VpnCore core = broker.core();
         EndpointDispatch dispatch = Objects.requireNonNull(core.dispatch().endpoint(queue.endpointId));
-        List<Copy> waiting = model.on(queue).stream()
-                .filter(copy -> copy.place == Place.FREE && copy.dueOnDisk != 0)
+        List<Copy> waiting = model.copiesOn(queue).stream()
+                .filter(copy -> copy.state == State.FREE && copy.dueOnDisk != 0)
                 .toList();
         List<Long> msgIds = waiting.stream().map(copy -> copy.msgId).toList();
-        CommitOutcome outcome = underFate(
+        CommitOutcome outcome = runWithFault(
                 () -> RedeliverySteps.releaseDelayed(core, dispatch, msgIds).await());
-        if (fate.isDone()) {
-            waiting.forEach(RedeliveryModel::waitsNoLonger);
+        if (fault.takesEffect()) {
+            waiting.forEach(RedeliveryModel::clearDelay);
         }
         if (outcome instanceof CommitOutcome.Stored stored) {
             assertThat(stored.messages()).as("released").isEqualTo(waiting.size());
@@ -344,13 +344,13 @@ final class RedeliveryRun extends RedeliveryWorld {
         }
         VpnCore core = broker.core();
         EndpointDispatch dispatch = Objects.requireNonNull(core.dispatch().endpoint(queue.endpointId));
-        List<Long> seized = dispatch.seizures().seize(1 + random.nextInt(10), Long.MAX_VALUE);
-        if (seized.isEmpty()) {
+        List<Long> reserved = dispatch.reservations().reserve(1 + random.nextInt(10), Long.MAX_VALUE);
+        if (reserved.isEmpty()) {
             return;
         }
-        List<Copy> copies = seized.stream()
-                .map(msgId -> model.on(queue).stream()
-                        .filter(copy -> copy.msgId == msgId && copy.place == Place.FREE)
+        List<Copy> copies = reserved.stream()
+                .map(msgId -> model.copiesOn(queue).stream()
+                        .filter(copy -> copy.msgId == msgId && copy.state == State.FREE)
                         .findFirst()
                         .orElseThrow(() -> new AssertionError(msgId + " seized on " + queue.name)))
                 .toList();
@@ -359,12 +359,12 @@ final class RedeliveryRun extends RedeliveryWorld {
                         new DeadMessage(Objects.requireNonNull(core.reader().slot(copy.msgId)), copy.ttlMillis))
                 .toList();
         CommitOutcome outcome =
-                underFate(() -> RedeliverySteps.retry(core, dispatch, messages).await());
+                runWithFault(() -> RedeliverySteps.retry(core, dispatch, messages).await());
         if (outcome instanceof CommitOutcome.Stored stored) {
             assertThat(copies.stream().filter(copy -> model.retry(copy, now())).count())
                     .as("retried")
                     .isEqualTo(stored.messages());
-        } else if (fate == Fate.CUT_OFF_AFTER) {
+        } else if (fault == AppendFault.CUT_OFF_AFTER) {
             copies.forEach(copy -> model.retry(copy, now()));
         }
         recover();
@@ -374,7 +374,7 @@ final class RedeliveryRun extends RedeliveryWorld {
         if (!queue.exists) {
             return;
         }
-        underFate(() -> {
+        runWithFault(() -> {
             try {
                 broker.administration.purge(EndpointKind.QUEUE, queue.name);
                 return new CommitOutcome.Stored(0, 0);
@@ -382,16 +382,16 @@ final class RedeliveryRun extends RedeliveryWorld {
                 return new CommitOutcome.Unknown(String.valueOf(e.getMessage()));
             }
         });
-        if (fate.isDone()) {
-            model.on(queue).stream()
-                    .filter(copy -> copy.place == Place.FREE)
-                    .forEach(copy -> copy.place = Place.DELETED);
+        if (fault.takesEffect()) {
+            model.copiesOn(queue).stream()
+                    .filter(copy -> copy.state == State.FREE)
+                    .forEach(copy -> copy.state = State.DELETED);
         }
         recover();
     }
 
     private void changeLimit() {
-        Queue queue = work.get(random.nextInt(3));
+        Queue queue = workQueues.get(random.nextInt(3));
         queue.limit = random.nextInt(5);
         broker.change(queue.name, EndpointAttributes.MAX_REDELIVERY, (long) queue.limit);
     }
@@ -400,12 +400,12 @@ final class RedeliveryRun extends RedeliveryWorld {
     private void changeTarget() {
         Queue queue = deadMessageQueues.get(1 + random.nextInt(3));
         if (!queue.name.equals("gone")) {
-            queue.takesDead = !queue.takesDead;
-            broker.change(queue.name, EndpointAttributes.INGRESS_ENABLED, queue.takesDead);
+            queue.ingressEnabled = !queue.ingressEnabled;
+            broker.change(queue.name, EndpointAttributes.INGRESS_ENABLED, queue.ingressEnabled);
         } else if (!queue.exists) {
             create(queue, Prefetch.NONE);
             consumers.stream().filter(consumer -> consumer.queue == queue).forEach(Consumer::bind);
-        } else if (model.count(queue, Place.IN_DOUBT) == 0) {
+        } else if (model.count(queue, State.IN_DOUBT) == 0) {
             delete(queue);
         }
     }
@@ -415,8 +415,8 @@ final class RedeliveryRun extends RedeliveryWorld {
             case 0 -> restart();
             case 1 -> restartClean();
             default -> {
-                Queue queue = work.get(2);
-                if (model.count(queue, Place.IN_DOUBT) == 0) {
+                Queue queue = workQueues.get(2);
+                if (model.count(queue, State.IN_DOUBT) == 0) {
                     delete(queue);
                     create(queue, Prefetch.NONE);
                     consumers.stream()
@@ -431,57 +431,57 @@ final class RedeliveryRun extends RedeliveryWorld {
      * Lets every consumer receive and return all deliverable messages. Afterwards, each exhausted or expired message
      * must have left its queue, or be held because it cannot.
      */
-    private void quietPoint() {
-        fate = Fate.NORMAL;
+    private void quiesceAndVerify() {
+        fault = AppendFault.NORMAL;
         consumers.forEach(this::returnAll);
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         observer.observe(broker);
         for (Consumer consumer : consumers) {
             if (consumer.queue.exists) {
                 int before;
                 do {
-                    before = consumer.hands.size();
+                    before = consumer.unsettledDeliveries.size();
                     receive(consumer);
                     observer.observe(broker);
-                } while (consumer.hands.size() > before);
+                } while (consumer.unsettledDeliveries.size() > before);
             }
         }
         consumers.forEach(this::returnAll);
         observer.observe(broker);
         for (Queue queue : model.queues.values()) {
             if (queue.exists) {
-                quiet(queue);
+                verifyQuiescedQueue(queue);
             }
         }
         observer.assertBalanced(broker);
     }
 
-    private void quiet(Queue queue) {
-        long held = 0;
-        for (Copy copy : model.on(queue)) {
-            boolean waits = copy.waitsUntilMillis > now();
-            if (doomed(copy) && waits && copy.isExpired(now())) {
-                held++; // an expired message may be held before its delay ends
+    private void verifyQuiescedQueue(Queue queue) {
+        long maxHeld = 0;
+        for (Copy copy : model.copiesOn(queue)) {
+            boolean isDelayed = copy.delayedUntilMillis > now();
+            if (isDueForDeadLettering(copy) && isDelayed && copy.isExpired(now())) {
+                maxHeld++; // an expired message may be held before its delay ends
             }
-            if (doomed(copy) && !waits) {
-                held++;
+            if (isDueForDeadLettering(copy) && !isDelayed) {
+                maxHeld++;
                 boolean dead = copy.isExpired(now())
                         || consumers.stream()
                                 .filter(consumer -> consumer.queue == queue)
                                 .allMatch(consumer -> RedeliveryModel.isExhausted(consumer.limit(), copy.attempts));
-                assertThat(dead && model.leavesByDeath(copy))
+                assertThat(dead && model.canBeDeadLettered(copy))
                         .as("dead and not held back: %s", copy)
                         .isFalse();
             }
         }
-        var figures = broker.figures(queue.name);
-        assertThat(figures.heldMsgCount()).as("held on " + queue.name).isLessThanOrEqualTo(held);
-        assertThat(figures.inFlightMsgCount()).as("in flight on " + queue.name).isZero();
-        assertThat(figures.inDoubtMsgCount()).isEqualTo(model.count(queue, Place.IN_DOUBT));
-        List<Copy> delayed = model.on(queue).stream()
-                .filter(copy -> copy.place == Place.FREE && copy.waitsUntilMillis > now())
+        var statistics = broker.queueStatistics(queue.name);
+        assertThat(statistics.heldMsgCount()).as("held on " + queue.name).isLessThanOrEqualTo(maxHeld);
+        assertThat(statistics.inFlightMsgCount()).as("in flight on " + queue.name).isZero();
+        assertThat(statistics.inDoubtMsgCount()).isEqualTo(model.count(queue, State.IN_DOUBT));
+        List<Copy> delayed = model.copiesOn(queue).stream()
+                .filter(copy -> copy.state == State.FREE && copy.delayedUntilMillis > now())
                 .toList();
-        assertThat(figures.delayedMsgCount())
+        assertThat(statistics.delayedMsgCount())
                 .as("delayed on " + queue.name)
                 .isBetween(
                         delayed.stream().filter(copy -> !copy.isExpired(now())).count(), (long) delayed.size());

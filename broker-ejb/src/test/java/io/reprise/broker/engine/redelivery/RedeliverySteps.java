@@ -9,11 +9,11 @@ import java.util.List;
 public final class RedeliverySteps {
     private RedeliverySteps() {}
 
-    public static PendingOutcome retry(VpnCore core, EndpointDispatch seizedFrom, List<DeadMessage> messages) {
-        return core.offer(new RetryOperation(seizedFrom, messages, core));
+    public static PendingOutcome retry(VpnCore core, EndpointDispatch source, List<DeadMessage> messages) {
+        return core.offer(new RetryOperation(source, messages, core));
     }
 
-    public static PendingOutcome releaseDelayed(VpnCore core, EndpointDispatch on, List<Long> msgIds) {
-        return MessageActions.endDelays(core, on, msgIds);
+    public static PendingOutcome releaseDelayed(VpnCore core, EndpointDispatch endpoint, List<Long> msgIds) {
+        return MessageActions.endDelays(core, endpoint, msgIds);
     }
 }

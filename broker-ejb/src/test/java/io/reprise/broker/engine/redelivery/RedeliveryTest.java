@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class RedeliveryTest {
     private static final BranchId BRANCH = new BranchId(1, new byte[] {1}, new byte[] {2});
     /** Makes callers time out after one second. */
-    private static final UnaryOperator<TestSettings> GIVES_UP_SOON =
+    private static final UnaryOperator<TestSettings> SHORT_TIMEOUT =
             settings -> settings.withPublishTimeout(Duration.ofSeconds(1));
 
     private TestVpn broker = TestVpn.start();
@@ -50,7 +50,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void aFailedAttemptCountsOneAndTheMessageComesAgainFlagged() {
+    void failedAttemptIsCountedAndTheRedeliveryIsFlagged() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery first = next(session);
@@ -62,15 +62,15 @@ class RedeliveryTest {
         Delivery second = next(session);
         assertThat(second.deliveryCount()).isEqualTo(2);
         assertThat(second.redelivered()).isTrue();
-        assertThat(broker.figures("q").redeliveredMsgs()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").redeliveredMsgs()).isEqualTo(1);
     }
 
     @Test
-    void itComesAgainOnlyOnceItsCountIsOnDisk() {
+    void messageIsRedeliveredOnlyAfterItsCountIsStored() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery first = next(session);
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
 
         session.release(first);
         gate.awaitReached();
@@ -81,7 +81,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void releasedTwiceItCountsOnce() {
+    void failingADeliveryTwiceCountsOnce() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery first = next(session);
@@ -97,7 +97,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void givenBackItIsUncountedAndAtItsPlace() {
+    void returnedDeliveryIsUncountedAndKeepsItsPosition() {
         broker.publish("q", "a");
         broker.publish("q", "b");
         DeliverySession session = broker.consume("q");
@@ -159,7 +159,7 @@ class RedeliveryTest {
         broker.awaitCommitter();
 
         broker = broker.restarted();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         broker = broker.restarted();
 
         Delivery third = next(broker.consume("q"));
@@ -168,14 +168,14 @@ class RedeliveryTest {
     }
 
     @Test
-    void releasedAfterAnUnknownOutcomeThatWasStoredItIsGone() {
+    void failureAfterATimedOutButStoredAcknowledgementIsIgnored() {
         broker.close();
-        broker = TestVpn.start(GIVES_UP_SOON);
+        broker = TestVpn.start(SHORT_TIMEOUT);
         createQueue();
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
 
         assertThat(broker.vpn.commit(WorkUnit.acknowledging(delivery))).isInstanceOf(CommitOutcome.Unknown.class);
         session.release(delivery);
@@ -184,18 +184,18 @@ class RedeliveryTest {
 
         assertThat(broker.spooled("q")).isZero();
         assertThat(session.receive(NOW)).isNull();
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
     }
 
     @Test
-    void releasedAfterAnUnknownOutcomeThatWasNotStoredItComesAgainCounted() {
+    void failureAfterATimedOutAndUnstoredAcknowledgementRedelivers() {
         broker.close();
-        broker = TestVpn.start(GIVES_UP_SOON);
+        broker = TestVpn.start(SHORT_TIMEOUT);
         createQueue();
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
 
         assertThat(broker.vpn.commit(WorkUnit.acknowledging(delivery))).isInstanceOf(CommitOutcome.Unknown.class);
         broker.rows().refuseNextAppend("disk full");
@@ -210,12 +210,12 @@ class RedeliveryTest {
      * acknowledges, or the acknowledged message would be redelivered.
      */
     @Test
-    void aReleaseNeverOvertakesTheUnitThatAcknowledges() throws Exception {
+    void failureNeverOvertakesAnEarlierAcknowledgement() throws Exception {
         broker.publish("q", "m");
         Flow flow = broker.bind("q");
         DeliverySession session = flow.openSession();
         Delivery delivery = next(session);
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome blocker = broker.vpn.submit(WorkUnit.publishing(message("elsewhere", "x")));
         gate.awaitReached();
         for (int i = 0; i < 6; i++) {
@@ -239,11 +239,11 @@ class RedeliveryTest {
     }
 
     @Test
-    void aSessionClosedUnderAUnitThatIsRejectedReturnsItsDeliveryCounted() {
+    void deliveryReturnsCountedIfItsSessionClosesAndItsUnitIsRejected() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome blocker = broker.vpn.submit(WorkUnit.publishing(message("elsewhere", "x")));
         gate.awaitReached();
 
@@ -258,7 +258,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void aFailedAttemptThatCantBeStoredIsOfferedAgainAndItsCountIsNotLost() {
+    void failureThatCannotBeStoredIsStillRedeliveredAndCounted() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         broker.rows().refuseNextAppend("disk full");
@@ -274,12 +274,12 @@ class RedeliveryTest {
     }
 
     @Test
-    void inDoubtItIsNobodysAndDecidedItComesAgainCountedOrIsGone() {
+    void inDoubtMessageIsRedeliveredOnRollbackAndRemovedOnCommit() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(next(session))).orThrow();
-        assertThat(broker.figures("q").inDoubtMsgCount()).isEqualTo(1);
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").inDoubtMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
         assertThat(session.receive(NOW)).isNull();
 
         broker.vpn.rollbackPrepared(BRANCH).orThrow();
@@ -319,25 +319,25 @@ class RedeliveryTest {
         assertThat(broker.vpn.commit(WorkUnit.acknowledging(first))).isInstanceOf(CommitOutcome.Rejected.class);
 
         assertThat(broker.spooled("q")).isEqualTo(1);
-        assertThat(broker.figures("q").inFlightMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isEqualTo(1);
         broker.acknowledge(second);
         broker.acknowledge(second);
         assertThat(broker.spooled("q")).isZero();
-        assertThat(broker.figures("q").acknowledgedMsgs()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").acknowledgedMsgs()).isEqualTo(1);
     }
 
     @Test
-    void purgeLeavesWhatIsInFlightAndWhatComesMeanwhile() {
+    void purgeKeepsMessagesInFlightAndLaterMessages() {
         for (int i = 0; i < 1_500; i++) {
             broker.vpn.submit(WorkUnit.publishing(message("q", "m" + i)));
         }
         broker.awaitCommitter();
         DeliverySession session = broker.consume("q");
-        Delivery held = next(session);
+        Delivery inFlight = next(session);
 
         assertThat(broker.administration.purge(EndpointKind.QUEUE, "q")).isEqualTo(1_499);
 
-        session.release(held);
+        session.release(inFlight);
         assertThat(next(session).deliveryCount()).isEqualTo(2);
         broker.acknowledge(broker.publishAndReceive(session, "q", "after"));
         assertThat(broker.spooled("q")).isEqualTo(1);
@@ -347,12 +347,12 @@ class RedeliveryTest {
      * A purge that times out must not make its messages deliverable again, because their removal may still be stored.
      */
     @Test
-    void aPurgeOfUnknownOutcomeBringsNothingBackThatIsRemoved() throws Exception {
+    void timedOutPurgeDoesNotRedeliverRemovedMessages() throws Exception {
         broker.close();
-        broker = TestVpn.start(GIVES_UP_SOON);
+        broker = TestVpn.start(SHORT_TIMEOUT);
         createQueue();
         broker.publish("q", "m");
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         Future<String> purge = broker.inBackground(() -> {
             try {
                 return "purged " + broker.administration.purge(EndpointKind.QUEUE, "q");
@@ -373,7 +373,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void aPurgeThatIsRefusedLeavesEverythingWithinReach() {
+    void rejectedPurgeLeavesAllMessagesDeliverable() {
         broker.publish("q", "m");
         broker.rows().refuseNextAppend("disk full");
 
@@ -390,8 +390,8 @@ class RedeliveryTest {
         createQueue();
         broker.publish("q", "m1");
         broker.publish("q", "m2");
-        Delivery ofTheEarlierCore = next(broker.consume("q"));
-        broker.script.once(ScriptedStore.Script.LOSE_THE_ANSWER);
+        Delivery staleDelivery = next(broker.consume("q"));
+        broker.script.interceptNextAppend(ScriptedStore.Script.THROW_AFTER_STORING);
         broker.publish("elsewhere", "x");
         broker.awaitServing();
         broker.awaitCommitter();
@@ -404,7 +404,7 @@ class RedeliveryTest {
             }
         });
         reading.awaitReached();
-        assertThat(broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(ofTheEarlierCore)))
+        assertThat(broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(staleDelivery)))
                 .isInstanceOf(CommitOutcome.Rejected.class);
 
         broker.rows().refuseNextAppend("disk full");
@@ -418,7 +418,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void closedWhileItReceivesASessionReturnsNullAndNothingIsLost() throws Exception {
+    void closingASessionDuringReceiveReturnsNullAndLosesNothing() throws Exception {
         DeliverySession session = broker.consume("q");
         Future<Delivery> receiving = broker.inBackground(() -> session.receive(SOON));
 
@@ -431,7 +431,7 @@ class RedeliveryTest {
 
     /** Otherwise the message would stay in flight on a closed session. */
     @Test
-    void closedWhileItReadsAMessageItIsNotGivenItAndTheMessageReturnsUncounted() throws Exception {
+    void closingASessionDuringABodyReadReturnsTheMessageUncounted() throws Exception {
         broker.close();
         broker = TestVpn.start(settings -> settings.withCacheBytes(0));
         createQueue();
@@ -445,12 +445,12 @@ class RedeliveryTest {
         gate.open();
 
         assertThat(receiving.get(10, TimeUnit.SECONDS)).isNull();
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
         assertThat(next(broker.consume("q")).deliveryCount()).isEqualTo(1);
     }
 
     @Test
-    void deletedWhileAMessageIsReadItIsNotPresented() throws Exception {
+    void messageIsNotPresentedIfItsQueueIsDeletedDuringTheRead() throws Exception {
         broker.close();
         broker = TestVpn.start(settings -> settings.withCacheBytes(0));
         createQueue();
@@ -467,7 +467,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void interruptedWhileItReceivesItReturnsNullAndKeepsTheInterrupt() throws Exception {
+    void interruptedReceiveReturnsNullAndKeepsTheInterruptFlag() throws Exception {
         DeliverySession session = broker.consume("q");
         Future<Boolean> receiving = broker.inBackground(() -> {
             Thread.currentThread().interrupt();

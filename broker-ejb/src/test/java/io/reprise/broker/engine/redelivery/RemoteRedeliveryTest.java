@@ -103,7 +103,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void doubtedMessagesGoOneAtATimeAndThenPrefetchResumes() {
+    void doubtedMessagesAreSentSinglyAndThenPrefetchResumes() {
         publish("q", "a", "b");
         crash(1);
         publish("q", "c", "d");
@@ -119,7 +119,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void probesWaitForTheWholeConnectionAndGoByStrikes() {
+    void probesWaitForTheWholeConnectionAndAreOrderedByStrikes() {
         publish("q", "fewer");
         crash(1);
         publish("r", "more");
@@ -281,7 +281,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     private boolean isAlarmed() {
-        return broker.broker().shared(Alarms.class, Alarms::new).holding(AlarmCode.CONSUMERS_LOST, Broker.DEFAULT_VPN)
+        return broker.broker().shared(Alarms.class, Alarms::new).activeCount(AlarmCode.CONSUMERS_LOST, Broker.DEFAULT_VPN)
                 > 0;
     }
 

@@ -6,7 +6,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.reprise.broker.engine.duty.SteadyDuty;
+import io.reprise.broker.engine.duty.FaultTolerantTask;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -56,25 +56,25 @@ class TimeToLiveTest {
         "10, 20, false, 0",
         "0,  20, false, 0"
     })
-    void itLivesAsLongAsTheShorterOneSaysWhereTheyAreRespected(
-            long sender, long maxTtl, boolean respected, long lives) {
+    void shorterOfSenderAndEndpointTtlAppliesWhenTtlIsRespected(
+            long senderTtl, long maxTtl, boolean respected, long expectedLifetime) {
         broker.createQueue(
                 "q",
                 queue().with(EndpointAttributes.MAX_TTL, maxTtl)
                         .with(EndpointAttributes.RESPECT_TTL_ENABLED, respected),
                 "q");
-        broker.publish(message("m", Duration.ofSeconds(sender)));
+        broker.publish(message("m", Duration.ofSeconds(senderTtl)));
         DeliverySession session = broker.consume("q");
 
-        broker.clock.advance(Duration.ofSeconds(lives == 0 ? 1_000 : lives).minusMillis(1));
+        broker.clock.advance(Duration.ofSeconds(expectedLifetime == 0 ? 1_000 : expectedLifetime).minusMillis(1));
         Delivery before = next(session);
         session.giveBack(before);
-        assertThat(before.expirationMillis()).isEqualTo(lives == 0 ? 0 : broker.clock.millis() + 1);
+        assertThat(before.expirationMillis()).isEqualTo(expectedLifetime == 0 ? 0 : broker.clock.millis() + 1);
         broker.clock.advance(Duration.ofMillis(1));
 
-        assertThat(nextText(session)).isEqualTo(lives == 0 ? "m" : null);
-        assertThat(broker.spooled("q")).isEqualTo(lives == 0 ? 1 : 0);
-        assertThat(broker.figures("q").expiredMsgs()).isEqualTo(lives == 0 ? 0 : 1);
+        assertThat(nextText(session)).isEqualTo(expectedLifetime == 0 ? "m" : null);
+        assertThat(broker.spooled("q")).isEqualTo(expectedLifetime == 0 ? 1 : 0);
+        assertThat(broker.queueStatistics("q").expiredMsgs()).isEqualTo(expectedLifetime == 0 ? 0 : 1);
     }
 
     @ParameterizedTest
@@ -86,12 +86,12 @@ class TimeToLiveTest {
                 "q");
         broker.publish(message("sender's limit", Duration.ofSeconds(5)));
         broker.publish(message("endpoint's limit", Duration.ZERO));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, false);
         broker = restart ? broker.restarted() : broker;
         broker.clock.advance(Duration.ofSeconds(20));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(broker.vpn.browse(EndpointKind.QUEUE, "q", "").next())
                 .extracting(StoredMessage::expirationMillis)
@@ -105,8 +105,8 @@ class TimeToLiveTest {
         broker.change("#DEAD_MSG_QUEUE", EndpointAttributes.INGRESS_ENABLED, false);
         broker.publish(message("m", Duration.ofSeconds(5)));
         broker.clock.advance(Duration.ofSeconds(5));
-        broker.duties.runAll();
-        assertThat(broker.figures("q").heldMsgCount()).isEqualTo(1);
+        broker.backgroundTasks.runAll();
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isEqualTo(1);
 
         broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, false);
 
@@ -120,39 +120,39 @@ class TimeToLiveTest {
         broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, false);
         broker.publish(message("meanwhile", Duration.ofSeconds(5)));
         broker.clock.advance(Duration.ofSeconds(5));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled("q")).isEqualTo(2);
 
         broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, true);
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(broker.spooled("q")).isEqualTo(1);
         assertThat(broker.drain(broker.consume("q"))).containsExactly("meanwhile");
     }
 
     @Test
-    void itIsSweptThoughNobodyAsks() {
+    void expiredMessagesAreSweptWithoutAConsumer() {
         broker.createQueue("q", "q");
         broker.publish(message("short", Duration.ofSeconds(5)));
         broker.publish(message("ever", Duration.ZERO));
         broker.publish(message("long", Duration.ofSeconds(60)));
         broker.clock.advance(Duration.ofMillis(4_999));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled("q")).isEqualTo(3);
 
         broker.clock.advance(Duration.ofMillis(1));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(broker.spooled("q")).isEqualTo(2);
         broker.clock.advance(Duration.ofSeconds(55));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.drain(broker.consume("q"))).containsExactly("ever");
-        assertThat(broker.figures("q").expiredMsgs()).isEqualTo(2);
-        assertThat(broker.figures("q").spooledBytes()).isZero();
+        assertThat(broker.queueStatistics("q").expiredMsgs()).isEqualTo(2);
+        assertThat(broker.queueStatistics("q").spooledBytes()).isZero();
     }
 
     @Test
-    void manyAreSweptInOneRun() {
+    void oneSweepRemovesMoreThanOneBatch() {
         broker.createQueue("q", "q");
         for (int i = 0; i < 2_500; i++) {
             broker.vpn.submit(WorkUnit.publishing(message("m", Duration.ofSeconds(10))));
@@ -160,65 +160,65 @@ class TimeToLiveTest {
         broker.awaitCommitter();
         broker.clock.advance(Duration.ofSeconds(10));
 
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(broker.spooled("q")).isZero();
     }
 
     @Test
-    void inFlightItDoesNotExpireButBackAtItsPlaceItDoes() {
+    void inFlightMessageExpiresOnlyAfterItIsReturned() {
         broker.createQueue("q", "q");
         broker.publish(message("m", Duration.ofSeconds(5)));
         DeliverySession session = broker.consume("q");
-        Delivery held = next(session);
+        Delivery inFlight = next(session);
         broker.clock.advance(Duration.ofSeconds(6));
 
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled("q")).isEqualTo(1);
-        session.release(held);
+        session.release(inFlight);
         broker.awaitCommitter();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(broker.spooled("q")).isZero();
     }
 
     @Test
-    void inFlightItCanBeAcknowledgedAfterItsTime() {
+    void inFlightMessageCanBeAcknowledgedAfterItsExpiryTime() {
         broker.createQueue("q", "q");
         broker.publish(message("m", Duration.ofSeconds(5)));
-        Delivery held = next(broker.consume("q"));
+        Delivery inFlight = next(broker.consume("q"));
         broker.clock.advance(Duration.ofSeconds(6));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
-        broker.acknowledge(held);
+        broker.acknowledge(inFlight);
 
-        assertThat(broker.figures("q").acknowledgedMsgs()).isEqualTo(1);
-        assertThat(broker.figures("q").expiredMsgs()).isZero();
+        assertThat(broker.queueStatistics("q").acknowledgedMsgs()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").expiredMsgs()).isZero();
     }
 
     /** A full batch of in-flight messages at the head of a lane must not hide later messages from the sweeper. */
     @Test
-    void manyInFlightHideNoneBehindThem() {
+    void sweeperFindsExpiredMessagesBehindManyInFlight() {
         broker.createQueue("q", "q");
         for (int i = 0; i < 1_500; i++) {
             broker.vpn.submit(WorkUnit.publishing(message("m" + i, Duration.ofSeconds(10))));
         }
         broker.awaitCommitter();
         DeliverySession session = broker.consume("q");
-        List<Delivery> held = new ArrayList<>();
+        List<Delivery> inFlight = new ArrayList<>();
         for (int i = 0; i < 1_200; i++) {
-            held.add(next(session));
+            inFlight.add(next(session));
         }
         broker.clock.advance(Duration.ofSeconds(10));
 
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(broker.spooled("q")).isEqualTo(1_200);
     }
 
     /** The sweeper must release the messages that it reserved if the database fails during the sweep. */
     @Test
-    void aSweepThatFailsLeavesEveryMessageWithinReach() {
+    void failedSweepReleasesItsReservations() {
         broker.close();
         broker = TestVpn.start(settings -> settings.withCacheBytes(0));
         broker.createQueue("q", "q");
@@ -226,7 +226,7 @@ class TimeToLiveTest {
         broker.publish(message("b", Duration.ofSeconds(5)));
         broker.clock.advance(Duration.ofSeconds(5));
         broker.rows().failNext(InMemoryVpnStore.Call.READ, InMemoryVpnStore.Fault.NOT_DONE);
-        Runnable sweep = new SteadyDuty("expiry", new ExpirySweeper(broker.core(), broker.clock));
+        Runnable sweep = new FaultTolerantTask("expiry", new ExpirySweeper(broker.core(), broker.clock));
         sweep.run();
 
         broker.rows().refuseNextAppend("disk full");
@@ -239,7 +239,7 @@ class TimeToLiveTest {
 
     /** A claimed expired message must not stay in flight when its removal is rejected. */
     @Test
-    void aRemovalRefusedAtDeliveryIsTriedAgain() {
+    void rejectedRemovalAtDeliveryTimeIsRetried() {
         broker.createQueue("q", "q");
         broker.publish(message("m", Duration.ofSeconds(5)));
         DeliverySession session = broker.consume("q");
@@ -248,7 +248,7 @@ class TimeToLiveTest {
 
         assertThat(nextText(session)).isNull();
         broker.awaitCommitter();
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
         assertThat(nextText(session)).isNull();
 
         assertThat(broker.spooled("q")).isZero();
@@ -256,7 +256,7 @@ class TimeToLiveTest {
 
     /** JMS allows any long as a time to live. An overflow of the expiry time must not expire the message on arrival. */
     @Test
-    void aTimeToLiveBeyondTheEndOfTimeIsNone() {
+    void overflowingTimeToLiveMeansNoExpiry() {
         broker.createQueue("q", "q");
         for (long millis : new long[] {Long.MAX_VALUE, Long.MAX_VALUE - broker.clock.millis()}) {
             assertThat(broker.publish(message("m", Duration.ofMillis(millis)))).isInstanceOf(Stored.class);
@@ -270,10 +270,10 @@ class TimeToLiveTest {
     }
 
     @Test
-    void expiryOutlivesARestart() {
+    void expiryTimeSurvivesARestart() {
         broker.createQueue("q", "q");
         broker.publish(message("m", Duration.ofSeconds(5)));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         broker = broker.restarted();
         broker.clock.advance(Duration.ofSeconds(5));
@@ -284,7 +284,7 @@ class TimeToLiveTest {
 
     /** Spooled times never decrease, but deadlines are computed from the wall clock [LOG.md L20]. */
     @Test
-    void l20_deadlinesCountFromTheWallClockAlsoWhereSpooledTimesStandStill() {
+    void l20_deadlinesFollowTheWallClockAfterItStepsBack() {
         broker.createQueue("q", "q");
         broker.publish(message("first", Duration.ZERO));
         long firstMillis = broker.clock.millis();
@@ -300,7 +300,7 @@ class TimeToLiveTest {
     }
 
     @Test
-    void l20_aJumpThatTheDatabaseDeniesExpiresNothingAndIsNoMessagesTime() {
+    void l20_unconfirmedClockJumpAffectsNeitherExpiryNorSpooledTime() {
         broker.close();
         SettableClock database = new SettableClock();
         broker = TestVpn.start(new SettableClock(), database);
@@ -308,7 +308,7 @@ class TimeToLiveTest {
         broker.publish(message("m", Duration.ofHours(1)));
 
         broker.clock.advance(Duration.ofDays(30));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         broker.publish(message("later", Duration.ZERO));
 
         DeliverySession session = broker.consume("q");
@@ -318,7 +318,7 @@ class TimeToLiveTest {
     }
 
     @Test
-    void aMessageWhoseBodyCantBeReadNowComesLater() {
+    void messageIsDeliveredUncountedAfterAFailedBodyRead() {
         broker.close();
         broker = TestVpn.start(settings -> settings.withCacheBytes(0));
         broker.createQueue("q", "q");
@@ -328,7 +328,7 @@ class TimeToLiveTest {
 
         org.assertj.core.api.Assertions.assertThatThrownBy(session::receiveNow).isInstanceOf(BrokerException.class);
 
-        assertThat(broker.figures("q").inFlightMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
         assertThat(next(session).deliveryCount()).isEqualTo(1);
     }
 }

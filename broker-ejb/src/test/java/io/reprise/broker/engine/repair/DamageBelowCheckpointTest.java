@@ -33,7 +33,7 @@ class DamageBelowCheckpointTest {
         ReplayLogs.enable(broker);
         broker.createQueue("q", "t");
         broker.publish("t", "one");
-        healthyBytes = 2 * broker.core().atBoundary(VpnState::spooledBytes);
+        healthyBytes = 2 * broker.core().callOnCommitter(VpnState::spooledBytes);
         broker.publish("t", "x".repeat(300_000));
         damagedCommitNo = broker.lastCommitNo();
         broker.publish("t", "two");
@@ -48,9 +48,9 @@ class DamageBelowCheckpointTest {
     }
 
     @Test
-    void theNeighboursAreDelivered() {
+    void undamagedMessagesAreStillDelivered() {
         assertThat(broker.drain(broker.consume("q"))).containsExactly("one", "two");
-        assertThat(broker.onQueue("q")).containsExactly(2L);
+        assertThat(broker.messageIdsOn("q")).containsExactly(2L);
     }
 
     @Test
@@ -63,8 +63,8 @@ class DamageBelowCheckpointTest {
     void deletingTheDamagedMessageFreesItsQuota() {
         messages().deleteOne(2);
 
-        assertThat(broker.onQueue("q")).containsExactly(1L, 3L);
-        assertThat(broker.core().atBoundary(VpnState::spooledBytes)).isEqualTo(healthyBytes);
+        assertThat(broker.messageIdsOn("q")).containsExactly(1L, 3L);
+        assertThat(broker.core().callOnCommitter(VpnState::spooledBytes)).isEqualTo(healthyBytes);
     }
 
     @Test
@@ -77,7 +77,7 @@ class DamageBelowCheckpointTest {
         new Checkpointer(broker.core(), tailFrom).runOnce();
         new Reclaimer(broker.core(), tailFrom).runOnce();
 
-        assertThat(broker.core().atBoundary(VpnState::spooledBytes)).isZero();
+        assertThat(broker.core().callOnCommitter(VpnState::spooledBytes)).isZero();
         assertThat(broker.rows().log()).noneMatch(entry -> entry.commitNo() == damagedCommitNo);
     }
 

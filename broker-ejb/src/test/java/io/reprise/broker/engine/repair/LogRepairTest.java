@@ -47,7 +47,7 @@ class LogRepairTest {
     @ValueSource(ints = {0, 1, 2})
     void onlyTheNamedMessagesAreLost(int checkpoints) {
         for (long commitNo = 1; commitNo <= writeHistory(checkpoints); commitNo++) {
-            long lastMsgId = broker.core().atBoundary(VpnState::lastMsgId);
+            long lastMsgId = broker.core().callOnCommitter(VpnState::lastMsgId);
             broker.close();
             broker.rows().flipHeadBit(commitNo);
 
@@ -118,7 +118,7 @@ class LogRepairTest {
                 .mapToLong(MessageSlot::sizeBytes)
                 .sum();
         List<Long> totals = broker.core()
-                .atBoundary(state -> List.of(
+                .callOnCommitter(state -> List.of(
                         state.spooledMessages(),
                         state.spooledBytes(),
                         state.log().sizeBytes()));
@@ -142,7 +142,7 @@ class LogRepairTest {
                 .trimBefore(
                         new ReplicationGroupMsgId(broker.administration.vpn().origin(), 2));
         if (checkpoints > 0) {
-            broker.duties.runCheckpoint();
+            broker.backgroundTasks.runCheckpoint();
         }
         replay();
         broker.drain(broker.consume("q"));
@@ -157,7 +157,7 @@ class LogRepairTest {
         replay();
         unconsumed.put(broker.publish("t", "during replay").orThrow().firstMsgId(), "during replay");
         if (checkpoints > 1) {
-            broker.duties.runCheckpoint();
+            broker.backgroundTasks.runCheckpoint();
         }
         return broker.lastCommitNo();
     }

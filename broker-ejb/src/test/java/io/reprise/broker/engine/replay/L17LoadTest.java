@@ -2,7 +2,7 @@ package io.reprise.broker.engine.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.fixture.LogOf;
+import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -40,8 +40,8 @@ class L17LoadTest {
     }
 
     @Test
-    void l17_theLogIsNeverFullerThanItsQuotaAndNothingIsRefused() throws Exception {
-        new LogOf(broker).create(1);
+    void l17_logNeverExceedsItsQuotaAndNoPublishIsRejected() throws Exception {
+        new ReplayLogFixture(broker).create(1);
         broker.createQueue("q", "t");
         long epoch = broker.core().store().epoch();
         AtomicBoolean published = new AtomicBoolean();
@@ -50,19 +50,19 @@ class L17LoadTest {
             int number = i;
             publishers.add(broker.inBackground(() -> publish(new Random(number))));
         }
-        Future<Long> branches = broker.inBackground(() -> branches(new Random(9)));
+        Future<Long> branches = broker.inBackground(() -> publishInBranches(new Random(9)));
         Future<Integer> consumer = broker.inBackground(() -> consume(published));
-        Future<Boolean> duties = broker.inBackground(() -> runDuties(published));
+        Future<Boolean> backgroundTasks = broker.inBackground(() -> runBackgroundTasks(published));
 
-        long most = branches.get(100, TimeUnit.SECONDS);
+        long maxUsageBytes = branches.get(100, TimeUnit.SECONDS);
         for (Future<Long> publisher : publishers) {
-            most = Math.max(most, publisher.get(100, TimeUnit.SECONDS));
+            maxUsageBytes = Math.max(maxUsageBytes, publisher.get(100, TimeUnit.SECONDS));
         }
         published.set(true);
 
-        assertThat(most).as("the most that the log held").isBetween(LogOf.MB / 2, LogOf.MB);
+        assertThat(maxUsageBytes).as("the most that the log held").isBetween(ReplayLogFixture.MB / 2, ReplayLogFixture.MB);
         assertThat(consumer.get(100, TimeUnit.SECONDS)).isEqualTo(PUBLISHERS * MESSAGES + MESSAGES / 5);
-        assertThat(duties.get(100, TimeUnit.SECONDS)).isTrue();
+        assertThat(backgroundTasks.get(100, TimeUnit.SECONDS)).isTrue();
         assertThat(broker.core().store().epoch()).isEqualTo(epoch);
         assertThat(broker.counters().overQuota()).isZero();
         assertThat(broker.administration.replayLog().status().trimmedMsgs()).isGreaterThan(MESSAGES);
@@ -75,25 +75,25 @@ class L17LoadTest {
     }
 
     private long publish(Random random) {
-        long most = 0;
+        long maxUsageBytes = 0;
         for (int i = 0; i < MESSAGES; i++) {
             assertThat(broker.publish(message(random))).isInstanceOf(Stored.class);
-            most = Math.max(most, usageBytes());
+            maxUsageBytes = Math.max(maxUsageBytes, usageBytes());
         }
-        return most;
+        return maxUsageBytes;
     }
 
     /** Publishes in XA branches, a fifth as many messages as each publisher. Returns the highest log usage seen. */
-    private long branches(Random random) {
-        long most = 0;
+    private long publishInBranches(Random random) {
+        long maxUsageBytes = 0;
         for (int i = 0; i < MESSAGES / 5; i++) {
             BranchId branch = new BranchId(1, new byte[] {(byte) i, (byte) (i >> 8)}, new byte[0]);
             CommitOutcome prepared = broker.vpn.prepare(branch, WorkUnit.publishing(message(random)));
             assertThat(prepared).isInstanceOf(Stored.class);
             assertThat(broker.vpn.commitPrepared(branch)).isInstanceOf(Stored.class);
-            most = Math.max(most, usageBytes());
+            maxUsageBytes = Math.max(maxUsageBytes, usageBytes());
         }
-        return most;
+        return maxUsageBytes;
     }
 
     private long usageBytes() {
@@ -102,22 +102,22 @@ class L17LoadTest {
 
     private int consume(AtomicBoolean published) {
         DeliverySession session = broker.consume("q");
-        int taken = 0;
+        int consumed = 0;
         while (true) {
-            boolean last = published.get();
+            boolean publishingDone = published.get();
             Delivery delivery = session.receive(TestVpn.NOW);
             if (delivery != null) {
                 broker.acknowledge(delivery);
-                taken++;
-            } else if (last) {
-                return taken;
+                consumed++;
+            } else if (publishingDone) {
+                return consumed;
             }
         }
     }
 
-    private boolean runDuties(AtomicBoolean published) {
+    private boolean runBackgroundTasks(AtomicBoolean published) {
         while (!published.get()) {
-            broker.duties.runAll();
+            broker.backgroundTasks.runAll();
         }
         return true;
     }

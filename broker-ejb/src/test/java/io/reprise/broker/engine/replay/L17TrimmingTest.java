@@ -4,7 +4,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.fixture.LogOf;
+import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.log.EntryHead;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class L17TrimmingTest {
     private static final BranchId BRANCH = new BranchId(7, new byte[] {1}, new byte[] {2});
-    private static final int LINE_BYTES = 900_000;
+    private static final int THRESHOLD_BYTES = 900_000;
 
     private TestVpn broker = TestVpn.start(settings -> settings.withReplayLogWait(Duration.ofSeconds(30)));
 
@@ -46,8 +46,8 @@ class L17TrimmingTest {
         broker.close();
     }
 
-    private LogOf log() {
-        return new LogOf(broker);
+    private ReplayLogFixture log() {
+        return new ReplayLogFixture(broker);
     }
 
     /** Returns a message that takes {@code sizeBytes} in the replay log. */
@@ -79,11 +79,11 @@ class L17TrimmingTest {
     }
 
     private long lastId() {
-        return broker.core().figures().lastMsgId();
+        return broker.core().summary().lastMsgId();
     }
 
     @Test
-    void l17_theOldestGoInTheEntryThatWouldPassTheLineAndTheLogIsNeverFuller() {
+    void l17_entryThatWouldPassTheThresholdTrimsTheOldest() {
         log().create(1);
 
         for (int i = 0; i < 9; i++) {
@@ -97,9 +97,9 @@ class L17TrimmingTest {
         assertThat(tenth.effects()).contains(new Trimmed(lastId() - 9, 1, 100_000));
         for (int i = 0; i < 100; i++) {
             publish(30_000 + 7_000 * (i % 5)).orThrow();
-            assertThat(log().usageBytes()).isLessThanOrEqualTo(LINE_BYTES);
+            assertThat(log().usageBytes()).isLessThanOrEqualTo(THRESHOLD_BYTES);
         }
-        assertThat(log().usageBytes()).isGreaterThan(LINE_BYTES - 58_000);
+        assertThat(log().usageBytes()).isGreaterThan(THRESHOLD_BYTES - 58_000);
         assertThat(log().ids()).last().isEqualTo(lastId());
         long usage = log().usageBytes();
         List<Long> ids = log().ids();
@@ -109,7 +109,7 @@ class L17TrimmingTest {
     }
 
     @Test
-    void l17_entriesGoWhole() {
+    void l17_trimmingRemovesWholeEntries() {
         log().create(1);
         ScriptedStore.Gate gate = broker.holdCommitter();
         for (int i = 0; i < 40; i++) {
@@ -130,13 +130,13 @@ class L17TrimmingTest {
     }
 
     @Test
-    void l17_whatLeavesTheLogStaysWhereItIsOwedAndTheOtherWayRound() {
+    void l17_trimmedMessagesStayQueuedAndConsumedOnesStayLogged() {
         log().create(1);
         broker.createQueue("q", "t");
         for (int i = 0; i < 30; i++) {
             broker.publish("t", i + "x".repeat(100_000)).orThrow();
         }
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(log().ids()).hasSize(8);
         assertThat(broker.drain(broker.consume("q"))).hasSize(30).allMatch(text -> text.length() > 100_000);
@@ -162,7 +162,7 @@ class L17TrimmingTest {
 
     /** The space that a publish needs is taken by the current entry, which cannot be trimmed before it is stored. */
     @Test
-    void l17_whatHasNoRoomBesideItsOwnEntryTakesTheNext() {
+    void l17_publishThatDoesNotFitMovesToTheNextEntry() {
         log().create(1);
         ScriptedStore.Gate gate = broker.holdCommitter();
         List<PendingOutcome> pending = new ArrayList<>();
@@ -173,18 +173,18 @@ class L17TrimmingTest {
         pending.forEach(each -> assertThat(each.await()).isInstanceOf(Stored.class));
 
         assertThat(log().ids()).last().isEqualTo(lastId());
-        assertThat(log().usageBytes()).isLessThanOrEqualTo(LINE_BYTES);
+        assertThat(log().usageBytes()).isLessThanOrEqualTo(THRESHOLD_BYTES);
         assertThat(broker.counters().overQuota()).isZero();
     }
 
     @Test
-    void l17_withoutRoomAPublishWaitsAndAcknowledgementsGoOn() {
+    void l17_publishWaitsForSpaceWhileAcknowledgementsProceed() {
         log().create(1);
         broker.createQueue("q", "t");
         DeliverySession session = broker.consume("q");
         publish(900_000).orThrow();
         Delivery delivery = next(session);
-        broker.reserveLogRoom(900_000);
+        broker.reserveLogSpace(900_000);
 
         PendingOutcome waiting = submit(sized(100_001));
         broker.acknowledge(delivery);
@@ -194,39 +194,39 @@ class L17TrimmingTest {
         waiting.whenSettled(Runnable::run, outcome -> settled[0] = true);
         assertThat(settled[0]).isFalse();
         assertThat(broker.spooled("q")).isZero();
-        broker.releaseLogRoom();
+        broker.releaseLogSpace();
         broker.awaitCommitter();
         assertThat(waiting.await()).isInstanceOf(Stored.class);
     }
 
     @Test
-    void l17_whatWaitedIsStoredInOrderOnceThereIsRoom() {
+    void l17_waitingPublishesAreStoredInOrderOnceThereIsSpace() {
         log().create(1);
         broker.createQueue("q", "t");
         publish(900_000).orThrow();
-        broker.reserveLogRoom(900_000);
+        broker.reserveLogSpace(900_000);
         PendingOutcome first = submit(sized(200_000, "p", "1"));
         PendingOutcome second = submit(sized(1_000, "p", "2"));
         PendingOutcome other = submit(sized(1_000, "another", "1"));
 
         assertThat(other.await()).isInstanceOf(Stored.class);
         long otherId = lastId();
-        broker.releaseLogRoom();
+        broker.releaseLogSpace();
         broker.awaitCommitter();
 
         assertThat(((Stored) first.await()).firstMsgId()).isEqualTo(otherId + 1);
         assertThat(((Stored) second.await()).firstMsgId()).isEqualTo(otherId + 2);
-        assertThat(log().usageBytes()).isLessThanOrEqualTo(LINE_BYTES);
+        assertThat(log().usageBytes()).isLessThanOrEqualTo(THRESHOLD_BYTES);
     }
 
     @Test
-    void l17_whoWaitsTooLongIsRefusedAndIsNowhere() {
+    void l17_publishThatWaitsTooLongIsRejectedAndNotStored() {
         broker.close();
         broker = TestVpn.start(settings -> settings.withReplayLogWait(Duration.ofMillis(20)));
         log().create(1);
         broker.createQueue("q", "t");
         publish(900_000).orThrow();
-        broker.reserveLogRoom(900_000);
+        broker.reserveLogSpace(900_000);
 
         assertOverQuota(publish(200_000));
         assertOverQuota(broker.vpn.prepare(BRANCH, WorkUnit.publishing(sized(200_000))));
@@ -234,13 +234,13 @@ class L17TrimmingTest {
         assertThat(broker.spooled("q")).isEqualTo(1);
         assertThat(log().ids()).isEmpty();
         assertThat(broker.counters().overQuota()).isEqualTo(2);
-        broker.releaseLogRoom();
+        broker.releaseLogSpace();
         publish(200_000).orThrow();
         assertThat(broker.vpn.preparedBranches()).isEmpty();
     }
 
     @Test
-    void l26_whatABranchWillLogHasItsRoomAndOthersWaitForItsEnd() throws Exception {
+    void l26_preparedBranchReservesLogSpaceUntilItCompletes() throws Exception {
         log().create(1);
         publish(500_000).orThrow();
         prepare(600_000);
@@ -248,23 +248,23 @@ class L17TrimmingTest {
         broker = broker.restarted();
 
         Future<CommitOutcome> waiting = broker.inBackground(() -> publish(500_000));
-        publishAWhile();
+        publishSmallMessages();
         assertThat(waiting.isDone()).isFalse();
         broker.vpn.commitPrepared(BRANCH).orThrow();
 
         assertThat(waiting.get(10, TimeUnit.SECONDS)).isInstanceOf(Stored.class);
         assertThat(log().slots()).extracting(slot -> slot.sizeBytes()).contains(500_000);
-        assertThat(log().usageBytes()).isLessThanOrEqualTo(LINE_BYTES);
+        assertThat(log().usageBytes()).isLessThanOrEqualTo(THRESHOLD_BYTES);
     }
 
-    private void publishAWhile() {
+    private void publishSmallMessages() {
         for (int i = 0; i < 20; i++) {
             assertThat(broker.publish(sized(1_000, "p", "" + i))).isInstanceOf(Stored.class);
         }
     }
 
     @Test
-    void l26_aBranchCommitsThoughTheQuotaWasLoweredBelowWhatItLogs() {
+    void l26_branchCommitsEvenIfTheQuotaWasLoweredBelowItsSize() {
         log().create(3);
         broker.createQueue("q", "t");
         broker.vpn
@@ -290,24 +290,24 @@ class L17TrimmingTest {
         log().change(ReplayLogAttributes.MAX_SPOOL_USAGE, 1L);
         assertThat(log().ids()).hasSize(9).last().isEqualTo(lastId());
 
-        broker.administration.deleteReplayLog(LogOf.NAME, -1);
+        broker.administration.deleteReplayLog(ReplayLogFixture.NAME, -1);
 
         assertThat(log().usageBytes()).isZero();
         for (int i = 0; i < 520; i++) {
             publish(10).orThrow();
         }
-        broker.duties.runAll();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.rows().log()).as("entries left").hasSizeLessThan(60);
         log().create(1);
         assertThat(log().ids()).isEmpty();
     }
 
     @Test
-    void l17_aStopRefusesWhatWaits() throws Exception {
+    void l17_stopRejectsWaitingPublishes() throws Exception {
         log().create(1);
         publish(900_000).orThrow();
-        broker.reserveLogRoom(900_000);
+        broker.reserveLogSpace(900_000);
         Future<CommitOutcome> waiting = broker.inBackground(() -> publish(200_000));
         broker.awaitCommitter();
 

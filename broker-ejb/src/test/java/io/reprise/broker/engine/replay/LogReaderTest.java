@@ -52,7 +52,7 @@ class LogReaderTest {
     private MessageSlot slot(long msgId, String topic, boolean isLogged) {
         long time = state.lastTimeMillis() + 10;
         return TestSlots.published(
-                msgId, topic, SIZE_BYTES, 4, true, isLogged, time, 0, List.of(), BodyLocation.NOWHERE);
+                msgId, topic, SIZE_BYTES, 4, true, isLogged, time, 0, List.of(), BodyLocation.NOT_STORED);
     }
 
     private long commit(List<MessageSlot> slots, Effect... effects) {
@@ -74,13 +74,13 @@ class LogReaderTest {
     }
 
     private void trim(long throughMsgId) {
-        List<Long> gone = logged.stream().filter(id -> id <= throughMsgId).toList();
-        logged.removeAll(gone);
-        long count = state.log().trimmedCount() + gone.size();
+        List<Long> trimmedIds = logged.stream().filter(id -> id <= throughMsgId).toList();
+        logged.removeAll(trimmedIds);
+        long count = state.log().trimmedCount() + trimmedIds.size();
         commit(List.of(), new Trimmed(throughMsgId, count, count * SIZE_BYTES));
     }
 
-    private List<Long> walkUp(long from, long through) {
+    private List<Long> readForward(long from, long through) {
         List<Long> ids = new ArrayList<>();
         Page page = reader.after(from, through);
         page.slots().forEach(slot -> ids.add(slot.msgId()));
@@ -92,7 +92,7 @@ class LogReaderTest {
         return ids;
     }
 
-    private List<Long> walkDown(long from) {
+    private List<Long> readBackward(long from) {
         List<Long> ids = new ArrayList<>();
         Page page = reader.before(from);
         page.slots().forEach(slot -> ids.add(slot.msgId()));
@@ -110,17 +110,17 @@ class LogReaderTest {
     }
 
     @Test
-    void readsNothingOfAnEmptyLog() {
+    void readsNothingFromAnEmptyLog() {
         commit(false, false);
 
-        assertThat(walkUp(0, ALL)).isEmpty();
-        assertThat(walkDown(ALL)).isEmpty();
+        assertThat(readForward(0, ALL)).isEmpty();
+        assertThat(readBackward(ALL)).isEmpty();
         assertThat(reader.isLogged(1)).isFalse();
         assertThat(reader.firstMsgIdAtOrAfter(0)).isZero();
     }
 
     @Test
-    void readsWhatIsLoggedInOrderInBothDirectionsAndNothingElse() {
+    void readsOnlyLoggedMessagesInOrderInBothDirections() {
         Random random = new Random(4);
         for (int i = 0; i < 1_000; i++) {
             boolean[] areLogged = new boolean[random.nextInt(4)];
@@ -131,20 +131,20 @@ class LogReaderTest {
         }
         trim(logged.get(100));
 
-        assertThat(walkUp(0, ALL)).isEqualTo(logged);
-        assertThat(walkDown(ALL)).isEqualTo(reversed(logged));
+        assertThat(readForward(0, ALL)).isEqualTo(logged);
+        assertThat(readBackward(ALL)).isEqualTo(reversed(logged));
         long from = logged.get(321);
         long to = logged.get(654);
-        assertThat(walkUp(from, to)).isEqualTo(logged.subList(322, 655));
-        assertThat(walkUp(from - 1, to - 1)).isEqualTo(logged.subList(321, 654));
-        assertThat(walkDown(to)).isEqualTo(reversed(logged.subList(0, 654)));
+        assertThat(readForward(from, to)).isEqualTo(logged.subList(322, 655));
+        assertThat(readForward(from - 1, to - 1)).isEqualTo(logged.subList(321, 654));
+        assertThat(readBackward(to)).isEqualTo(reversed(logged.subList(0, 654)));
         for (long id = 1; id <= state.lastMsgId(); id++) {
             assertThat(reader.isLogged(id)).as("message %d logged", id).isEqualTo(logged.contains(id));
         }
     }
 
     @Test
-    void readsNoMoreOfAPageThanItHasRoomFor() {
+    void pageSizeIsLimited() {
         String longTopic = "t".repeat(250);
         for (int i = 0; i < 3; i++) {
             List<MessageSlot> slots = new ArrayList<>();
@@ -158,13 +158,13 @@ class LogReaderTest {
 
         assertThat(first.slots()).hasSize(2_000);
         assertThat(first.isLast()).isFalse();
-        assertThat(walkUp(0, ALL)).hasSize(6_000);
-        assertThat(walkDown(ALL)).hasSize(6_000).startsWith(6_000L, 5_999L).endsWith(2L, 1L);
+        assertThat(readForward(0, ALL)).hasSize(6_000);
+        assertThat(readBackward(ALL)).hasSize(6_000).startsWith(6_000L, 5_999L).endsWith(2L, 1L);
     }
 
     /** See LOG.md L11. */
     @Test
-    void aDamagedHeadLosesItsOwnMessagesOnly() {
+    void corruptHeadLosesOnlyItsOwnMessages() {
         commit(true, true);
         long damaged = commit(true, false, true);
         long missing = commit(true);
@@ -180,13 +180,13 @@ class LogReaderTest {
         assertThat(page.slots()).extracting(MessageSlot::msgId).containsExactly(1L, 2L, 7L);
         assertThat(page.lost().stream().mapToLong(entry -> entry.messages()).sum())
                 .isEqualTo(3);
-        assertThat(walkUp(0, ALL)).containsExactly(1L, 2L, 7L);
-        assertThat(walkDown(ALL)).containsExactly(7L, 2L, 1L);
+        assertThat(readForward(0, ALL)).containsExactly(1L, 2L, 7L);
+        assertThat(readBackward(ALL)).containsExactly(7L, 2L, 1L);
         assertThat(reader.isLogged(3)).isFalse();
     }
 
     @Test
-    void goesOnWhereItWasWhenWhatItHasReadIsTrimmedAndReclaimed() {
+    void continuesAfterItsPositionIsTrimmedAndReclaimed() {
         for (int i = 0; i < 300; i++) {
             commit(true);
         }
@@ -194,17 +194,17 @@ class LogReaderTest {
         long next = first.scannedThroughMsgId();
 
         trim(next + 50);
-        store.deleteEntries(state.entries().dead(Long.MAX_VALUE, 1_000));
+        store.deleteEntries(state.entries().unreferenced(Long.MAX_VALUE, 1_000));
 
-        assertThat(walkUp(next, ALL)).isEqualTo(logged).startsWith(next + 51);
-        assertThat(walkDown(next + 60))
+        assertThat(readForward(next, ALL)).isEqualTo(logged).startsWith(next + 51);
+        assertThat(readBackward(next + 60))
                 .containsExactly(
                         next + 59, next + 58, next + 57, next + 56, next + 55, next + 54, next + 53, next + 52,
                         next + 51);
     }
 
     @Test
-    void startsAtAnInstantWithAllThatWasTakenInThen() {
+    void startByTimeIncludesAllMessagesLoggedAtThatInstant() {
         commit(true);
         commit(false, true, true);
         commit(true);

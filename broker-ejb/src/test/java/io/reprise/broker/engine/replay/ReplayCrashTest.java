@@ -49,7 +49,7 @@ class ReplayCrashTest {
     private final String schema = server.newDatabase();
 
     /** One line of the event file that the processes write. */
-    private record Event(char what, int generation, long msgId, int count) {
+    private record Event(char type, int generation, long msgId, int count) {
         static Event parse(String line) {
             String[] parts = line.split(" ");
             boolean published = parts[0].equals("P");
@@ -66,7 +66,7 @@ class ReplayCrashTest {
     }
 
     @Test
-    void goesOnWhereItWasWheneverItIsKilled() throws Exception {
+    void replayResumesCorrectlyAfterAKillAtAnyStep() throws Exception {
         int kills = Integer.getInteger("campaign.replay.kills", 8);
         long seed = Long.getLong("campaign.replay.seed", Seeds.seed());
         Path file = folder.resolve("events");
@@ -92,16 +92,16 @@ class ReplayCrashTest {
     }
 
     private TestBroker open() {
-        return TestBroker.on(server.url(schema), server.user(), server.password());
+        return TestBroker.onDatabase(server.url(schema), server.user(), server.password());
     }
 
     private void prepare(Path file) throws IOException {
         try (TestBroker broker = open();
                 FileOutputStream events = new FileOutputStream(file.toFile(), true)) {
             ReplayLogs.enable(broker.administration);
-            EndpointSettings few = EndpointSettings.clientCreated(EndpointKind.QUEUE)
+            EndpointSettings limitedSettings = EndpointSettings.clientCreated(EndpointKind.QUEUE)
                     .with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, (long) UNACKED);
-            broker.createQueue(QUEUE, few, "t/>");
+            broker.createQueue(QUEUE, limitedSettings, "t/>");
             for (int i = 0; i < PUBLISHED_BEFORE; i++) {
                 ReplayingProcess.publish(broker.vpn, events);
             }
@@ -115,11 +115,11 @@ class ReplayCrashTest {
     private String kill(int round, Random random, Path file) throws IOException {
         Step step = Step.values()[round / 2 % Step.values().length];
         boolean after = round % 2 == 1;
-        boolean startsAnew = random.nextInt(4) == 0;
+        boolean restartsReplay = random.nextInt(4) == 0;
         // For a kill at a random moment, the maximum number of acknowledgements before it.
         int acknowledged = step == Step.NONE ? 1 + random.nextInt(PUBLISHED_BEFORE) : Integer.MAX_VALUE;
         try (ReplayingProcess process = ReplayingProcess.start(
-                server.url(schema), server.user(), server.password(), file, step, after, startsAnew)) {
+                server.url(schema), server.user(), server.password(), file, step, after, restartsReplay)) {
             process.await(acknowledged);
         }
         return step == Step.NONE ? "at random" : (after ? "after " : "before ") + step;
@@ -157,17 +157,17 @@ class ReplayCrashTest {
      */
     private static void verify(List<Event> events) {
         TreeSet<Long> published = new TreeSet<>();
-        events.stream().filter(event -> event.what() == 'P').forEach(event -> published.add(event.msgId()));
-        Map<Integer, Set<Long>> came = new HashMap<>();
+        events.stream().filter(event -> event.type() == 'P').forEach(event -> published.add(event.msgId()));
+        Map<Integer, Set<Long>> received = new HashMap<>();
         Set<String> acknowledged = new HashSet<>();
         int lastReplay = 0;
         for (Event event : events) {
-            if (event.what() == 'A') {
+            if (event.type() == 'A') {
                 acknowledged.add(event.key());
-            } else if (event.what() == 'R' && event.generation() > 1) {
+            } else if (event.type() == 'R' && event.generation() > 1) {
                 assertThat(acknowledged).as("acknowledged, and came again").doesNotContain(event.key());
                 int replay = event.generation() / 2 * 2;
-                Set<Long> before = came.computeIfAbsent(replay, none -> new HashSet<>());
+                Set<Long> before = received.computeIfAbsent(replay, none -> new HashSet<>());
                 assertThat(missing(published, event.msgId(), before))
                         .as("skipped before %s", event)
                         .isEmpty();
@@ -176,14 +176,14 @@ class ReplayCrashTest {
                 lastReplay = Math.max(lastReplay, replay);
             }
         }
-        assertThat(missing(published, Long.MAX_VALUE, came.getOrDefault(lastReplay, Set.of())))
+        assertThat(missing(published, Long.MAX_VALUE, received.getOrDefault(lastReplay, Set.of())))
                 .as("never came in the last replay")
                 .isEmpty();
     }
 
-    private static List<Long> missing(TreeSet<Long> published, long before, Set<Long> came) {
+    private static List<Long> missing(TreeSet<Long> published, long before, Set<Long> received) {
         List<Long> missing = new ArrayList<>(published.headSet(before));
-        missing.removeAll(came);
+        missing.removeAll(received);
         return missing;
     }
 }

@@ -51,87 +51,87 @@ class ReplayLateSettlementTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void givingItBackLeavesTheMessageWithWhoHasItNow(boolean marking) {
+    void returningTheOldDeliveryDoesNotAffectTheNewOne(boolean marking) {
         TestVpn broker = broker(marking);
         DeliverySession session = broker.consume("q");
-        Delivery before = next(session);
+        Delivery oldDelivery = next(session);
         replayAndCancel(broker);
-        Delivery again = next(session);
+        Delivery newDelivery = next(session);
         broker.awaitCommitter();
 
-        session.giveBack(before);
-        broker.awaitCommitter();
-
-        assertThat(session.receive(NOW)).isNull();
-        broker.acknowledge(again);
-        assertThat(broker.spooled("q")).isZero();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void failingItLeavesTheMessageWithWhoHasItNow(boolean marking) {
-        TestVpn broker = broker(marking);
-        DeliverySession session = broker.consume("q");
-        Delivery before = next(session);
-        replayAndCancel(broker);
-        Delivery again = next(session);
-        broker.awaitCommitter();
-
-        session.release(before);
+        session.giveBack(oldDelivery);
         broker.awaitCommitter();
 
         assertThat(session.receive(NOW)).isNull();
-        session.release(again);
-        assertThat(next(session).deliveryCount()).isEqualTo(again.deliveryCount() + 1);
+        broker.acknowledge(newDelivery);
+        assertThat(broker.spooled("q")).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void failingItBeforeAnybodyHasTheMessageAgainCounts(boolean marking) {
+    void failingTheOldDeliveryDoesNotAffectTheNewOne(boolean marking) {
         TestVpn broker = broker(marking);
         DeliverySession session = broker.consume("q");
-        Delivery before = next(session);
+        Delivery oldDelivery = next(session);
         replayAndCancel(broker);
-
-        session.release(before);
+        Delivery newDelivery = next(session);
         broker.awaitCommitter();
 
-        Delivery again = next(session);
-        assertThat(again.deliveryCount()).isEqualTo(2);
-        assertThat(again.redelivered()).isTrue();
+        session.release(oldDelivery);
+        broker.awaitCommitter();
+
+        assertThat(session.receive(NOW)).isNull();
+        session.release(newDelivery);
+        assertThat(next(session).deliveryCount()).isEqualTo(newDelivery.deliveryCount() + 1);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whatWasTakenBeforeIsNotPresentedBesideWhatWasTakenSince(boolean marking) {
+    void failingTheOldDeliveryBeforeRedeliveryCountsAnAttempt(boolean marking) {
         TestVpn broker = broker(marking);
         DeliverySession session = broker.consume("q");
-        Delivery before = Objects.requireNonNull(session.take(NOW));
+        Delivery oldDelivery = next(session);
         replayAndCancel(broker);
-        Delivery again = Objects.requireNonNull(session.take(NOW));
 
-        assertThat(session.present(before)).isFalse();
-        session.giveBack(before);
+        session.release(oldDelivery);
+        broker.awaitCommitter();
 
-        assertThat(session.present(again)).isTrue();
-        broker.acknowledge(again);
+        Delivery newDelivery = next(session);
+        assertThat(newDelivery.deliveryCount()).isEqualTo(2);
+        assertThat(newDelivery.redelivered()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void deliveryTakenBeforeTheReplayCannotBePresented(boolean marking) {
+        TestVpn broker = broker(marking);
+        DeliverySession session = broker.consume("q");
+        Delivery oldDelivery = Objects.requireNonNull(session.take(NOW));
+        replayAndCancel(broker);
+        Delivery newDelivery = Objects.requireNonNull(session.take(NOW));
+
+        assertThat(session.present(oldDelivery)).isFalse();
+        session.giveBack(oldDelivery);
+
+        assertThat(session.present(newDelivery)).isTrue();
+        broker.acknowledge(newDelivery);
         assertThat(broker.spooled("q")).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void acknowledgingItTakesTheMessageFromWhoHasItNow(boolean marking) {
+    void acknowledgingTheOldDeliveryRemovesTheMessageOnce(boolean marking) {
         TestVpn broker = broker(marking);
         DeliverySession session = broker.consume("q");
-        Delivery before = next(session);
+        Delivery oldDelivery = next(session);
         replayAndCancel(broker);
-        Delivery again = next(session);
+        Delivery newDelivery = next(session);
 
-        broker.acknowledge(before);
+        broker.acknowledge(oldDelivery);
 
-        broker.acknowledge(again);
+        broker.acknowledge(newDelivery);
         assertThat(broker.spooled("q")).isZero();
-        assertThat(broker.figures("q").acknowledgedMsgs()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").acknowledgedMsgs()).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -139,30 +139,30 @@ class ReplayLateSettlementTest {
     void rollingBackItsPreparedAcknowledgementLeavesTheMessageWithTheNewDelivery(boolean marking) {
         TestVpn broker = broker(marking);
         DeliverySession session = broker.consume("q");
-        Delivery before = next(session);
+        Delivery oldDelivery = next(session);
         replayAndCancel(broker);
-        Delivery again = next(session);
+        Delivery newDelivery = next(session);
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
 
-        broker.vpn.prepare(branch, new WorkUnit().acknowledge(before)).orThrow();
+        broker.vpn.prepare(branch, new WorkUnit().acknowledge(oldDelivery)).orThrow();
         broker.vpn.rollbackPrepared(branch).orThrow();
 
         assertThat(session.receive(NOW)).isNull();
-        broker.acknowledge(again);
+        broker.acknowledge(newDelivery);
         assertThat(broker.spooled("q")).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theMessageComesBackAsRedelivered(boolean marking) {
+    void messageIsFlaggedAsRedeliveredAfterTheCancelledReplay(boolean marking) {
         TestVpn broker = broker(marking);
         DeliverySession session = broker.consume("q");
         assertThat(next(session).deliveryCount()).isEqualTo(1);
 
         replayAndCancel(broker);
 
-        Delivery again = next(session);
-        assertThat(again.deliveryCount()).isEqualTo(2);
-        assertThat(again.redelivered()).isTrue();
+        Delivery newDelivery = next(session);
+        assertThat(newDelivery.deliveryCount()).isEqualTo(2);
+        assertThat(newDelivery.redelivered()).isTrue();
     }
 }

@@ -51,12 +51,12 @@ class ReplayLogChangesTest {
     }
 
     @Test
-    void aNewVpnHasNone() {
+    void newVpnHasNoReplayLog() {
         assertThat(broker.administration.replayLogView()).isEmpty();
     }
 
     @Test
-    void isThereAsItWasAfterARestart() {
+    void settingsAndFiltersSurviveARestart() {
         ReplayLogView created = broker.administration.createReplayLog("all", ON);
         broker.administration.addReplayLogFilter("all", filter("b/>"));
         broker.administration.addReplayLogFilter("all", filter("!b/secret"));
@@ -74,7 +74,7 @@ class ReplayLogChangesTest {
     }
 
     @Test
-    void theSecondOfAVpnIsRefusedAndTheFirstNamed() {
+    void secondReplayLogIsRejectedWithTheNameOfTheFirst() {
         broker.administration.createReplayLog("all", OFF);
 
         assertRefused(ErrorCode.ALREADY_EXISTS, () -> broker.administration.createReplayLog("all", OFF));
@@ -84,17 +84,17 @@ class ReplayLogChangesTest {
     }
 
     @Test
-    void oneOfTwoThatAreCreatedAtOnceWins() throws Exception {
+    void onlyOneOfTwoConcurrentCreatesSucceeds() throws Exception {
         ScriptedStore.Gate gate = broker.holdCommitter();
-        List<Future<String>> both = List.of(creating("one"), creating("two"));
-        broker.awaitWaiting(2);
+        List<Future<String>> both = List.of(createInBackground("one"), createInBackground("two"));
+        broker.awaitQueuedOperations(2);
         gate.open();
 
         assertThat(List.of(both.get(0).get(10, TimeUnit.SECONDS), both.get(1).get(10, TimeUnit.SECONDS)))
                 .containsExactlyInAnyOrder("created", "NOT_ALLOWED");
     }
 
-    private Future<String> creating(String name) {
+    private Future<String> createInBackground(String name) {
         return broker.inBackground(() -> {
             try {
                 broker.administration.createReplayLog(name, OFF);
@@ -106,7 +106,7 @@ class ReplayLogChangesTest {
     }
 
     @Test
-    void anotherTakesThePlaceOfADeletedOneWithoutItsFilters() {
+    void newLogDoesNotInheritTheFiltersOfADeletedOne() {
         broker.administration.createReplayLog("all", ON);
         broker.administration.addReplayLogFilter("all", filter("a"));
 
@@ -120,7 +120,7 @@ class ReplayLogChangesTest {
     }
 
     @Test
-    void isGoneAfterARestartOnceDeleted() {
+    void deletedLogStaysDeletedAfterARestart() {
         long version = broker.administration.createReplayLog("all", ON).version();
         broker.administration.addReplayLogFilter("all", filter("a"));
         broker.administration.deleteReplayLog("all", version + 1);
@@ -132,7 +132,7 @@ class ReplayLogChangesTest {
 
     @ParameterizedTest
     @CsvSource({"ingressEnabled", "egressEnabled"})
-    void isNotEnabledWithoutAQuota(String enabled) {
+    void logCannotBeEnabledWithoutAQuota(String enabled) {
         ReplayLogSettings wrong = OFF.with(Map.of(enabled, true));
 
         assertRefused(ErrorCode.NOT_ALLOWED, () -> broker.administration.createReplayLog("all", wrong))
@@ -147,7 +147,7 @@ class ReplayLogChangesTest {
     }
 
     @Test
-    void aVersionThatIsNoLongerCurrentIsRefusedAndNothingChanges() {
+    void changeOrDeleteWithAStaleVersionIsRejected() {
         long version = broker.administration.createReplayLog("all", ON).version();
         broker.administration.addReplayLogFilter("all", filter("a"));
         ReplayLogView before = view();
@@ -159,7 +159,7 @@ class ReplayLogChangesTest {
     }
 
     @Test
-    void whatDoesNotExistIsNamed() {
+    void notFoundErrorNamesTheMissingLogOrFilter() {
         broker.administration.createReplayLog("all", OFF);
 
         List.<ThrowingCallable>of(
@@ -173,7 +173,7 @@ class ReplayLogChangesTest {
     }
 
     @Test
-    void theSameFilterIsAddedOnce() {
+    void duplicateFilterIsRejected() {
         broker.administration.createReplayLog("all", OFF);
         broker.administration.addReplayLogFilter("all", filter("a"));
 
@@ -189,7 +189,7 @@ class ReplayLogChangesTest {
     }
 
     @Test
-    void l6_aWriteThatIsRefusedLeavesNothing() {
+    void l6_rejectedWriteCreatesNoLog() {
         broker.rows().refuseNextAppend("disk full");
 
         assertRefused(ErrorCode.NOT_STORED, () -> broker.administration.createReplayLog("all", ON));

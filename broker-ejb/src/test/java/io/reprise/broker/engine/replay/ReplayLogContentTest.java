@@ -4,7 +4,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.fixture.LogOf;
+import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
@@ -44,7 +44,7 @@ class ReplayLogContentTest {
     }
 
     private void createAndPublish(int messages) {
-        new LogOf(broker).create(10);
+        new ReplayLogFixture(broker).create(10);
         for (int i = 1; i <= messages; i++) {
             broker.clock.advance(Duration.ofMillis(10));
             broker.publish("t", "m" + i).orThrow();
@@ -55,7 +55,7 @@ class ReplayLogContentTest {
         return messages.stream().map(LoggedMessage::msgId).toList();
     }
 
-    private List<Long> all() {
+    private List<Long> allIds() {
         return ids(log().after(0, 1_000));
     }
 
@@ -66,7 +66,7 @@ class ReplayLogContentTest {
     }
 
     @Test
-    void withoutALogEveryCallSaysSo() {
+    void everyCallFailsWithNotFoundIfThereIsNoLog() {
         assertRefused(ErrorCode.NOT_FOUND, () -> log().status());
         assertRefused(ErrorCode.NOT_FOUND, () -> log().after(0, 1));
         assertRefused(ErrorCode.NOT_FOUND, () -> log().before(9, 1));
@@ -76,8 +76,8 @@ class ReplayLogContentTest {
     }
 
     @Test
-    void tellsWhatItHoldsAtOnce() {
-        new LogOf(broker).create(1);
+    void statusReflectsPublishesAndTrimsImmediately() {
+        new ReplayLogFixture(broker).create(1);
         long created = broker.administration.replayLogView().orElseThrow().createdMillis();
         assertThat(log().status()).isEqualTo(new ReplayLogStatus(0, 0, 0, 0, 0, 0, created, 0, 0, 0, 0, 0, 0, 0, 0, 0));
         for (int i = 0; i < 3; i++) {
@@ -117,8 +117,8 @@ class ReplayLogContentTest {
         List<Long> seen = new ArrayList<>(ids(log().after(0, 400)));
 
         log().trimBefore(id(900));
-        broker.duties.runAll();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
+        broker.backgroundTasks.runAll();
         seen.addAll(ids(log().after(seen.get(399), 1_000)));
 
         assertThat(seen)
@@ -134,8 +134,8 @@ class ReplayLogContentTest {
     }
 
     @Test
-    void aMessageIsToldWithAllThatItsHeadSays() {
-        new LogOf(broker).create(1);
+    void listedMessageHasAllItsMetadata() {
+        new ReplayLogFixture(broker).create(1);
         broker.publish(Message.to(TopicName.of("a/b"))
                         .deliveryMode(DeliveryMode.PERSISTENT)
                         .priority(7)
@@ -165,7 +165,7 @@ class ReplayLogContentTest {
     }
 
     @Test
-    void findsByTimeWhereToReadOn() {
+    void findsThePagingPositionForATime() {
         createAndPublish(5);
         Instant third = Instant.ofEpochMilli(log().after(2, 1).get(0).spooledTimeMillis());
 
@@ -176,22 +176,22 @@ class ReplayLogContentTest {
     }
 
     @Test
-    void trimsWhatIsStrictlyOlder() {
+    void trimByTimeRemovesOnlyStrictlyOlderMessages() {
         createAndPublish(5);
         Instant third = Instant.ofEpochMilli(log().after(2, 1).get(0).spooledTimeMillis());
 
         assertThat(log().trimOlderThan(third)).isEqualTo(2);
-        assertThat(all()).containsExactly(3L, 4L, 5L);
+        assertThat(allIds()).containsExactly(3L, 4L, 5L);
         assertThat(log().trimOlderThan(third)).isZero();
         assertThat(log().trimOlderThan(third.plusMillis(1))).isEqualTo(1);
         assertThat(log().trimOlderThan(third.plusSeconds(60))).isEqualTo(2);
-        assertThat(all()).isEmpty();
+        assertThat(allIds()).isEmpty();
     }
 
     /** Trims one entry of ten messages several times, across a restart. The counts must stay exact. */
     @Test
     void trimsPartOfAnEntryBeforeAMessage() {
-        new LogOf(broker).create(1);
+        new ReplayLogFixture(broker).create(1);
         ScriptedStore.Gate gate = broker.holdCommitter();
         List<PendingOutcome> pending = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
@@ -202,33 +202,33 @@ class ReplayLogContentTest {
         assertThat(log().after(0, 100)).hasSize(11);
 
         assertThat(log().trimBefore(id(5))).isEqualTo(4);
-        assertThat(all()).containsExactly(5L, 6L, 7L, 8L, 9L, 10L, 11L);
+        assertThat(allIds()).containsExactly(5L, 6L, 7L, 8L, 9L, 10L, 11L);
         assertThat(log().trimBefore(id(5))).isZero();
         assertThat(log().trimBefore(id(3))).isZero();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         broker = broker.restarted();
         assertThat(log().trimBefore(id(9))).isEqualTo(4);
         assertThat(log().status().usageBytes()).isEqualTo(9);
         assertThat(log().status().oldestMsgId()).isEqualTo(9);
         broker.publish("t", "next").orThrow();
         assertThat(log().trimBefore(id(12))).isEqualTo(3);
-        assertThat(all()).containsExactly(12L);
+        assertThat(allIds()).containsExactly(12L);
         assertThat(log().status().usageBytes()).isEqualTo(5);
     }
 
     @Test
     void twoTrimsOfOneEntryCountEachMessageOnce() {
         createAndPublish(5);
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         broker.vpn.submit(WorkUnit.publishing(message("t", "holds the committer")));
         gate.awaitReached();
         var first = broker.inBackground(() -> log().trimBefore(id(3)));
         var second = broker.inBackground(() -> log().trimBefore(id(5)));
-        broker.awaitWaiting(2);
+        broker.awaitQueuedOperations(2);
         gate.open();
 
         assertThat(List.of(get(first) + get(second))).containsExactly(4L);
-        assertThat(all()).containsExactly(5L, 6L);
+        assertThat(allIds()).containsExactly(5L, 6L);
         assertThat(log().status().messages()).isEqualTo(2);
     }
 
@@ -245,15 +245,15 @@ class ReplayLogContentTest {
         createAndPublish(2);
 
         assertRefused(ErrorCode.INVALID_PARAMETER, () -> log().trimBefore(new ReplicationGroupMsgId(1, 2)));
-        assertThat(all()).hasSize(2);
+        assertThat(allIds()).hasSize(2);
     }
 
     @Test
-    void saysThatTheDatabaseIsAway() {
+    void failedReadIsReportedAsDatabaseUnavailable() {
         createAndPublish(2);
         broker.rows().failNext(Call.READ, Fault.NOT_DONE);
 
         assertRefused(ErrorCode.DATABASE_UNAVAILABLE, () -> log().after(0, 1));
-        assertThat(all()).hasSize(2);
+        assertThat(allIds()).hasSize(2);
     }
 }

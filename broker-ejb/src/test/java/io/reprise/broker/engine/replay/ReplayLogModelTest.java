@@ -12,7 +12,7 @@ class ReplayLogModelTest {
     private static final int STEPS = 120;
 
     @Test
-    void theLogHoldsWhatAListWouldWhateverHappensToIt() {
+    void replayLogMatchesTheModelAfterEveryRandomStep() {
         long runs = Long.getLong("log.runs", 25);
         long first = Seeds.seed();
         for (long seed = first; seed < first + runs; seed++) {

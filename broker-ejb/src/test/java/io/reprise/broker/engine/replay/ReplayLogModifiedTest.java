@@ -4,7 +4,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.fixture.LogOf;
+import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -30,7 +30,7 @@ class ReplayLogModifiedTest {
     private static final int MESSAGES = 15;
 
     private TestVpn broker = TestVpn.start();
-    private final LogOf log = new LogOf(broker);
+    private final ReplayLogFixture log = new ReplayLogFixture(broker);
 
     /** Each message is 0.1 MB, and a consumer may have one unacknowledged message. */
     @BeforeEach
@@ -84,12 +84,12 @@ class ReplayLogModifiedTest {
     }
 
     @Test
-    void aDeletedLogFailsItAndWhatWasThereComesBack() {
+    void deletingTheLogFailsTheReplayAndRestoresTheBacklog() {
         DeliverySession session = broker.consume("q");
         start();
         Delivery first = next(session);
 
-        broker.administration.deleteReplayLog(LogOf.NAME, -1);
+        broker.administration.deleteReplayLog(ReplayLogFixture.NAME, -1);
 
         await(ReplayState.FAILED);
         assertThat(status().lastFailure()).isEqualTo(ReplayFailure.LOG_MODIFIED);
@@ -99,7 +99,7 @@ class ReplayLogModifiedTest {
     }
 
     @Test
-    void aSmallerQuotaThatTakesWhatItHasNotReadFailsIt() {
+    void quotaThatTrimsUnreadMessagesFailsTheReplay() {
         DeliverySession session = broker.consume("q");
         start();
         Delivery first = next(session);
@@ -113,7 +113,7 @@ class ReplayLogModifiedTest {
     }
 
     @Test
-    void itDoesNotNoticeWhatLeavesTheLogBehindIt() {
+    void trimmingBehindTheCursorDoesNotAffectTheReplay() {
         DeliverySession session = broker.consume("q");
         start();
         assertThat(take(session, 10)).isEqualTo(numbers(1, 10));
@@ -128,7 +128,7 @@ class ReplayLogModifiedTest {
     }
 
     @Test
-    void whatTakesNothingOutOfTheLogDisturbsNothing() {
+    void changesThatTrimNothingDoNotAffectTheReplay() {
         DeliverySession session = broker.consume("q");
         start();
         assertThat(take(session, 1)).isEqualTo(numbers(1, 1));
@@ -142,11 +142,11 @@ class ReplayLogModifiedTest {
     }
 
     @Test
-    void itStaysFailedAfterARestart() {
+    void failedReplayStaysFailedAfterARestart() {
         DeliverySession session = broker.consume("q");
         start();
         next(session);
-        broker.administration.deleteReplayLog(LogOf.NAME, -1);
+        broker.administration.deleteReplayLog(ReplayLogFixture.NAME, -1);
 
         broker = broker.restarted();
 

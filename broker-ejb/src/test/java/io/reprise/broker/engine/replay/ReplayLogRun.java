@@ -2,7 +2,7 @@ package io.reprise.broker.engine.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.fixture.LogOf;
+import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
@@ -43,9 +43,9 @@ final class ReplayLogRun {
     private final List<Expected> expected = new ArrayList<>();
 
     private final Map<BranchId, List<Integer>> prepared = new LinkedHashMap<>();
-    private long quotaBytes = LogOf.MB;
+    private long quotaBytes = ReplayLogFixture.MB;
     private boolean filtered;
-    private boolean takes = true;
+    private boolean ingressEnabled = true;
     private long seenCommitNo;
     private int branches;
 
@@ -62,9 +62,9 @@ final class ReplayLogRun {
 
     private void run(int steps) {
         try {
-            new LogOf(broker).create(1);
+            new ReplayLogFixture(broker).create(1);
             broker.createQueue("q", "in/>");
-            look();
+            updateModel();
             for (int i = 0; i < steps; i++) {
                 step();
             }
@@ -85,15 +85,15 @@ final class ReplayLogRun {
             case 0, 1, 2, 3, 4, 5 -> publish();
             case 6, 7, 8 -> publishTogether();
             case 9 -> prepare();
-            case 10 -> decide();
+            case 10 -> completeBranch();
             case 11 -> trimBefore();
             case 12 -> trimOlder();
             case 13 -> changeQuota();
             case 14 -> changeFilter();
             case 15 -> acknowledge();
             case 16, 17 -> {
-                happened("duties");
-                broker.duties.runAll();
+                trace("duties");
+                broker.backgroundTasks.runAll();
             }
             case 18 -> restart();
             case 19, 20 -> publishMany();
@@ -109,74 +109,74 @@ final class ReplayLogRun {
                 .build();
     }
 
-    private boolean isTaken(String topic) {
-        return takes && (!filtered || topic.startsWith("in/") && !topic.endsWith("unwanted"));
+    private boolean isLogged(String topic) {
+        return ingressEnabled && (!filtered || topic.startsWith("in/") && !topic.endsWith("unwanted"));
     }
 
     private void publish() {
         Message message = message();
-        happened("publish %d B to %s", message.sizeBytes(), message.topic());
+        trace("publish %d B to %s", message.sizeBytes(), message.topic());
         assertThat(broker.publish(message)).isInstanceOf(Stored.class);
-        look();
+        updateModel();
     }
 
     /** Publishes several messages in one entry. */
     private void publishTogether() {
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome first = broker.vpn.submit(WorkUnit.publishing(message()));
         gate.awaitReached();
         List<PendingOutcome> pending = new ArrayList<>(List.of(first));
         for (int i = random.nextInt(8); i >= 0; i--) {
             pending.add(broker.vpn.submit(WorkUnit.publishing(message())));
         }
-        broker.script.playNormally();
+        broker.script.stopIntercepting();
         gate.open();
-        happened("publish %d together", pending.size());
+        trace("publish %d together", pending.size());
         pending.forEach(each -> assertThat(each.await()).isInstanceOf(Stored.class));
-        look();
+        updateModel();
     }
 
     /** Publishes enough entries to help fill an index block, so that earlier entries can be compacted and deleted. */
     private void publishMany() {
-        happened("publish many");
+        trace("publish many");
         for (int i = 0; i < 260; i++) {
             assertThat(broker.publish("out/a", "x")).isInstanceOf(Stored.class);
         }
-        look();
+        updateModel();
     }
 
     private void prepare() {
         if (prepared.size() == 2) {
             return;
         }
-        Message one = message();
-        Message other = message();
+        Message first = message();
+        Message second = message();
         BranchId branch = new BranchId(1, new byte[] {(byte) ++branches}, new byte[0]);
-        happened("prepare %d + %d B", one.sizeBytes(), other.sizeBytes());
-        assertThat(broker.vpn.prepare(branch, new WorkUnit().publish(one).publish(other)))
+        trace("prepare %d + %d B", first.sizeBytes(), second.sizeBytes());
+        assertThat(broker.vpn.prepare(branch, new WorkUnit().publish(first).publish(second)))
                 .isInstanceOf(Stored.class);
         List<Integer> sizes = new ArrayList<>();
-        for (Message message : List.of(one, other)) {
-            if (isTaken(message.topic().text())) {
+        for (Message message : List.of(first, second)) {
+            if (isLogged(message.topic().text())) {
                 sizes.add(message.sizeBytes());
             }
         }
         prepared.put(branch, sizes);
-        makeRoom();
-        look();
+        trimModel();
+        updateModel();
     }
 
-    private void decide() {
+    private void completeBranch() {
         if (prepared.isEmpty()) {
             return;
         }
         BranchId branch = List.copyOf(prepared.keySet()).get(random.nextInt(prepared.size()));
         prepared.remove(branch);
         boolean commit = random.nextBoolean();
-        happened(commit ? "commit" : "roll back");
+        trace(commit ? "commit" : "roll back");
         CommitOutcome outcome = commit ? broker.vpn.commitPrepared(branch) : broker.vpn.rollbackPrepared(branch);
         assertThat(outcome).isInstanceOf(Stored.class);
-        look();
+        updateModel();
     }
 
     private void trimBefore() {
@@ -184,12 +184,12 @@ final class ReplayLogRun {
             return;
         }
         long msgId = expected.get(random.nextInt(expected.size())).msgId() + random.nextInt(2);
-        happened("trim before %d", msgId);
-        long gone = broker.administration.replayLog().trimBefore(new ReplicationGroupMsgId(broker.originBits(), msgId));
+        trace("trim before %d", msgId);
+        long trimmed = broker.administration.replayLog().trimBefore(new ReplicationGroupMsgId(broker.originBits(), msgId));
         int before = expected.size();
         expected.removeIf(each -> each.msgId() < msgId);
-        assertThat(gone).as("trimmed").isEqualTo(before - expected.size());
-        look();
+        assertThat(trimmed).as("trimmed").isEqualTo(before - expected.size());
+        updateModel();
     }
 
     private void trimOlder() {
@@ -197,48 +197,48 @@ final class ReplayLogRun {
             return;
         }
         long time = expected.get(random.nextInt(1 + expected.size() / 3)).timeMillis() + random.nextInt(2);
-        happened("trim older than %d", time);
-        long gone = broker.administration.replayLog().trimOlderThan(Instant.ofEpochMilli(time));
+        trace("trim older than %d", time);
+        long trimmed = broker.administration.replayLog().trimOlderThan(Instant.ofEpochMilli(time));
         int before = expected.size();
         expected.removeIf(each -> each.timeMillis() < time);
-        assertThat(gone).as("trimmed").isEqualTo(before - expected.size());
-        look();
+        assertThat(trimmed).as("trimmed").isEqualTo(before - expected.size());
+        updateModel();
     }
 
     private void changeQuota() {
         long quotaMb = 1 + random.nextInt(3);
-        happened("quota %d MB", quotaMb);
-        quotaBytes = quotaMb * LogOf.MB;
-        new LogOf(broker).change(ReplayLogAttributes.MAX_SPOOL_USAGE, quotaMb);
-        makeRoom();
-        look();
+        trace("quota %d MB", quotaMb);
+        quotaBytes = quotaMb * ReplayLogFixture.MB;
+        new ReplayLogFixture(broker).change(ReplayLogAttributes.MAX_SPOOL_USAGE, quotaMb);
+        trimModel();
+        updateModel();
     }
 
     private void changeFilter() {
         if (!filtered) {
-            new LogOf(broker).filter("in/>", "!*/unwanted");
+            new ReplayLogFixture(broker).filter("in/>", "!*/unwanted");
             filtered = true;
         } else {
-            takes = !takes;
-            new LogOf(broker).change(ReplayLogAttributes.INGRESS_ENABLED, takes);
+            ingressEnabled = !ingressEnabled;
+            new ReplayLogFixture(broker).change(ReplayLogAttributes.INGRESS_ENABLED, ingressEnabled);
         }
-        happened("filtered %s, ingress %s", filtered, takes);
-        look();
+        trace("filtered %s, ingress %s", filtered, ingressEnabled);
+        updateModel();
     }
 
     private void acknowledge() {
-        happened("acknowledge all on the queue");
+        trace("acknowledge all on the queue");
         broker.drain(broker.consume("q"));
-        look();
+        updateModel();
     }
 
     private void restart() {
-        happened("restart");
+        trace("restart");
         if (random.nextBoolean()) {
-            broker.duties.runAll();
+            broker.backgroundTasks.runAll();
         }
         broker = broker.restarted();
-        look();
+        updateModel();
     }
 
     /**
@@ -246,47 +246,47 @@ final class ReplayLogRun {
      * is stored.
      */
     private void rebuild() {
-        happened("rebuild");
-        broker.script.once(ScriptedStore.Script.LOSE_THE_ANSWER);
+        trace("rebuild");
+        broker.script.interceptNextAppend(ScriptedStore.Script.THROW_AFTER_STORING);
         assertThat(broker.publish(message())).isInstanceOf(CommitOutcome.Unknown.class);
         broker.awaitServing();
-        look();
+        updateModel();
     }
 
     /** Adds the messages of new entries to the model, and trims the model accordingly. */
-    private void look() {
+    private void updateModel() {
         broker.awaitCommitter();
         for (LogEntry entry : broker.rows().log()) {
             if (entry.commitNo() > seenCommitNo) {
                 seenCommitNo = entry.commitNo();
-                fold(seenCommitNo, EntryCodec.decode(entry.head()));
+                applyEntry(seenCommitNo, EntryCodec.decode(entry.head()));
             }
         }
     }
 
-    private void fold(long commitNo, EntryHead head) {
-        List<Expected> own = new ArrayList<>();
+    private void applyEntry(long commitNo, EntryHead head) {
+        List<Expected> logged = new ArrayList<>();
         for (MessageSlot slot : head.messages()) {
             if (slot.logged()) {
-                own.add(new Expected(commitNo, slot.msgId(), slot.sizeBytes(), slot.spooledTimeMillis()));
+                logged.add(new Expected(commitNo, slot.msgId(), slot.sizeBytes(), slot.spooledTimeMillis()));
             }
         }
-        expected.addAll(own);
-        if (!own.isEmpty()) {
-            makeRoom(commitNo);
+        expected.addAll(logged);
+        if (!logged.isEmpty()) {
+            trimModel(commitNo);
         }
         assertThat(usage()).as("usage after entry %d", commitNo).isLessThanOrEqualTo(quotaBytes);
     }
 
-    private void makeRoom() {
-        makeRoom(Long.MAX_VALUE);
+    private void trimModel() {
+        trimModel(Long.MAX_VALUE);
     }
 
     /**
      * Removes the oldest whole entries before {@code beforeCommitNo}, until the remaining and the prepared messages fit
      * in nine tenths of the quota.
      */
-    private void makeRoom(long beforeCommitNo) {
+    private void trimModel(long beforeCommitNo) {
         long reserved = prepared.values().stream()
                 .flatMap(List::stream)
                 .mapToLong(Integer::longValue)
@@ -336,7 +336,7 @@ final class ReplayLogRun {
         return all;
     }
 
-    private void happened(String what, Object... arguments) {
-        events.add(String.format(what, arguments));
+    private void trace(String format, Object... arguments) {
+        events.add(String.format(format, arguments));
     }
 }

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.replay.NaiveEndpoint.Hand;
-import io.reprise.broker.engine.replay.NaiveEndpoint.Item;
-import io.reprise.broker.engine.replay.NaiveEndpoint.Logged;
+import io.reprise.broker.engine.replay.ModelEndpoint.ModelDelivery;
+import io.reprise.broker.engine.replay.ModelEndpoint.Item;
+import io.reprise.broker.engine.replay.ModelEndpoint.Logged;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
@@ -29,18 +29,18 @@ import java.util.List;
 import java.util.Objects;
 
 /** The steps of one random run of {@link ReplayModelTest}. */
-final class ReplayModelRun extends ReplayModelWorld {
+final class ReplayModelRun extends ReplayModelFixture {
     private static final List<String> TOPICS = List.of("a/1", "a/2", "b/1", "b/2", "c/1", "#P2P/QUE/x", "#P2P/QUE/n");
     private static final List<String> FILTERS = List.of("a/>", "b/>", "*/1", "a/2", "c/1");
-    private static final int MOST_LOGGED = 120;
+    private static final int MAX_LOGGED_MESSAGES = 120;
 
-    private int made;
+    private int nextNumber;
 
     ReplayModelRun(long seed) {
         super(seed);
     }
 
-    void steps(int steps) {
+    void runSteps(int steps) {
         try {
             observe();
             for (int i = 0; i < steps; i++) {
@@ -49,72 +49,72 @@ final class ReplayModelRun extends ReplayModelWorld {
             }
             finish();
         } catch (RuntimeException | AssertionError e) {
-            throw new AssertionError(e.getMessage() + "\nlately:\n  " + lately(), e);
+            throw new AssertionError(e.getMessage() + "\nlately:\n  " + describeRecentEvents(), e);
         }
     }
 
     private void step() {
-        fate = switch (random.nextInt(40)) {
-            case 0 -> Fate.CUT_OFF_BEFORE;
-            case 1 -> Fate.CUT_OFF_AFTER;
-            default -> Fate.NORMAL;
+        fault = switch (random.nextInt(40)) {
+            case 0 -> InjectedFault.CRASH_BEFORE_APPEND;
+            case 1 -> InjectedFault.CRASH_AFTER_APPEND;
+            default -> InjectedFault.NORMAL;
         };
         int choice = random.nextInt(40);
-        happened("step " + choice + " under " + fate);
+        trace("step " + choice + " under " + fault);
         switch (choice) {
             case 0, 1, 2, 3, 4, 5, 6 -> publish();
-            case 7, 8, 9, 10, 11, 12, 13, 14, 15, 16 -> receive(any(consumers));
+            case 7, 8, 9, 10, 11, 12, 13, 14, 15, 16 -> receive(pickRandom(consumers));
             case 17, 18, 19, 20, 21 -> acknowledge();
             case 22, 23 -> release();
             case 24 -> giveBack();
             case 25 -> prepare();
-            case 26, 27 -> decide();
-            case 28 -> closeSession(any(consumers));
-            case 29 -> closeFlow(any(consumers));
-            case 30, 31 -> start(any(endpoints));
-            case 32 -> occasionally(2, () -> start(any(endpoints)));
-            case 33 -> cancel(any(endpoints));
+            case 26, 27 -> completeBranch();
+            case 28 -> closeSession(pickRandom(consumers));
+            case 29 -> closeFlow(pickRandom(consumers));
+            case 30, 31 -> start(pickRandom(endpoints));
+            case 32 -> occasionally(2, () -> start(pickRandom(endpoints)));
+            case 33 -> cancel(pickRandom(endpoints));
             case 34 ->
-                occasionally(3, () -> subscribe(endpoints.get(random.nextInt(2)), any(FILTERS), random.nextBoolean()));
+                occasionally(3, () -> subscribe(endpoints.get(random.nextInt(2)), pickRandom(FILTERS), random.nextBoolean()));
             case 35 -> passTime();
-            case 36 -> refusedStart(any(endpoints));
+            case 36 -> attemptInvalidStart(pickRandom(endpoints));
             case 37 -> occasionally(4, this::crash);
             case 38 -> occasionally(2, random.nextInt(4) == 0 ? this::restart : this::trim);
-            default -> broker.duties.runAll();
+            default -> broker.backgroundTasks.runAll();
         }
     }
 
-    private void occasionally(int oneOf, Runnable step) {
-        if (random.nextInt(oneOf) == 0) {
+    private void occasionally(int oneIn, Runnable step) {
+        if (random.nextInt(oneIn) == 0) {
             step.run();
         }
     }
 
     private void publish() {
-        if (log.size() >= MOST_LOGGED) {
+        if (log.size() >= MAX_LOGGED_MESSAGES) {
             return;
         }
         WorkUnit unit = new WorkUnit();
         List<Message> messages = new ArrayList<>();
         for (int i = random.nextInt(3); i >= 0; i--) {
-            Message message = Message.to(TopicName.of(any(TOPICS)))
+            Message message = Message.to(TopicName.of(pickRandom(TOPICS)))
                     .priority(random.nextInt(4) == 0 ? random.nextInt(10) : Message.DEFAULT_PRIORITY)
                     .ttlMillis(random.nextInt(8) == 0 ? 1 + random.nextInt(20_000) : 0)
-                    .text("m" + made++)
+                    .text("m" + nextNumber++)
                     .build();
             messages.add(message);
             unit.publish(message);
         }
-        long first = broker.core().figures().lastMsgId() + 1;
-        underFate(0, () -> broker.vpn.commit(unit));
+        long first = broker.core().summary().lastMsgId() + 1;
+        runWithFault(0, () -> broker.vpn.commit(unit));
         awaitRecovery();
-        for (int i = 0; i < messages.size() && fate.isDone(); i++) {
-            published(messages.get(i), first + i);
+        for (int i = 0; i < messages.size() && fault.storesEntry(); i++) {
+            recordPublish(messages.get(i), first + i);
         }
-        lostMemoryIfCut();
+        crashModelIfFaulted();
     }
 
-    private void published(Message message, long msgId) {
+    private void recordPublish(Message message, long msgId) {
         MessageSlot slot = Objects.requireNonNull(broker.core().reader().slot(msgId), "message " + msgId);
         // The log stores the expiry time and the spool time. If the clock stepped back before the publish, the time to
         // live that follows from them is shorter by that step.
@@ -130,61 +130,61 @@ final class ReplayModelRun extends ReplayModelWorld {
                 slot.sizeBytes());
         assertThat(slot.topic()).isEqualTo(logged.topic());
         log.add(logged);
-        for (NaiveEndpoint on : endpoints) {
-            if (on.accepts(logged.topic())) {
-                on.place(logged, message.ttlMillis() == 0 ? 0 : now() + message.ttlMillis());
+        for (ModelEndpoint endpoint : endpoints) {
+            if (endpoint.accepts(logged.topic())) {
+                endpoint.enqueue(logged, message.ttlMillis() == 0 ? 0 : now() + message.ttlMillis());
             }
         }
-        happened("published " + logged);
+        trace("published " + logged);
     }
 
     private void receive(Consumer consumer) {
-        NaiveEndpoint on = consumer.on;
-        boolean may = consumer.mayTake();
-        List<Item> before = on.deliverable(now());
+        ModelEndpoint endpoint = consumer.endpoint;
+        boolean mayReceive = consumer.mayReceive();
+        List<Item> before = endpoint.deliverable(now());
         Delivery delivery = consumer.session.receive(NOW);
         observe();
         if (delivery == null) {
-            assertThat(may && !before.isEmpty()).as("nothing came of " + on).isFalse();
+            assertThat(mayReceive && !before.isEmpty()).as("nothing came of " + endpoint).isFalse();
             return;
         }
-        if (!isThere(delivery)) {
+        if (!isInBacklog(delivery)) {
             // The delivery is a replayed copy. While it was in transit an expired message was swept, which ended the
             // replay.
-            happened("presented " + delivery + ", which a replay's end has taken, on " + on.name);
+            trace("presented " + delivery + ", which a replay's end has taken, on " + endpoint.name);
             return;
         }
-        Item item = on.live.get(delivery.msgId());
-        happened("presented " + delivery + ": " + item + " on " + on.name);
-        assertThat(may).as("%s came to one who may not take any", item).isTrue();
-        assertThat(item).as("%s came from %s", delivery, on).isNotNull();
+        Item item = endpoint.live.get(delivery.msgId());
+        trace("presented " + delivery + ": " + item + " on " + endpoint.name);
+        assertThat(mayReceive).as("%s came to one who may not take any", item).isTrue();
+        assertThat(item).as("%s came from %s", delivery, endpoint).isNotNull();
         Objects.requireNonNull(item);
-        assertThat(item.isFree(now())).as("%s was free on %s", item, on).isTrue();
-        if (on.inOrder()) {
+        assertThat(item.isFree(now())).as("%s was free on %s", item, endpoint).isTrue();
+        if (endpoint.inOrder()) {
             assertThat(before)
-                    .as("before %s on %s", item, on)
-                    .noneMatch(each -> each != item && on.has(each) && on.precedes(each, item));
+                    .as("before %s on %s", item, endpoint)
+                    .noneMatch(each -> each != item && endpoint.has(each) && endpoint.precedes(each, item));
         }
         compare(delivery, item);
-        item.counted(delivery.deliveryCount() - 1);
-        item.presented = delivery.deliveryCount();
-        Hand hand = new Hand(delivery, consumer.session, consumer.flow, on, item);
-        item.hand = hand;
-        hands.add(hand);
+        item.setAttempts(delivery.deliveryCount() - 1);
+        item.presentedAttempt = delivery.deliveryCount();
+        ModelDelivery inFlight = new ModelDelivery(delivery, consumer.session, consumer.flow, endpoint, item);
+        item.claim = inFlight;
+        deliveries.add(inFlight);
     }
 
     /** Returns whether the message is live in the backlog generation that the delivery refers to. */
-    private boolean isThere(Delivery delivery) {
+    private boolean isInBacklog(Delivery delivery) {
         AckRef ref = ((EngineDelivery) delivery).ref();
         return broker.core()
-                .atBoundary(state -> Objects.requireNonNull(state.endpoint(ref.endpointId()))
+                .callOnCommitter(state -> Objects.requireNonNull(state.endpoint(ref.endpointId()))
                         .contains(ref.generation(), ref.msgId()));
     }
 
     private void compare(Delivery delivery, Item item) {
-        int least = Math.max(item.least, item.presented);
-        int most = Math.max(item.most, item.presented);
-        assertThat(delivery.deliveryCount()).as("deliveries of " + item).isBetween(least + 1, most + 1);
+        int minCount = Math.max(item.minAttempts, item.presentedAttempt);
+        int maxCount = Math.max(item.maxAttempts, item.presentedAttempt);
+        assertThat(delivery.deliveryCount()).as("deliveries of " + item).isBetween(minCount + 1, maxCount + 1);
         assertThat(delivery.redelivered()).isEqualTo(delivery.deliveryCount() > 1);
         assertThat(TestVpn.text(delivery)).isEqualTo(item.message.text());
         assertThat(delivery.message().topic().text()).isEqualTo(item.message.topic());
@@ -193,138 +193,138 @@ final class ReplayModelRun extends ReplayModelWorld {
         assertThat(delivery.expirationMillis()).as("expiry of " + item).isEqualTo(item.expirationMillis);
     }
 
-    private List<Hand> someHands(int most) {
-        List<Hand> taken = new ArrayList<>();
-        while (taken.size() < most && !hands.isEmpty()) {
-            taken.add(hands.remove(random.nextInt(hands.size())));
+    private List<ModelDelivery> takeRandomDeliveries(int limit) {
+        List<ModelDelivery> taken = new ArrayList<>();
+        while (taken.size() < limit && !deliveries.isEmpty()) {
+            taken.add(deliveries.remove(random.nextInt(deliveries.size())));
         }
         return taken;
     }
 
     /** Returns whether settling the delivery has an effect. It has none once a replay has removed the message. */
-    private static boolean means(Hand hand) {
-        return !hand.settled && hand.item.branch == null && hand.on.has(hand.item);
+    private static boolean settlementHasEffect(ModelDelivery inFlight) {
+        return !inFlight.settled && inFlight.item.branch == null && inFlight.endpoint.has(inFlight.item);
     }
 
     private void acknowledge() {
-        List<Hand> taken = someHands(1 + random.nextInt(3));
+        List<ModelDelivery> taken = takeRandomDeliveries(1 + random.nextInt(3));
         if (taken.isEmpty()) {
             return;
         }
-        underFate(0, () -> broker.vpn.commit(acknowledging(taken)));
-        happened("acknowledged " + taken);
+        runWithFault(0, () -> broker.vpn.commit(acknowledging(taken)));
+        trace("acknowledged " + taken);
         awaitRecovery();
-        if (fate.isDone()) {
-            taken.stream().filter(ReplayModelRun::means).toList().forEach(hand -> hand.on.gone(hand.item));
+        if (fault.storesEntry()) {
+            taken.stream().filter(ReplayModelRun::settlementHasEffect).toList().forEach(inFlight -> inFlight.endpoint.remove(inFlight.item));
         }
-        lostMemoryIfCut();
+        crashModelIfFaulted();
     }
 
     private void release() {
-        for (Hand hand : someHands(1)) {
-            happened("failing " + hand);
-            hand.session.release(hand.delivery);
-            settle();
-            released(hand);
+        for (ModelDelivery inFlight : takeRandomDeliveries(1)) {
+            trace("failing " + inFlight);
+            inFlight.session.release(inFlight.delivery);
+            awaitIdle();
+            recordRelease(inFlight);
         }
     }
 
-    private void released(Hand hand) {
-        Item item = hand.item;
+    private void recordRelease(ModelDelivery inFlight) {
+        Item item = inFlight.item;
         // If the message was restored after a replay and delivered again, the outcome of the earlier delivery is
         // ignored.
-        if (means(hand) && (hand.isCurrent() || item.hand == null)) {
-            item.least = Math.max(item.least, hand.delivery.deliveryCount());
-            item.most = Math.max(item.most, hand.delivery.deliveryCount());
-            item.presented = 0;
-            item.hand = null;
+        if (settlementHasEffect(inFlight) && (inFlight.isCurrent() || item.claim == null)) {
+            item.minAttempts = Math.max(item.minAttempts, inFlight.delivery.deliveryCount());
+            item.maxAttempts = Math.max(item.maxAttempts, inFlight.delivery.deliveryCount());
+            item.presentedAttempt = 0;
+            item.claim = null;
         }
     }
 
     private void giveBack() {
-        for (Hand hand : someHands(1)) {
-            happened("giving back " + hand);
-            hand.session.giveBack(hand.delivery);
-            settle();
-            if (means(hand) && hand.isCurrent()) {
-                hand.item.presented = 0;
-                hand.item.hand = null;
-            } else if (means(hand) && hand.item.hand == null) {
+        for (ModelDelivery inFlight : takeRandomDeliveries(1)) {
+            trace("giving back " + inFlight);
+            inFlight.session.giveBack(inFlight.delivery);
+            awaitIdle();
+            if (settlementHasEffect(inFlight) && inFlight.isCurrent()) {
+                inFlight.item.presentedAttempt = 0;
+                inFlight.item.claim = null;
+            } else if (settlementHasEffect(inFlight) && inFlight.item.claim == null) {
                 // The delivery mark may or may not be removed, because the engine no longer knows which delivery set
                 // it.
-                hand.item.most = Math.max(hand.item.most, hand.item.presented);
-                hand.item.presented = 0;
+                inFlight.item.maxAttempts = Math.max(inFlight.item.maxAttempts, inFlight.item.presentedAttempt);
+                inFlight.item.presentedAttempt = 0;
             }
         }
     }
 
     private void prepare() {
-        List<Hand> taken = someHands(1 + random.nextInt(3));
+        List<ModelDelivery> taken = takeRandomDeliveries(1 + random.nextInt(3));
         if (taken.isEmpty()) {
             return;
         }
-        BranchId branch = new BranchId(1, new byte[] {(byte) (made >> 8), (byte) made++}, new byte[] {1});
-        underFate(0, () -> broker.vpn.prepare(branch, acknowledging(taken)));
-        happened("prepared " + taken);
+        BranchId branch = new BranchId(1, new byte[] {(byte) (nextNumber >> 8), (byte) nextNumber++}, new byte[] {1});
+        runWithFault(0, () -> broker.vpn.prepare(branch, acknowledging(taken)));
+        trace("prepared " + taken);
         awaitRecovery();
-        if (fate.isDone()) {
-            List<Hand> meant = new ArrayList<>();
-            for (Hand hand : taken) {
+        if (fault.storesEntry()) {
+            List<ModelDelivery> effective = new ArrayList<>();
+            for (ModelDelivery inFlight : taken) {
                 // The same message may occur twice: delivered before a replay, and again after that replay failed.
-                if (means(hand)) {
-                    meant.add(hand);
-                    if (hand.item.hand != null) {
-                        hand.on.prepared.add(hand.item.hand);
+                if (settlementHasEffect(inFlight)) {
+                    effective.add(inFlight);
+                    if (inFlight.item.claim != null) {
+                        inFlight.endpoint.prepared.add(inFlight.item.claim);
                     }
-                    hand.item.taken();
-                    hand.item.branch = branch;
+                    inFlight.item.revokeDelivery();
+                    inFlight.item.branch = branch;
                 }
             }
-            branches.put(branch, meant);
+            branches.put(branch, effective);
         }
-        lostMemoryIfCut();
+        crashModelIfFaulted();
     }
 
-    private void decide() {
+    private void completeBranch() {
         if (branches.isEmpty()) {
             return;
         }
-        BranchId branch = any(List.copyOf(branches.keySet()));
+        BranchId branch = pickRandom(List.copyOf(branches.keySet()));
         boolean commit = random.nextBoolean();
-        List<Hand> meant = Objects.requireNonNull(branches.get(branch));
-        happened((commit ? "committing " : "rolling back ") + meant);
-        underFate(0, () -> commit ? broker.vpn.commitPrepared(branch) : broker.vpn.rollbackPrepared(branch));
+        List<ModelDelivery> effective = Objects.requireNonNull(branches.get(branch));
+        trace((commit ? "committing " : "rolling back ") + effective);
+        runWithFault(0, () -> commit ? broker.vpn.commitPrepared(branch) : broker.vpn.rollbackPrepared(branch));
         awaitRecovery();
-        if (fate.isDone()) {
+        if (fault.storesEntry()) {
             branches.remove(branch);
-            meant.forEach(hand -> hand.on.prepared.removeIf(running -> running.item == hand.item));
-            meant.stream().filter(hand -> hand.on.has(hand.item)).toList().forEach(hand -> {
-                Item item = hand.item;
+            effective.forEach(inFlight -> inFlight.endpoint.prepared.removeIf(running -> running.item == inFlight.item));
+            effective.stream().filter(inFlight -> inFlight.endpoint.has(inFlight.item)).toList().forEach(inFlight -> {
+                Item item = inFlight.item;
                 item.branch = null;
                 if (commit) {
-                    hand.on.gone(item);
+                    inFlight.endpoint.remove(item);
                 } else {
-                    int least = Math.max(item.least + 1, marking ? item.presented : 0);
-                    int most = Math.max(item.most + 1, item.presented);
-                    item.least = least;
-                    item.most = most;
-                    item.presented = 0;
+                    int minCount = Math.max(item.minAttempts + 1, marksEveryDelivery ? item.presentedAttempt : 0);
+                    int maxCount = Math.max(item.maxAttempts + 1, item.presentedAttempt);
+                    item.minAttempts = minCount;
+                    item.maxAttempts = maxCount;
+                    item.presentedAttempt = 0;
                 }
             });
         }
-        lostMemoryIfCut();
+        crashModelIfFaulted();
     }
 
     private void closeSession(Consumer consumer) {
-        happened("closing a session on " + consumer.on.name);
-        List<Hand> own = hands.stream()
-                .filter(hand -> hand.session == consumer.session && hand.isCurrent())
+        trace("closing a session on " + consumer.endpoint.name);
+        List<ModelDelivery> ofSession = deliveries.stream()
+                .filter(inFlight -> inFlight.session == consumer.session && inFlight.isCurrent())
                 .toList();
         consumer.session.close();
-        consumer.on.prepared.removeIf(hand -> hand.session == consumer.session);
-        settle();
-        own.forEach(this::released);
-        hands.removeAll(own);
+        consumer.endpoint.prepared.removeIf(inFlight -> inFlight.session == consumer.session);
+        awaitIdle();
+        ofSession.forEach(this::recordRelease);
+        deliveries.removeAll(ofSession);
         consumer.session = consumer.flow.openSession();
     }
 
@@ -332,18 +332,18 @@ final class ReplayModelRun extends ReplayModelWorld {
      * Closes the consumer's flow and binds it again, last in order. Its unacknowledged deliveries can still be settled.
      */
     private void closeFlow(Consumer consumer) {
-        happened("closing a flow on " + consumer.on.name);
+        trace("closing a flow on " + consumer.endpoint.name);
         consumer.flow.close();
         consumers.remove(consumer);
         consumers.add(consumer);
         consumer.bind();
     }
 
-    private void start(NaiveEndpoint on) {
+    private void start(ModelEndpoint endpoint) {
         ReplayStart from = new ReplayStart.Beginning();
         long fromMsgId = 0;
         if (!log.isEmpty() && random.nextBoolean()) {
-            Logged at = any(log);
+            Logged at = pickRandom(log);
             if (random.nextBoolean()) {
                 from = new ReplayStart.AfterMessage(id(at.msgId()));
                 fromMsgId = at.msgId();
@@ -360,7 +360,7 @@ final class ReplayModelRun extends ReplayModelWorld {
         ReplayEnd to = new ReplayEnd.WholeLog();
         long throughMsgId = Long.MAX_VALUE;
         if (!log.isEmpty() && random.nextInt(4) == 0) {
-            Logged at = any(log);
+            Logged at = pickRandom(log);
             long atMillis = at.spooledMillis();
             if (random.nextBoolean()) {
                 to = new ReplayEnd.AtMessage(id(at.msgId()));
@@ -375,37 +375,37 @@ final class ReplayModelRun extends ReplayModelWorld {
                         .msgId();
             }
         }
-        start(on, new ReplayRequest(from, to, 0), fromMsgId, throughMsgId);
+        start(endpoint, new ReplayRequest(from, to, 0), fromMsgId, throughMsgId);
     }
 
-    private void start(NaiveEndpoint on, ReplayRequest request, long fromMsgId, long throughMsgId) {
-        happened("to start " + request + " on " + on);
-        underFate(random.nextInt(3), () -> {
-            broker.administration.replays().start(on.kind, on.name, request);
-            return done();
+    private void start(ModelEndpoint endpoint, ReplayRequest request, long fromMsgId, long throughMsgId) {
+        trace("to start " + request + " on " + endpoint);
+        runWithFault(random.nextInt(3), () -> {
+            broker.administration.replays().start(endpoint.kind, endpoint.name, request);
+            return storedOutcome();
         });
         awaitRecovery();
         var replay = broker.core()
-                .atBoundary(state ->
-                        Objects.requireNonNull(state.endpoint(on.endpointId)).replay());
-        if (replay.starts() > on.starts) {
-            on.start(replay.fromMsgId(), replay.throughMsgId());
-            assertThat(on.range(log, replay.fromMsgId(), replay.throughMsgId()))
+                .callOnCommitter(state ->
+                        Objects.requireNonNull(state.endpoint(endpoint.endpointId)).replay());
+        if (replay.starts() > endpoint.starts) {
+            endpoint.start(replay.fromMsgId(), replay.throughMsgId());
+            assertThat(endpoint.range(log, replay.fromMsgId(), replay.throughMsgId()))
                     .as("range of " + request)
-                    .isEqualTo(on.range(log, fromMsgId, throughMsgId));
+                    .isEqualTo(endpoint.range(log, fromMsgId, throughMsgId));
         } else {
-            assertThat(fate).as("the start").isEqualTo(Fate.CUT_OFF_BEFORE);
+            assertThat(fault).as("the start").isEqualTo(InjectedFault.CRASH_BEFORE_APPEND);
         }
-        lostMemoryIfCut();
+        crashModelIfFaulted();
     }
 
-    private void refusedStart(NaiveEndpoint on) {
+    private void attemptInvalidStart(ModelEndpoint endpoint) {
         ReplayRequest request = ReplayRequest.from(
                 random.nextBoolean()
                         ? new ReplayStart.AfterMessage(id(1_000_000))
                         : new ReplayStart.FromTime(Instant.ofEpochMilli(createdMillis - 1)));
-        happened("refused on " + on.name);
-        assertThatThrownBy(() -> broker.administration.replays().start(on.kind, on.name, request))
+        trace("refused on " + endpoint.name);
+        assertThatThrownBy(() -> broker.administration.replays().start(endpoint.kind, endpoint.name, request))
                 .isInstanceOf(BrokerException.class);
     }
 
@@ -413,42 +413,42 @@ final class ReplayModelRun extends ReplayModelWorld {
         return new ReplicationGroupMsgId(broker.originBits(), msgId);
     }
 
-    private void cancel(NaiveEndpoint on) {
-        if (!on.state.isRunning()) {
+    private void cancel(ModelEndpoint endpoint) {
+        if (!endpoint.state.isRunning()) {
             return;
         }
-        happened("to cancel " + on);
-        underFate(0, () -> {
-            broker.administration.replays().cancel(on.kind, on.name);
-            return done();
+        trace("to cancel " + endpoint);
+        runWithFault(0, () -> {
+            broker.administration.replays().cancel(endpoint.kind, endpoint.name);
+            return storedOutcome();
         });
         awaitRecovery();
-        if (fate.isDone()) {
-            on.fail();
+        if (fault.storesEntry()) {
+            endpoint.fail();
         }
-        lostMemoryIfCut();
+        crashModelIfFaulted();
     }
 
     private void trim() {
         if (log.isEmpty()) {
             return;
         }
-        long before = any(log).msgId();
-        happened("trimming before " + before);
-        long[] told = {0};
-        underFate(0, () -> {
-            told[0] = broker.administration.replayLog().trimBefore(id(before));
-            return done();
+        long before = pickRandom(log).msgId();
+        trace("trimming before " + before);
+        long[] trimmedCount = {0};
+        runWithFault(0, () -> {
+            trimmedCount[0] = broker.administration.replayLog().trimBefore(id(before));
+            return storedOutcome();
         });
         awaitRecovery();
-        trimmedThroughMsgId = broker.core().atBoundary(state -> state.log().trimmedThroughMsgId());
+        trimmedThroughMsgId = broker.core().callOnCommitter(state -> state.log().trimmedThroughMsgId());
         int logged = log.size();
         log.removeIf(each -> each.msgId() <= trimmedThroughMsgId);
-        if (fate == Fate.NORMAL) {
+        if (fault == InjectedFault.NORMAL) {
             assertThat(log).as("trimmed before %d", before).noneMatch(each -> each.msgId() < before);
-            assertThat(told[0]).isEqualTo(logged - log.size());
+            assertThat(trimmedCount[0]).isEqualTo(logged - log.size());
         }
-        lostMemoryIfCut();
+        crashModelIfFaulted();
     }
 
     private void passTime() {
@@ -461,57 +461,57 @@ final class ReplayModelRun extends ReplayModelWorld {
 
     /** Simulates kill -9 between two entries. */
     private void crash() {
-        fate = Fate.CUT_OFF_BEFORE;
-        underFate(0, () -> broker.vpn.commit(WorkUnit.publishing(TestVpn.message("nobody's", "x"))));
+        fault = InjectedFault.CRASH_BEFORE_APPEND;
+        runWithFault(0, () -> broker.vpn.commit(WorkUnit.publishing(TestVpn.message("nobody's", "x"))));
         awaitRecovery();
-        lostMemoryIfCut();
+        crashModelIfFaulted();
     }
 
     /** Restarts the broker, either after draining or without waiting for consumers. */
     private void restart() {
-        fate = Fate.NORMAL;
+        fault = InjectedFault.NORMAL;
         if (random.nextBoolean()) {
-            hands.stream().filter(Hand::isCurrent).toList().forEach(hand -> {
-                hand.session.giveBack(hand.delivery);
-                hand.item.presented = 0;
-                hand.item.hand = null;
+            deliveries.stream().filter(ModelDelivery::isCurrent).toList().forEach(inFlight -> {
+                inFlight.session.giveBack(inFlight.delivery);
+                inFlight.item.presentedAttempt = 0;
+                inFlight.item.claim = null;
             });
-            settle();
+            awaitIdle();
             broker.drainForStop(TestVpn.SOON);
         }
-        happened("restarting");
+        trace("restarting");
         broker = broker.restarted();
-        lostMemory();
+        crashModel();
     }
 
     /** Consumes all remaining messages, then checks that the endpoints are empty and no replay is running. */
     private void finish() {
-        fate = Fate.NORMAL;
+        fault = InjectedFault.NORMAL;
         while (!branches.isEmpty()) {
-            decide();
+            completeBranch();
             observe();
         }
-        while (!hands.isEmpty()) {
+        while (!deliveries.isEmpty()) {
             release();
             observe();
         }
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         observe();
         boolean more = true;
         while (more) {
             more = false;
             for (Consumer consumer : List.copyOf(consumers)) {
                 receive(consumer);
-                more |= !hands.isEmpty();
-                while (!hands.isEmpty()) {
+                more |= !deliveries.isEmpty();
+                while (!deliveries.isEmpty()) {
                     acknowledge();
                 }
                 observe();
             }
         }
-        for (NaiveEndpoint on : endpoints) {
-            assertThat(on.live).as("left on %s", on).isEmpty();
-            assertThat(on.state.isRunning()).as("runs still: %s", on).isFalse();
+        for (ModelEndpoint endpoint : endpoints) {
+            assertThat(endpoint.live).as("left on %s", endpoint).isEmpty();
+            assertThat(endpoint.state.isRunning()).as("runs still: %s", endpoint).isFalse();
         }
     }
 }

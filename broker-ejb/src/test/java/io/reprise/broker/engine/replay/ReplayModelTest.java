@@ -17,13 +17,13 @@ class ReplayModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void everyEndpointGetsWhatTheModelSays(long seed) {
+    void endpointsMatchTheModelInLongRuns(long seed) {
         run(seed, 600);
     }
 
     /** Every build uses the same seeds, so that a failure points to a code change. Campaigns use new seeds. */
     @Test
-    void everyEndpointGetsWhatTheModelSaysWithAnySeed() {
+    void endpointsMatchTheModelInManyShortRuns() {
         int runs = Integer.getInteger("campaign.replay", RUNS);
         long first = Long.getLong("campaign.replay.seed", SEED_OFFSET + Seeds.seed());
         System.getLogger(ReplayModelTest.class.getName())
@@ -35,7 +35,7 @@ class ReplayModelTest {
 
     private static void run(long seed, int steps) {
         try (ReplayModelRun run = new ReplayModelRun(seed)) {
-            run.steps(steps);
+            run.runSteps(steps);
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
         }

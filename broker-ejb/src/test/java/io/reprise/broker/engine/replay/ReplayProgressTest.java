@@ -82,7 +82,7 @@ class ReplayProgressTest {
         log(1_100, ReplayProgressTest::numbered);
         DeliverySession idle = consume("");
         start(0);
-        settle();
+        awaitFeederIdle();
 
         assertThat(take(consume("n = 1099"), 1)).containsExactly(1_099);
         assertThat(take(idle, 3)).containsExactly(0, 1, 2);
@@ -103,7 +103,7 @@ class ReplayProgressTest {
     void copiesInBackoffDoNotFillTheWindow() {
         broker.change("q", EndpointAttributes.REDELIVERY_DELAY_ENABLED, true);
 
-        assertAllArriveThoughEachIs((session, delivery) -> session.release(delivery));
+        assertAllArriveWithoutAcknowledgement((session, delivery) -> session.release(delivery));
     }
 
     @Test
@@ -112,19 +112,19 @@ class ReplayProgressTest {
         broker.change("q", EndpointAttributes.DEAD_MSG_QUEUE, "dead");
         broker.change("q", EndpointAttributes.MAX_REDELIVERY, 1L);
 
-        assertAllArriveThoughEachIs((session, delivery) -> session.release(delivery));
+        assertAllArriveWithoutAcknowledgement((session, delivery) -> session.release(delivery));
     }
 
     @Test
     void preparedCopiesDoNotFillTheWindow() {
-        assertAllArriveThoughEachIs((session, delivery) -> broker.vpn
+        assertAllArriveWithoutAcknowledgement((session, delivery) -> broker.vpn
                 .prepare(
                         new BranchId(1, new byte[] {Byte.parseByte(text(delivery))}, new byte[] {1}),
                         WorkUnit.acknowledging(delivery))
                 .orThrow());
     }
 
-    private void assertAllArriveThoughEachIs(BiConsumer<DeliverySession, Delivery> kept) {
+    private void assertAllArriveWithoutAcknowledgement(BiConsumer<DeliverySession, Delivery> deliveryAction) {
         log(12, n -> numbered(n).dmqEligible(true));
         DeliverySession session = consume("");
         start(0);
@@ -133,7 +133,7 @@ class ReplayProgressTest {
         for (int n = 0; n <= 12; n++) {
             Delivery delivery = next(session);
             assertThat(text(delivery)).isEqualTo("" + n);
-            kept.accept(session, delivery);
+            deliveryAction.accept(session, delivery);
         }
     }
 
@@ -147,7 +147,7 @@ class ReplayProgressTest {
 
         WorkUnit batch = new WorkUnit();
         IntStream.range(0, 5_001).forEach(n -> batch.acknowledge(next(session)));
-        settle();
+        awaitFeederIdle();
         assertThat(session.receiveNow()).isNull();
         broker.vpn.commit(batch).orThrow();
         assertThat(take(session, 2)).containsExactly(5_001, 5_002);
@@ -224,7 +224,7 @@ class ReplayProgressTest {
             broker.change("q", EndpointAttributes.EGRESS_ENABLED, false);
         }
         for (int second = 0; second < 20; second++) {
-            pass(Duration.ofSeconds(1));
+            advanceClock(Duration.ofSeconds(1));
         }
         broker.change("q", EndpointAttributes.EGRESS_ENABLED, true);
         if (pause.equals("restart")) {
@@ -262,10 +262,10 @@ class ReplayProgressTest {
                 broker.administration.replayLogView().orElseThrow().settings();
         broker.administration.changeReplayLog(ReplayLogs.NAME, log.with(ReplayLogAttributes.MAX_SPOOL_USAGE, 3L), -1);
         start(0);
-        settle();
+        awaitFeederIdle();
 
         broker.publish("other", "x".repeat(2_000_000)).orThrow();
-        pass(Duration.ofSeconds(1));
+        advanceClock(Duration.ofSeconds(1));
 
         assertThat(state()).isEqualTo(ReplayState.FAILED);
     }
@@ -275,14 +275,14 @@ class ReplayProgressTest {
         log(6, n -> numbered(n).bytes(new byte[300_000]));
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
         start(0);
-        settle();
+        awaitFeederIdle();
         broker.change("q", EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD);
 
         Message live = numbered(6).bytes(new byte[300_000]).build();
         broker.vpn
                 .prepare(new BranchId(1, new byte[] {1}, new byte[] {1}), WorkUnit.publishing(live))
                 .orThrow();
-        pass(Duration.ofSeconds(1));
+        advanceClock(Duration.ofSeconds(1));
 
         assertThat(next(consume("")).message().properties()).containsEntry("n", 0);
     }
@@ -370,12 +370,12 @@ class ReplayProgressTest {
         List<Integer> numbers = new ArrayList<>();
         int emptyPolls = 0;
         while (emptyPolls < 2) {
-            settle();
+            awaitFeederIdle();
             List<String> texts = broker.drain(session);
             texts.forEach(text -> numbers.add(Integer.valueOf(text)));
             emptyPolls = texts.isEmpty() ? emptyPolls + 1 : 0;
         }
-        settle();
+        awaitFeederIdle();
         return numbers;
     }
 
@@ -388,26 +388,26 @@ class ReplayProgressTest {
         return received;
     }
 
-    private void pass(Duration time) {
-        settle();
+    private void advanceClock(Duration time) {
+        awaitFeederIdle();
         broker.clock.advance(time);
-        broker.duties.runAll();
-        settle();
+        broker.backgroundTasks.runAll();
+        awaitFeederIdle();
     }
 
     /** Waits until the feeder has nothing left to do. */
-    private void settle() {
+    private void awaitFeederIdle() {
         try {
             do {
                 broker.awaitCommitter();
-            } while (broker.duties.awaitIdle());
+            } while (broker.backgroundTasks.awaitIdle());
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }
 
     private List<String> stallsAfter(Duration time) {
-        pass(time);
+        advanceClock(time);
         return broker.checkAlarms().stream()
                 .filter(alarm -> alarm.code().slug().equals("replay-stalled"))
                 .map(AlarmView::detail)

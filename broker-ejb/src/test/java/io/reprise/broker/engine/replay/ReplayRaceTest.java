@@ -47,18 +47,18 @@ class ReplayRaceTest {
     private static final int PUBLISHERS = 8;
     private static final int TOPICS = 50;
     private static final int ROUNDS = 10;
-    private static final int PUBLISHED_A_ROUND = 80;
-    private static final int PUBLISHED_BEFORE = 200;
-    private static final Duration SHORT = Duration.ofMillis(5);
+    private static final int MESSAGES_PER_ROUND = 80;
+    private static final int INITIAL_MESSAGES = 200;
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(5);
 
     private final TestVpn broker = TestVpn.start(TestVpn::withTimedMarks);
     /** The topic number of each published message, by message id. */
     private final SortedMap<Long, Integer> published = new ConcurrentSkipListMap<>();
     /** One permit for each message that may still be published. */
-    private final Semaphore toPublish = new Semaphore(PUBLISHED_BEFORE);
+    private final Semaphore publishPermits = new Semaphore(INITIAL_MESSAGES);
 
-    private final AtomicInteger replaying = new AtomicInteger();
-    private volatile boolean quiet;
+    private final AtomicInteger activeReplayers = new AtomicInteger();
+    private volatile boolean publishersDone;
 
     @AfterEach
     void close() {
@@ -71,7 +71,7 @@ class ReplayRaceTest {
     /** A queue that subscribes to every n-th topic, and a record of its consumers' deliveries. */
     private final class Target {
         final String name;
-        final int everySo;
+        final int topicStride;
         final boolean inOrder;
         final Map<Key, AtomicInteger> failures = new ConcurrentHashMap<>();
         final Map<Key, AtomicInteger> acknowledged = new ConcurrentHashMap<>();
@@ -81,17 +81,17 @@ class ReplayRaceTest {
          */
         final Set<Key> miscounted = ConcurrentHashMap.newKeySet();
         /** First deliveries in order of arrival. Recorded only if the queue has one session. */
-        final List<Key> first = new ArrayList<>();
+        final List<Key> firstDeliveries = new ArrayList<>();
 
         final Semaphore presented = new Semaphore(0);
 
-        Target(String name, int everySo, int sessions) {
+        Target(String name, int topicStride, int sessions) {
             this.name = name;
-            this.everySo = everySo;
+            this.topicStride = topicStride;
             this.inOrder = sessions == 1;
-            String[] filters = new String[TOPICS / everySo];
+            String[] filters = new String[TOPICS / topicStride];
             for (int i = 0; i < filters.length; i++) {
-                filters[i] = "t/" + i * everySo;
+                filters[i] = "t/" + i * topicStride;
             }
             broker.createQueue(
                     name,
@@ -105,12 +105,12 @@ class ReplayRaceTest {
         EndpointReplay replay() {
             long id = broker.endpointId(name);
             return broker.core()
-                    .atBoundary(
+                    .callOnCommitter(
                             state -> Objects.requireNonNull(state.endpoint(id)).replay());
         }
 
         boolean isDone() {
-            return quiet && broker.spooled(name) == 0 && !replay().state().isRunning();
+            return publishersDone && broker.spooled(name) == 0 && !replay().state().isRunning();
         }
     }
 
@@ -119,7 +119,7 @@ class ReplayRaceTest {
         private final Target target;
         private final Random random;
         private final DeliverySession session;
-        private final List<Delivery> held = new ArrayList<>();
+        private final List<Delivery> unsettled = new ArrayList<>();
 
         Consumer(Target target, long seed) {
             this.target = target;
@@ -130,14 +130,14 @@ class ReplayRaceTest {
         Boolean run() {
             boolean done = false;
             while (!done) {
-                Delivery delivery = session.receive(SHORT);
+                Delivery delivery = session.receive(POLL_TIMEOUT);
                 if (delivery != null) {
                     take(delivery);
                 }
-                if (!held.isEmpty() && (delivery == null || held.size() > 10 || random.nextInt(3) > 0)) {
-                    settle(held.remove(random.nextInt(held.size())));
+                if (!unsettled.isEmpty() && (delivery == null || unsettled.size() > 10 || random.nextInt(3) > 0)) {
+                    settle(unsettled.remove(random.nextInt(unsettled.size())));
                 }
-                done = delivery == null && held.isEmpty() && target.isDone();
+                done = delivery == null && unsettled.isEmpty() && target.isDone();
             }
             return true;
         }
@@ -148,9 +148,9 @@ class ReplayRaceTest {
                 target.miscounted.add(key);
             }
             if (delivery.deliveryCount() == 1 && target.inOrder) {
-                target.first.add(key);
+                target.firstDeliveries.add(key);
             }
-            held.add(delivery);
+            unsettled.add(delivery);
             target.presented.release();
         }
 
@@ -174,15 +174,15 @@ class ReplayRaceTest {
     }
 
     private Boolean publish(Random random) throws InterruptedException {
-        while (replaying.get() > 0) {
-            toPublish.acquire();
+        while (activeReplayers.get() > 0) {
+            publishPermits.acquire();
             int topic = random.nextInt(TOPICS);
             CommitOutcome outcome = broker.publish("t/" + topic, "m");
             assertThat(outcome).isInstanceOf(CommitOutcome.Stored.class);
             published.put(((CommitOutcome.Stored) outcome).firstMsgId(), topic);
         }
         // Wake the next waiting publisher so that it ends too.
-        toPublish.release();
+        publishPermits.release();
         return true;
     }
 
@@ -191,9 +191,9 @@ class ReplayRaceTest {
         for (int round = 0; round < ROUNDS; round++) {
             target.presented.drainPermits();
             start(target, new ReplayStart.Beginning());
-            toPublish.release(PUBLISHED_A_ROUND);
+            publishPermits.release(MESSAGES_PER_ROUND);
             // At least this many messages match the queue's subscriptions.
-            target.presented.acquire(1 + random.nextInt(PUBLISHED_BEFORE / 2 / target.everySo));
+            target.presented.acquire(1 + random.nextInt(INITIAL_MESSAGES / 2 / target.topicStride));
             if (random.nextBoolean()) {
                 cancel(target);
             }
@@ -204,9 +204,9 @@ class ReplayRaceTest {
                 : new ReplayStart.AfterMessage(new ReplicationGroupMsgId(
                         broker.originBits(), published.tailMap(last / 2).firstKey()));
         start(target, from);
-        toPublish.release(PUBLISHED_A_ROUND);
-        if (replaying.decrementAndGet() == 0) {
-            toPublish.release();
+        publishPermits.release(MESSAGES_PER_ROUND);
+        if (activeReplayers.decrementAndGet() == 0) {
+            publishPermits.release();
         }
         return true;
     }
@@ -218,20 +218,20 @@ class ReplayRaceTest {
     private void cancel(Target target) {
         try {
             broker.administration.replays().cancel(EndpointKind.QUEUE, target.name);
-        } catch (BrokerException complete) {
-            assertThat(complete.code()).isEqualTo(ErrorCode.REPLAY_NOT_RUNNING);
+        } catch (BrokerException notRunning) {
+            assertThat(notRunning.code()).isEqualTo(ErrorCode.REPLAY_NOT_RUNNING);
         }
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void eachMessageFromTheLastStartOnComesOnceAndInOrder(long seed) throws Exception {
+    void deliversEachMessageOnceAndInOrderAfterTheLastStart(long seed) throws Exception {
         ReplayLogs.enable(broker);
         Target all = new Target("all", 1, 1);
         Target some = new Target("some", 2, 1);
         Target shared = new Target("shared", 1, 3);
         List<Target> targets = List.of(all, some, shared);
-        replaying.set(targets.size());
+        activeReplayers.set(targets.size());
         List<Future<Boolean>> publishing = new ArrayList<>();
         for (int i = 0; i < PUBLISHERS; i++) {
             Random random = new Random(seed * 1_000 + i);
@@ -251,7 +251,7 @@ class ReplayRaceTest {
 
         awaitAll(replays);
         awaitAll(publishing);
-        quiet = true;
+        publishersDone = true;
         awaitAll(consuming);
 
         assertThat(broker.rows().epoch()).as("it never stepped down").isEqualTo(1);
@@ -265,24 +265,24 @@ class ReplayRaceTest {
         assertThat(replay.state()).isEqualTo(ReplayState.COMPLETE);
         TreeMap<Long, Integer> expected = new TreeMap<>();
         published.tailMap(replay.fromMsgId() + 1).forEach((msgId, topic) -> {
-            if (topic % target.everySo == 0) {
+            if (topic % target.topicStride == 0) {
                 boolean fromLog = msgId <= replay.throughMsgId();
                 expected.put(msgId, fromLog ? replay.generation() : replay.generation() + 1);
             }
         });
         assertThat(target.miscounted).noneMatch(key -> key.generation() >= replay.generation());
-        TreeMap<Long, Integer> came = new TreeMap<>();
+        TreeMap<Long, Integer> received = new TreeMap<>();
         target.acknowledged.forEach((key, times) -> {
             if (key.generation() >= replay.generation()) {
                 assertThat(times.get()).as("times of " + key).isEqualTo(1);
-                assertThat(came.put(key.msgId(), key.generation()))
+                assertThat(received.put(key.msgId(), key.generation()))
                         .as("twice: " + key)
                         .isNull();
             }
         });
-        assertThat(came).as("what came to " + target.name).isEqualTo(expected);
+        assertThat(received).as("what came to " + target.name).isEqualTo(expected);
         if (target.inOrder) {
-            assertThat(target.first.stream()
+            assertThat(target.firstDeliveries.stream()
                             .filter(key -> key.generation() >= replay.generation())
                             .map(Key::msgId)
                             .toList())

@@ -99,7 +99,7 @@ class ReplayTest {
     }
 
     @Test
-    void bringsTheWholeLogInOrderAndThenWhatIsPublishedMeanwhile() {
+    void deliversTheWholeLogInOrderThenNewMessages() {
         publish("1", "2", "3");
         DeliverySession session = broker.consume("q");
         assertThat(take(session, 2)).containsExactly("1", "2");
@@ -117,7 +117,7 @@ class ReplayTest {
     }
 
     @Test
-    void holdsLiveMessagesBackUntilItsRangeIsOnTheEndpoint() {
+    void holdsBackLiveMessagesUntilTheRangeIsCopied() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 2L);
         publish("1", "2", "3", "4", "5");
         DeliverySession session = broker.consume("q");
@@ -139,7 +139,7 @@ class ReplayTest {
     }
 
     @Test
-    void bringsMessagesAsTheyWereAndNotRedelivered() {
+    void replayedMessageIsUnchangedAndHasDeliveryCountOne() {
         publish("1");
         DeliverySession session = broker.consume("q");
         Delivery first = next(session);
@@ -163,7 +163,7 @@ class ReplayTest {
     }
 
     @Test
-    void acknowledgementsFromBeforeItSucceedWithoutEffect() {
+    void acknowledgingADeliveryFromBeforeTheReplayLeavesItsCopy() {
         publish("1", "2");
         DeliverySession session = broker.consume("q");
         Delivery before = next(session);
@@ -181,7 +181,7 @@ class ReplayTest {
     }
 
     @Test
-    void rollbacksFromBeforeItReturnNothing() {
+    void rollingBackADeliveryFromBeforeTheReplayCausesNoRedelivery() {
         publish("1");
         DeliverySession session = broker.consume("q");
         Delivery before = next(session);
@@ -197,7 +197,7 @@ class ReplayTest {
     }
 
     @Test
-    void selectsByTheSubscriptionsThereAreNow() {
+    void selectsMessagesByTheCurrentSubscriptions() {
         broker.publish("other/1", "o1");
         publish("1");
         broker.administration.addSubscription(EndpointKind.QUEUE, "q", TopicFilter.of("other/*"));
@@ -211,7 +211,7 @@ class ReplayTest {
     }
 
     @Test
-    void whenCancelledWhatWasThereComesBackButForWhatWasAcknowledgedThenWhatCameMeanwhile() {
+    void cancelRestoresUnacknowledgedBacklogThenHeldBackMessages() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 2L);
         publish("1", "2", "3", "4");
         DeliverySession session = broker.consume("q");
@@ -234,7 +234,7 @@ class ReplayTest {
     }
 
     @Test
-    void aDeliveryFromBeforeItThatIsAcknowledgedDuringItDoesNotComeBackWhenItIsCancelled() {
+    void cancelDoesNotRestoreAnOriginalAcknowledgedDuringTheReplay() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
         publish("1", "2");
         DeliverySession session = broker.consume("q");
@@ -248,7 +248,7 @@ class ReplayTest {
     }
 
     @Test
-    void whenCancelledWithAllOnTheEndpointWhatIsLiveStays() {
+    void cancelInPendingCompleteKeepsLiveMessages() {
         publish("1", "2");
         start(ALL);
         await(ReplayState.PENDING_COMPLETE);
@@ -263,7 +263,7 @@ class ReplayTest {
     }
 
     @Test
-    void anotherStartCancelsTheOneThatRuns() {
+    void secondStartCancelsTheRunningReplay() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
         publish("1", "2", "3");
         DeliverySession session = broker.consume("q");
@@ -281,7 +281,7 @@ class ReplayTest {
     }
 
     @Test
-    void startsInclusiveOfATimeAndExclusiveOfAMessage() {
+    void startTimeIsInclusiveAndStartMessageIsExclusive() {
         publish("1");
         broker.clock.advance(Duration.ofSeconds(10));
         Instant then = Instant.ofEpochMilli(broker.clock.millis());
@@ -306,7 +306,7 @@ class ReplayTest {
         assertThat(session.receive(NOW)).isNull();
     }
 
-    private ReplicationGroupMsgId idOf(DeliverySession session, int which) {
+    private ReplicationGroupMsgId idOf(DeliverySession session, int position) {
         List<Delivery> deliveries = new ArrayList<>();
         Delivery delivery = session.receive(NOW);
         while (delivery != null) {
@@ -314,11 +314,11 @@ class ReplayTest {
             broker.acknowledge(delivery);
             delivery = session.receive(NOW);
         }
-        return deliveries.get(which - 1).replicationGroupMsgId();
+        return deliveries.get(position - 1).replicationGroupMsgId();
     }
 
     @Test
-    void aRefusedStartLeavesAllAsItIs() {
+    void rejectedStartDoesNotAffectTheRunningReplay() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
         publish("1", "2");
         DeliverySession session = broker.consume("q");
@@ -327,24 +327,24 @@ class ReplayTest {
         Instant now = Instant.ofEpochMilli(broker.clock.millis());
         ReplicationGroupMsgId known = running.replicationGroupMsgId();
 
-        refused(
+        assertRejected(
                 ErrorCode.REPLAY_START_TIME_NOT_AVAILABLE,
                 () -> start(ReplayRequest.from(new ReplayStart.FromTime(now.plusSeconds(1)))));
-        refused(
+        assertRejected(
                 ErrorCode.REPLAY_START_TIME_NOT_AVAILABLE,
                 () -> start(ReplayRequest.from(new ReplayStart.FromTime(now.minusSeconds(86_400)))));
-        refused(
+        assertRejected(
                 ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
                 () -> start(ReplayRequest.from(
                         new ReplayStart.AfterMessage(new ReplicationGroupMsgId(known.origin(), 999)))));
-        refused(
+        assertRejected(
                 ErrorCode.INVALID_PARAMETER,
                 () -> start(ReplayRequest.from(
                         new ReplayStart.AfterMessage(new ReplicationGroupMsgId(known.origin() + 1, known.msgId())))));
-        refused(
+        assertRejected(
                 ErrorCode.INVALID_PARAMETER,
                 () -> start(new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), -1)));
-        refused(ErrorCode.NOT_FOUND, () -> broker.administration.replays().start(EndpointKind.QUEUE, "nowhere", ALL));
+        assertRejected(ErrorCode.NOT_FOUND, () -> broker.administration.replays().start(EndpointKind.QUEUE, "nowhere", ALL));
 
         assertThat(status().state()).isEqualTo(ReplayState.ACTIVE);
         assertThat(status().refusedCount()).isEqualTo(5);
@@ -354,28 +354,28 @@ class ReplayTest {
         await(ReplayState.COMPLETE);
     }
 
-    private static void refused(ErrorCode code, ThrowingCallable call) {
+    private static void assertRejected(ErrorCode code, ThrowingCallable call) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(code));
     }
 
     @Test
-    void isRefusedOnAPartitionedQueueAndWithoutALogThatGivesOut() {
+    void startIsRejectedOnAPartitionedQueueOrWithLogEgressDisabled() {
         broker.createQueue(
                 "p",
                 queue().with(EndpointAttributes.PARTITION_COUNT, 2L)
                         .with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE),
                 "t/>");
-        refused(
+        assertRejected(
                 ErrorCode.REPLAY_PARTITIONED_QUEUE,
                 () -> broker.administration.replays().start(EndpointKind.QUEUE, "p", ALL));
         ReplayLogs.disableEgress(broker);
-        refused(ErrorCode.REPLAY_DISABLED, () -> start(ALL));
+        assertRejected(ErrorCode.REPLAY_DISABLED, () -> start(ALL));
     }
 
     @Test
-    void goesOnAfterARestartWhereItWas() {
+    void resumesAtItsPositionAfterARestart() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 2L);
         publish("1", "2", "3", "4", "5");
         DeliverySession session = broker.consume("q");
@@ -384,14 +384,14 @@ class ReplayTest {
         assertThat(take(session, 2)).containsExactly("1", "2");
 
         broker = broker.restarted();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(take(broker.consume("q"), 4)).containsExactly("3", "4", "5", "6");
         await(ReplayState.COMPLETE);
     }
 
     @Test
-    void putsAtMostAThousandOnAnEndpointWithoutAConsumer() {
+    void copiesAtMostAThousandMessagesWithoutAConsumer() {
         broker.createQueue("sink", "t/>");
         for (int batch = 0; batch < 30; batch++) {
             WorkUnit unit = new WorkUnit();
@@ -403,7 +403,7 @@ class ReplayTest {
         start(ALL);
 
         Awaitility.await().atMost(TestVpn.SOON).until(() -> broker.spooled("q") == 1_000);
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         broker.awaitCommitter();
         assertThat(broker.spooled("q")).isEqualTo(1_000);
         DeliverySession session = broker.consume("q");
@@ -414,7 +414,7 @@ class ReplayTest {
     }
 
     @Test
-    void anEmptyRangeIsCompleteAtOnce() {
+    void emptyRangeCompletesImmediately() {
         publish("1");
         DeliverySession session = broker.consume("q");
         ReplicationGroupMsgId last = idOf(session, 1);
@@ -428,7 +428,7 @@ class ReplayTest {
     }
 
     @Test
-    void putsNoMoreThanAskedForOnTheEndpointInASecond() {
+    void doesNotExceedTheRequestedRate() {
         publish("1", "2", "3", "4", "5", "6");
         DeliverySession session = broker.consume("q");
         broker.drain(session);
@@ -436,12 +436,12 @@ class ReplayTest {
         start(new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 2));
 
         assertThat(take(session, 1)).containsExactly("1");
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(session.receive(NOW)).isNull();
         broker.clock.advance(Duration.ofSeconds(1));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(take(session, 2)).containsExactly("2", "3");
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(session.receive(NOW)).isNull();
     }
 
@@ -460,7 +460,7 @@ class ReplayTest {
                         == ReplayState.COMPLETE);
 
         assertThat(broker.drain(broker.consume("last"))).containsExactly("4");
-        assertThat(broker.figures("last").spooledBytes()).isZero();
+        assertThat(broker.queueStatistics("last").spooledBytes()).isZero();
     }
 
     @Test
@@ -468,22 +468,22 @@ class ReplayTest {
         broker.createQueue("last", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "t/>");
         publish("1", "2");
         // The rate limit keeps the replay from finishing until the test advances the clock.
-        broker.administration.replays().start(EndpointKind.QUEUE, "last", slowly());
+        broker.administration.replays().start(EndpointKind.QUEUE, "last", slowReplay());
         publish("3", "4");
         broker.administration.replays().cancel(EndpointKind.QUEUE, "last");
 
         assertThat(broker.spooled("last")).isEqualTo(1);
         assertThat(broker.drain(broker.consume("last"))).containsExactly("4");
-        assertThat(broker.figures("last").spooledBytes()).isZero();
+        assertThat(broker.queueStatistics("last").spooledBytes()).isZero();
     }
 
     /** Returns a request for one message per second, so that the replay cannot finish while the clock stands still. */
-    private static ReplayRequest slowly() {
+    private static ReplayRequest slowReplay() {
         return new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1);
     }
 
     @Test
-    void isNotLetInTheWayOfItsQuotaButWaitsForRoom() {
+    void waitsForSpaceWhenTheRangeExceedsTheEndpointQuota() {
         broker.createQueue("sink", "t/>");
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
         String big = "x".repeat(300_000);
@@ -501,7 +501,7 @@ class ReplayTest {
     }
 
     @Test
-    void failsAtAMessageThatTheEndpointNeverTakes() {
+    void failsAtAMessageLargerThanTheEndpointAllows() {
         publish("1", "x".repeat(2_000), "3");
         DeliverySession session = broker.consume("q");
         take(session, 1);
@@ -518,7 +518,7 @@ class ReplayTest {
     void failsWhenTheTopicOfATopicEndpointIsChanged() {
         broker.createTopicEndpoint("te", TestVpn.topicEndpoint(), "t/>");
         publish("1", "2");
-        broker.administration.replays().start(EndpointKind.TOPIC_ENDPOINT, "te", slowly());
+        broker.administration.replays().start(EndpointKind.TOPIC_ENDPOINT, "te", slowReplay());
         publish("3");
 
         broker.administration.removeSubscription(EndpointKind.TOPIC_ENDPOINT, "te", TopicFilter.of("t/>"));
@@ -532,9 +532,9 @@ class ReplayTest {
     }
 
     @Test
-    void failsWhenTheLogIsDeletedUnderIt() {
+    void failsWhenTheLogIsDeleted() {
         publish("1", "2");
-        start(slowly());
+        start(slowReplay());
         broker.administration.deleteReplayLog(ReplayLogs.NAME, -1);
 
         assertThat(status().lastFailure()).isEqualTo(ReplayFailure.LOG_MODIFIED);
@@ -542,22 +542,22 @@ class ReplayTest {
     }
 
     @Test
-    void keepsTheKindOfItsQueue() {
+    void queueCannotBecomeALastValueQueueDuringAReplay() {
         publish("1");
-        start(slowly());
+        start(slowReplay());
 
-        refused(ErrorCode.NOT_ALLOWED, () -> broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 0L));
+        assertRejected(ErrorCode.NOT_ALLOWED, () -> broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 0L));
 
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 10L);
     }
 
     @Test
-    void copiesOneMessageOfTheLogAndDisturbsNothing() {
+    void copyingOneLoggedMessageDoesNotAffectOtherDeliveries() {
         publish("1", "2");
         DeliverySession session = broker.consume("q");
         Delivery first = next(session);
         broker.acknowledge(first);
-        Delivery inHand = next(session);
+        Delivery unacknowledged = next(session);
 
         broker.administration.replays().copy(first.replicationGroupMsgId(), EndpointKind.QUEUE, "q");
 
@@ -566,10 +566,10 @@ class ReplayTest {
         assertThat(copy.deliveryCount()).isEqualTo(1);
         assertThat(copy.replicationGroupMsgId()).isEqualTo(first.replicationGroupMsgId());
         assertThat(copy.deadLetter()).isEmpty();
-        broker.acknowledge(inHand);
+        broker.acknowledge(unacknowledged);
         broker.acknowledge(copy);
         assertThat(broker.spooled("q")).isZero();
-        refused(
+        assertRejected(
                 ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
                 () -> broker.administration
                         .replays()
@@ -581,12 +581,12 @@ class ReplayTest {
     }
 
     @Test
-    void timeToLiveCountsAnewFromThePlacementOfACopy() {
+    void timeToLiveRestartsWhenTheCopyIsEnqueued() {
         broker.createQueue("ttl", queue().with(EndpointAttributes.RESPECT_TTL_ENABLED, true), "t/>");
         broker.publish(
                 Message.to(TopicName.of("t/1")).ttlMillis(1_000).text("1").build());
         broker.clock.advance(Duration.ofSeconds(2));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled("ttl")).isZero();
 
         broker.administration.replays().start(EndpointKind.QUEUE, "ttl", ALL);
@@ -604,12 +604,12 @@ class ReplayTest {
         broker.administration.replays().start(EndpointKind.QUEUE, "ttl", ALL);
         Awaitility.await().atMost(TestVpn.SOON).until(() -> broker.spooled("ttl") == 1);
         broker.clock.advance(Duration.ofSeconds(2));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled("ttl")).isZero();
     }
 
     @Test
-    void tellsBeforehandWhatItWouldDo() {
+    void previewReportsCountsWithoutStartingAReplay() {
         publish("1", "2");
         broker.publish("other/1", "o");
         publish("3");
@@ -629,7 +629,7 @@ class ReplayTest {
     }
 
     @Test
-    void aClientsRequestIsAcceptedOnce() {
+    void clientReplayIdIsAcceptedOnlyOnce() {
         publish("1", "2");
         Flow flow = broker.bind("q");
         DeliverySession session = flow.openSession();
@@ -646,18 +646,18 @@ class ReplayTest {
         Flow later = broker.bind("q");
         assertThat(later.startReplay("mine", ALL)).isEmpty();
         assertThat(later.startReplay("another", ALL)).isPresent();
-        refused(ErrorCode.REPLAY_NOT_ACTIVE_FLOW, () -> broker.bind("q").startReplay("third", ALL));
+        assertRejected(ErrorCode.REPLAY_NOT_ACTIVE_FLOW, () -> broker.bind("q").startReplay("third", ALL));
     }
 
     @Test
-    void aClientMayAskForAnExclusiveEndpointOnly() {
+    void clientReplayRequiresAnExclusiveEndpoint() {
         broker.change("q", EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
 
-        refused(ErrorCode.REPLAY_NOT_EXCLUSIVE, () -> broker.bind("q").startReplay("mine", ALL));
+        assertRejected(ErrorCode.REPLAY_NOT_EXCLUSIVE, () -> broker.bind("q").startReplay("mine", ALL));
     }
 
     @Test
-    void bringsWhatTheEndpointsOwnSelectorWants() {
+    void replaysOnlyMessagesThatMatchTheEndpointSelector() {
         broker.createTopicEndpoint(
                 "te", TestVpn.topicEndpoint().with(EndpointAttributes.SELECTOR, "colour = 'red'"), "t/>");
         for (String colour : List.of("red", "blue", "red")) {

@@ -51,7 +51,7 @@ class AdmissionTest {
                         Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(code));
     }
 
-    private static EndpointSettings ofOneMegabyte() {
+    private static EndpointSettings oneMegabyteQueue() {
         return queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 1L);
     }
 
@@ -64,15 +64,15 @@ class AdmissionTest {
     }
 
     @Test
-    void aQueueTakesMessagesUpToItsQuotaExactlyAndNoMore() {
-        broker.createQueue("q", ofOneMegabyte(), "q");
+    void queueAcceptsMessagesExactlyUpToItsQuota() {
+        broker.createQueue("q", oneMegabyteQueue(), "q");
         fill("q");
-        assertThat(broker.figures("q").spooledBytes()).isEqualTo(1_000_000);
+        assertThat(broker.queueStatistics("q").spooledBytes()).isEqualTo(1_000_000);
 
-        CommitOutcome one = broker.publish("q", "");
+        CommitOutcome overQuota = broker.publish("q", "");
 
-        assertRejected(one, ErrorCode.QUEUE_QUOTA_EXCEEDED);
-        assertThat(((Rejected) one).text())
+        assertRejected(overQuota, ErrorCode.QUEUE_QUOTA_EXCEEDED);
+        assertThat(((Rejected) overQuota).text())
                 .contains("queue 'q'")
                 .contains("1000000 B")
                 .contains("maxMsgSpoolUsage=1000000 B");
@@ -81,8 +81,8 @@ class AdmissionTest {
     }
 
     @Test
-    void theQuotaHoldsWithinOneTransactionAndWithinOneEntry() {
-        broker.createQueue("q", ofOneMegabyte(), "q");
+    void quotaIsEnforcedWithinOneTransactionAndWithinOneEntry() {
+        broker.createQueue("q", oneMegabyteQueue(), "q");
         WorkUnit tooMuch = new WorkUnit();
         for (int i = 0; i < 1_001; i++) {
             tooMuch.publish(message("q", THOUSAND_BYTES));
@@ -91,7 +91,7 @@ class AdmissionTest {
         assertRejected(broker.vpn.commit(tooMuch), ErrorCode.QUEUE_QUOTA_EXCEEDED);
         assertThat(broker.spooled("q")).isZero();
 
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         var blocker = broker.vpn.submit(WorkUnit.publishing(message("elsewhere", "x")));
         gate.awaitReached();
         var outcomes = java.util.stream.IntStream.range(0, 1_100)
@@ -101,29 +101,29 @@ class AdmissionTest {
         blocker.await();
         long stored = outcomes.stream().filter(o -> o.await() instanceof Stored).count();
         assertThat(stored).isEqualTo(1_000);
-        assertThat(broker.figures("q").spooledBytes()).isEqualTo(1_000_000);
+        assertThat(broker.queueStatistics("q").spooledBytes()).isEqualTo(1_000_000);
     }
 
     /** A consumer must be able to move a message to the end of its full queue. */
     @Test
-    void aTransactionMayFillTheRoomThatItsOwnAcknowledgementFrees() {
-        broker.createQueue("q", ofOneMegabyte(), "q");
+    void transactionCanUseTheQuotaFreedByItsOwnAcknowledgement() {
+        broker.createQueue("q", oneMegabyteQueue(), "q");
         fill("q");
         DeliverySession session = broker.consume("q");
 
-        CommitOutcome again =
+        CommitOutcome requeued =
                 broker.vpn.commit(new WorkUnit().acknowledge(next(session)).publish(message("q", THOUSAND_BYTES)));
 
-        assertThat(again).isInstanceOf(Stored.class);
-        assertThat(broker.figures("q").spooledBytes()).isEqualTo(1_000_000);
+        assertThat(requeued).isInstanceOf(Stored.class);
+        assertThat(broker.queueStatistics("q").spooledBytes()).isEqualTo(1_000_000);
         CommitOutcome larger = broker.vpn.commit(
                 new WorkUnit().acknowledge(next(session)).publish(message("q", THOUSAND_BYTES + "x")));
         assertRejected(larger, ErrorCode.QUEUE_QUOTA_EXCEEDED);
     }
 
     @Test
-    void whatAPreparedBranchReservedIsNoRoomForOthersAndComesFreeWithItsRollback() {
-        broker.createQueue("q", ofOneMegabyte(), "q");
+    void preparedBranchReservesQuotaUntilItIsRolledBack() {
+        broker.createQueue("q", oneMegabyteQueue(), "q");
         WorkUnit unit = new WorkUnit();
         for (int i = 0; i < 1_000; i++) {
             unit.publish(message("q", THOUSAND_BYTES));
@@ -134,17 +134,17 @@ class AdmissionTest {
         assertRejected(broker.publish("q", "x"), ErrorCode.QUEUE_QUOTA_EXCEEDED);
         broker.vpn.rollbackPrepared(branch).orThrow();
         assertThat(broker.publish("q", "x")).isInstanceOf(Stored.class);
-        assertThat(broker.figures("q").reservedMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").reservedMsgCount()).isZero();
     }
 
     @ParameterizedTest
     @CsvSource({"8, true", "9, true", "10, false"})
-    void aMessageLargerThanMaxMsgSizeIsRefused(int bodyBytes, boolean taken) {
+    void aMessageLargerThanMaxMsgSizeIsRefused(int bodyBytes, boolean accepted) {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_MSG_SIZE, 10L), "q");
 
         CommitOutcome outcome = broker.publish("q", "x".repeat(bodyBytes));
 
-        if (taken) {
+        if (accepted) {
             assertThat(outcome).isInstanceOf(Stored.class);
         } else {
             assertRejected(outcome, ErrorCode.MESSAGE_TOO_BIG);
@@ -153,7 +153,7 @@ class AdmissionTest {
 
     @ParameterizedTest
     @CsvSource({"0, false", "3, false", "4, true", "9, true"})
-    void lowPriorityMessagesAreRefusedAtTheLimit(int priority, boolean taken) {
+    void lowPriorityMessagesAreRefusedAtTheLimit(int priority, boolean accepted) {
         broker.createQueue(
                 "q",
                 queue().with(EndpointAttributes.REJECT_LOW_PRIORITY_MSG_ENABLED, true)
@@ -166,14 +166,14 @@ class AdmissionTest {
         CommitOutcome outcome = broker.publish(
                 Message.to(TopicName.of("q")).priority(priority).text("x").build());
 
-        if (taken) {
+        if (accepted) {
             assertThat(outcome).isInstanceOf(Stored.class);
         } else {
             assertRejected(outcome, ErrorCode.LOW_PRIORITY_REJECTED);
         }
     }
 
-    private static Message low(String topic, String colour) {
+    private static Message lowPriorityMessage(String topic, String colour) {
         return Message.to(TopicName.of(topic))
                 .priority(3)
                 .property("colour", colour)
@@ -183,7 +183,7 @@ class AdmissionTest {
 
     /** Every message on the endpoint counts, even if it cannot be delivered now. */
     @Test
-    void whatWaitsIsHeldIsInFlightOrIsWantedByNoSelectorCountsForTheLowPriorityLimit() {
+    void lowPriorityLimitCountsDelayedHeldInFlightAndUnselectedMessages() {
         broker.change("#DEAD_MSG_QUEUE", EndpointAttributes.INGRESS_ENABLED, false);
         broker.createQueue(
                 "q",
@@ -198,12 +198,12 @@ class AdmissionTest {
         broker.awaitCommitter();
         assertThat(session.receive(TestVpn.NOW)).isNull();
         broker.awaitCommitter();
-        assertThat(broker.figures("q").heldMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isEqualTo(1);
         Delivery inFlight = broker.publishAndReceive(session, "q", "in flight");
         broker.publish(Message.to(TopicName.of("q"))
                 .deliveryTimeMillis(broker.clock.millis() + 60_000)
                 .build());
-        assertThat(broker.publish(low("q", "blue"))).isInstanceOf(Stored.class);
+        assertThat(broker.publish(lowPriorityMessage("q", "blue"))).isInstanceOf(Stored.class);
         session.close();
         DeliverySession selecting = broker.vpn
                 .bind(new BindRequest(
@@ -211,7 +211,7 @@ class AdmissionTest {
                 .openSession();
         assertThat(selecting.receive(TestVpn.NOW)).isNull();
 
-        assertRejected(broker.publish(low("q", "red")), ErrorCode.LOW_PRIORITY_REJECTED);
+        assertRejected(broker.publish(lowPriorityMessage("q", "red")), ErrorCode.LOW_PRIORITY_REJECTED);
 
         assertThat(broker.publish("q", "of default priority")).isInstanceOf(Stored.class);
         assertThat(inFlight.deliveryCount()).isEqualTo(1);
@@ -219,7 +219,7 @@ class AdmissionTest {
 
     /** An endpoint cannot reject a message that its selector excludes. */
     @Test
-    void aLowPriorityMessageThatAnEndpointsSelectorDoesNotKeepIsNotRefused() {
+    void lowPriorityMessageExcludedByTheEndpointSelectorIsNotRejected() {
         broker.createTopicEndpoint(
                 "red only",
                 topicEndpoint()
@@ -228,8 +228,8 @@ class AdmissionTest {
                         .with(EndpointAttributes.REJECT_LOW_PRIORITY_MSG_ENABLED, true),
                 "a");
 
-        assertThat(broker.publish(low("a", "blue"))).isInstanceOf(Stored.class);
-        assertRejected(broker.publish(low("a", "red")), ErrorCode.LOW_PRIORITY_REJECTED);
+        assertThat(broker.publish(lowPriorityMessage("a", "blue"))).isInstanceOf(Stored.class);
+        assertRejected(broker.publish(lowPriorityMessage("a", "red")), ErrorCode.LOW_PRIORITY_REJECTED);
     }
 
     @ParameterizedTest
@@ -243,7 +243,7 @@ class AdmissionTest {
         "ALWAYS,       true,  true",
         "ALWAYS,       false, true"
     })
-    void thePublisherIsToldAsThePolicySays(RejectToSender policy, boolean ingress, boolean told) {
+    void publisherIsNotifiedAccordingToTheRejectToSenderPolicy(RejectToSender policy, boolean ingress, boolean notified) {
         for (EndpointKind kind : EndpointKind.values()) {
             EndpointSettings settings = EndpointSettings.clientCreated(kind)
                     .with(EndpointAttributes.REJECT_MSG_TO_SENDER, policy)
@@ -255,21 +255,21 @@ class AdmissionTest {
 
             CommitOutcome outcome = broker.publish(topic, "x");
 
-            if (told) {
+            if (notified) {
                 assertRejected(outcome, ingress ? ErrorCode.MESSAGE_TOO_BIG : ErrorCode.INGRESS_DISABLED);
             } else {
                 assertThat(outcome).isInstanceOf(Stored.class);
             }
-            assertThat(broker.spooled("takes-" + kind)).isEqualTo(told ? 0 : 1);
-            var figures = broker.administration.endpointStatistics(kind, "refuses");
-            assertThat(figures.spooledMsgCount()).isZero();
-            assertThat(figures.rejectedMsgs()).isEqualTo(told ? 1 : 0);
-            assertThat(figures.discardedMsgs()).isEqualTo(told ? 0 : 1);
+            assertThat(broker.spooled("takes-" + kind)).isEqualTo(notified ? 0 : 1);
+            var statistics = broker.administration.endpointStatistics(kind, "refuses");
+            assertThat(statistics.spooledMsgCount()).isZero();
+            assertThat(statistics.rejectedMsgs()).isEqualTo(notified ? 1 : 0);
+            assertThat(statistics.discardedMsgs()).isEqualTo(notified ? 0 : 1);
         }
     }
 
     @Test
-    void aTopicEndpointRefusesSilentlyUnlessToldOtherwise() {
+    void topicEndpointDiscardsSilentlyByDefault() {
         broker.createTopicEndpoint("te", topicEndpoint().with(EndpointAttributes.MAX_MSG_SIZE, 1L), "t");
 
         assertThat(broker.publish("t", "too large")).isInstanceOf(Stored.class);
@@ -280,7 +280,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aDurableTopicEndpointKeepsWhatItsFilterAttracts() {
+    void durableTopicEndpointStoresMessagesThatMatchItsFilter() {
         broker.createTopicEndpoint("te", topicEndpoint(), "news/>");
         broker.publish("news/1", "one");
         broker.publish("other", "no");
@@ -293,7 +293,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aRejectedTransactionIsNowhereAndItsDeliveriesAreStillTheConsumers() {
+    void rejectedTransactionStoresNothingAndLeavesItsDeliveriesInFlight() {
         broker.createQueue("in", "in");
         broker.createQueue("out", "out/>");
         broker.publish("in", "work");
@@ -308,13 +308,13 @@ class AdmissionTest {
 
         assertRejected(outcome, ErrorCode.NO_SUCH_QUEUE);
         assertThat(broker.spooled("out")).isZero();
-        assertThat(broker.figures("in").inFlightMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("in").inFlightMsgCount()).isEqualTo(1);
         broker.acknowledge(work);
         assertThat(broker.spooled("in")).isZero();
     }
 
     @Test
-    void aRejectedUnitCountsNoSilentRefusals() {
+    void rejectedUnitIsNotCountedAsDiscarded() {
         broker.createQueue(
                 "silent",
                 queue().with(EndpointAttributes.MAX_MSG_SIZE, 1L)
@@ -324,11 +324,11 @@ class AdmissionTest {
 
         assertRejected(broker.publish("t", "xx"), ErrorCode.MESSAGE_TOO_BIG);
 
-        assertThat(broker.figures("silent").discardedMsgs()).isZero();
+        assertThat(broker.queueStatistics("silent").discardedMsgs()).isZero();
     }
 
     @Test
-    void ingressSwitchesWhileConsumersAreBound() {
+    void ingressCanBeToggledWhileConsumersAreBound() {
         broker.createQueue("q", "q");
         DeliverySession session = broker.consume("q");
         broker.publish("q", "before");
@@ -342,7 +342,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aMessageThatNobodyAttractsIsAcceptedAndCounted() {
+    void messageWithoutAMatchingSubscriptionIsAcceptedAndCounted() {
         assertThat(broker.publish("nobody", "x")).isInstanceOf(Stored.class);
 
         assertThat(broker.administration.statistics().unroutedMsgs()).isEqualTo(1);
@@ -350,7 +350,7 @@ class AdmissionTest {
     }
 
     @Test
-    void whatWasNotStoredIsNotCountedAsPublished() {
+    void failedPublishIsNotCountedAsPublished() {
         broker.createQueue("q", "q");
         broker.rows().refuseNextAppend("disk full");
 

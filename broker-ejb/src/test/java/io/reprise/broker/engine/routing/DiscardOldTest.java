@@ -74,10 +74,10 @@ class DiscardOldTest {
     }
 
     private void awaitOverflowed(long messages) {
-        await(() -> broker.figures("q").overflowedMsgs() == messages);
+        await(() -> broker.queueStatistics("q").overflowedMsgs() == messages);
     }
 
-    private List<String> names(String queue) {
+    private List<String> drainNames(String queue) {
         List<String> names = new ArrayList<>();
         DeliverySession session = broker.consume(queue);
         Delivery delivery = session.receive(Duration.ZERO);
@@ -91,7 +91,7 @@ class DiscardOldTest {
     }
 
     @Test
-    void theOldestGoToTheDeadMessageQueueWithTheirReasonAndAreCounted() {
+    void oldestMessagesAreDeadLetteredAsOverflowAndCounted() {
         broker.createQueue("q", discarding(), "q");
         fill();
 
@@ -100,19 +100,19 @@ class DiscardOldTest {
         }
 
         awaitOverflowed(3);
-        assertThat(broker.figures("q").spooledBytes()).isEqualTo(MEGABYTE);
+        assertThat(broker.queueStatistics("q").spooledBytes()).isEqualTo(MEGABYTE);
         Delivery dead = next(broker.consume(DMQ));
         assertThat(name(dead)).isEqualTo("m0");
-        DeadLetter facts = dead.deadLetter().orElseThrow();
-        assertThat(facts.reason()).isEqualTo(DeathReason.OVERFLOW);
-        assertThat(facts.endpointName()).isEqualTo("q");
+        DeadLetter deadLetter = dead.deadLetter().orElseThrow();
+        assertThat(deadLetter.reason()).isEqualTo(DeathReason.OVERFLOW);
+        assertThat(deadLetter.endpointName()).isEqualTo("q");
         assertThat(broker.spooled(DMQ)).isEqualTo(3);
-        List<String> left = names("q");
+        List<String> left = drainNames("q");
         assertThat(left).hasSize(1_000).startsWith("m3", "m4").endsWith("n0", "n1", "n2");
     }
 
     @Test
-    void withoutADeadMessageQueueTheyAreDeleted() {
+    void oldestMessagesAreDeletedWithoutADeadMessageQueue() {
         broker.createQueue("q", discarding().with(EndpointAttributes.DEAD_MSG_QUEUE, ""), "q");
         fill();
 
@@ -124,7 +124,7 @@ class DiscardOldTest {
     }
 
     @Test
-    void aMessageLargerThanTheQuotaIsRefusedAndNothingGoes() {
+    void messageLargerThanTheQuotaIsRejectedAndEvictsNothing() {
         broker.createQueue("q", discarding(), "q");
         fill();
 
@@ -133,13 +133,13 @@ class DiscardOldTest {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         Rejected.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.QUEUE_QUOTA_EXCEEDED));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled("q")).isEqualTo(1_000);
-        assertThat(broker.figures("q").overflowedMsgs()).isZero();
+        assertThat(broker.queueStatistics("q").overflowedMsgs()).isZero();
     }
 
     @Test
-    void aTransactionAsLargeAsTheQuotaReplacesAllThereIs() {
+    void transactionAsLargeAsTheQuotaReplacesTheWholeBacklog() {
         broker.createQueue("q", discarding(), "q");
         fill();
 
@@ -148,16 +148,16 @@ class DiscardOldTest {
         awaitOverflowed(1_000);
         assertThat(broker.spooled("q")).isEqualTo(1_000);
         assertThat(broker.spooled(DMQ)).isEqualTo(1_000);
-        assertThat(names("q")).startsWith("m0").endsWith("m999");
+        assertThat(drainNames("q")).startsWith("m0").endsWith("m999");
     }
 
     @Test
-    void whatIsInFlightStaysAndWhatIsSentAheadGoes() {
+    void evictionSkipsMessagesInFlightButTakesPrefetchedOnes() {
         broker.createQueue("q", discarding(), "q");
         fill();
         DeliverySession session = broker.consume("q");
         Delivery inFlight = next(session);
-        assertThat(broker.figures("q").bufferedMsgCount()).isPositive();
+        assertThat(broker.queueStatistics("q").bufferedMsgCount()).isPositive();
 
         broker.publish(thousandBytes("n0"));
         broker.publish(thousandBytes("n1"));
@@ -165,11 +165,11 @@ class DiscardOldTest {
         awaitOverflowed(2);
         assertThat(name(next(session))).isEqualTo("m3");
         broker.acknowledge(inFlight);
-        assertThat(names(DMQ)).containsExactly("m1", "m2");
+        assertThat(drainNames(DMQ)).containsExactly("m1", "m2");
     }
 
     @Test
-    void theOldestGoWhateverTheirPriorityAndThoughTheyWait() {
+    void oldestMessagesAreEvictedRegardlessOfPriorityAndDelay() {
         broker.createQueue("q", discarding().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true), "q");
         broker.publish(Message.to(TopicName.of("q")).priority(9).text("high").build());
         broker.publish(Message.to(TopicName.of("q"))
@@ -181,8 +181,8 @@ class DiscardOldTest {
         broker.publish(message("q", "x".repeat(MEGABYTE - 5)));
 
         awaitOverflowed(2);
-        assertThat(names(DMQ)).containsExactly("high", "waiting");
-        assertThat(broker.figures("q").delayedMsgCount()).isZero();
+        assertThat(drainNames(DMQ)).containsExactly("high", "waiting");
+        assertThat(broker.queueStatistics("q").delayedMsgCount()).isZero();
     }
 
     /**
@@ -198,23 +198,23 @@ class DiscardOldTest {
         await(() -> broker.publish(thousandBytes("refused")) instanceof Rejected rejected
                 && rejected.code() == ErrorCode.QUEUE_QUOTA_EXCEEDED);
         // While an earlier eviction is still running, runAll would leave the work to it and return early.
-        broker.duties.awaitIdle();
-        long there = broker.spooled("q");
-        assertThat(broker.figures("q").heldMsgCount()).isZero();
-        assertThat(broker.figures("q").overflowedMsgs()).isZero();
+        broker.backgroundTasks.awaitIdle();
+        long spooledBefore = broker.spooled("q");
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isZero();
+        assertThat(broker.queueStatistics("q").overflowedMsgs()).isZero();
 
         broker.change(DMQ, EndpointAttributes.MAX_MSG_SIZE, 10_000L);
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.publish(thousandBytes("new"))).isInstanceOf(Stored.class);
 
-        awaitOverflowed(there + 1 - 1_000);
+        awaitOverflowed(spooledBefore + 1 - 1_000);
         assertThat(broker.spooled("q")).isEqualTo(1_000);
-        assertThat(broker.spooled(DMQ)).isEqualTo(there + 1 - 1_000);
+        assertThat(broker.spooled(DMQ)).isEqualTo(spooledBefore + 1 - 1_000);
     }
 
     /** Until eviction catches up, the queue may exceed its quota by at most a tenth plus one entry. */
     @Test
-    void pastABoundItRefusesUntilTheOldestHaveGone() {
+    void queueFarAboveItsQuotaRejectsUntilEvictionCatchesUp() {
         broker.createQueue("q", discarding(), "q");
         fill();
         ScriptedStore.Gate gate = broker.holdCommitter();
@@ -229,13 +229,13 @@ class DiscardOldTest {
         awaitOverflowed(stored);
 
         assertThat(stored).isBetween(1L, 2_999L);
-        assertThat(broker.figures("q").spooledBytes()).isEqualTo(MEGABYTE);
+        assertThat(broker.queueStatistics("q").spooledBytes()).isEqualTo(MEGABYTE);
         assertThat(broker.spooled(DMQ)).isEqualTo(stored);
         assertThat(broker.publish(thousandBytes("n"))).isInstanceOf(Stored.class);
     }
 
     @Test
-    void whatAPreparedBranchWillBringMakesItsRoomAtOnce() {
+    void preparedMessageTriggersEvictionBeforeItsCommit() {
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {2});
         broker.createQueue("q", discarding(), "q");
         fill();
@@ -245,12 +245,12 @@ class DiscardOldTest {
         broker.vpn.commitPrepared(branch).orThrow();
 
         assertThat(broker.spooled("q")).isEqualTo(1_000);
-        assertThat(names(DMQ)).containsExactly("m0");
+        assertThat(drainNames(DMQ)).containsExactly("m0");
     }
 
     /** Simulates a stop after the entry that stored the new message, but before the entry that evicts the oldest. */
     @Test
-    void whatWasLeftOverARestartGoesAfterIt() {
+    void excessLeftAtARestartIsEvictedAfterwards() {
         broker.createQueue("q", discarding().with(EndpointAttributes.DEAD_MSG_QUEUE, ""), "q");
         fill();
         broker.change("q", EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.REJECT);
@@ -261,10 +261,10 @@ class DiscardOldTest {
         broker = broker.restarted();
         assertThat(broker.spooled("q")).isEqualTo(1_001);
 
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         awaitOverflowed(1);
-        assertThat(names("q")).hasSize(1_000).startsWith("m1");
+        assertThat(drainNames("q")).hasSize(1_000).startsWith("m1");
     }
 
     @Test
@@ -278,7 +278,7 @@ class DiscardOldTest {
         broker.publish(thousandBytes("n"));
 
         awaitOverflowed(1_001);
-        await(() -> broker.figures("dead").overflowedMsgs() == 1);
+        await(() -> broker.queueStatistics("dead").overflowedMsgs() == 1);
         assertThat(broker.spooled("dead")).isEqualTo(1_000);
     }
 }

@@ -35,7 +35,7 @@ class InDoubtCrashTest {
             owner.destroyForcibly().onExit().join();
         }
 
-        try (TestBroker successor = TestBroker.on(url, server.user(), server.password())) {
+        try (TestBroker successor = TestBroker.onDatabase(url, server.user(), server.password())) {
             Transactions transactions = successor.administration.transactions();
             assertThat(transactions.list()).extracting(TransactionView::node).containsExactly("killed", "killed");
             assertThat(transactions.get(COMMITTED).state()).isEqualTo(TransactionState.HEURISTICALLY_COMMITTED);
@@ -52,7 +52,7 @@ class InDoubtCrashTest {
 
     /** The owner. Its arguments are the database's URL, user and password. */
     public static void main(String[] args) throws IOException {
-        TestBroker broker = TestBroker.on(args[0], args[1], args[2], EngineSettings.defaults("killed"));
+        TestBroker broker = TestBroker.onDatabase(args[0], args[1], args[2], EngineSettings.defaults("killed"));
         broker.createQueue("q", "t");
         for (BranchId xid : List.of(IN_DOUBT, COMMITTED)) {
             broker.vpn

@@ -48,7 +48,7 @@ class L25TicketTest {
     }
 
     @Test
-    void aQuestionThatRacesWithItsCommitGetsTheSameOutcome() {
+    void aQueryThatRacesWithItsCommitGetsTheSameOutcome() {
         Message message = Message.to(TopicName.of("t")).text("x").build();
         for (int channel = 0; channel < 200; channel++) {
             CommitTicket ticket = new CommitTicket(channel, 100);
@@ -88,7 +88,7 @@ class L25TicketTest {
 
         assertThat(resolve(TICKET)).isInstanceOf(Unknown.class);
         assertThat(resolve(new CommitTicket(-9, 300))).isEqualTo(TicketDecider.CANCELLED);
-        soon().untilAsserted(() -> assertThat(broker.store(Broker.DEFAULT_VPN).derived(PublisherSequence.class))
+        soon().untilAsserted(() -> assertThat(broker.store(Broker.DEFAULT_VPN).checkpointRows(PublisherSequence.class))
                 .hasSizeBetween(TicketDecider.MAX_CHANNELS, TicketDecider.MAX_CHANNELS + 2));
     }
 

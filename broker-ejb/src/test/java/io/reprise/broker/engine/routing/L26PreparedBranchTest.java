@@ -42,7 +42,7 @@ class L26PreparedBranchTest {
     private TestVpn broker = TestVpn.start();
 
     /** The events that can occur between prepare and commit or rollback. */
-    enum Between {
+    enum Interruption {
         NOTHING,
         RESTART,
         RESTART_FROM_THE_CHECKPOINT,
@@ -61,14 +61,14 @@ class L26PreparedBranchTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Between.class)
-    void aRolledBackBatchIsUncountedAndRetriedSingly(Between between) {
+    @EnumSource(Interruption.class)
+    void aRolledBackBatchIsUncountedAndRetriedSingly(Interruption interruption) {
         broker.publish("in", "a");
         broker.publish("in", "b");
         broker.vpn
                 .prepare(BRANCH, DeliveryBatchTest.batch(broker.consume("in")))
                 .orThrow();
-        happens(between);
+        simulate(interruption);
 
         broker.vpn.rollbackPrepared(BRANCH).orThrow();
 
@@ -76,16 +76,16 @@ class L26PreparedBranchTest {
                 .containsExactly("a1", "b1");
     }
 
-    private void happens(Between between) {
-        switch (between) {
+    private void simulate(Interruption interruption) {
+        switch (interruption) {
             case NOTHING -> {}
             case RESTART -> broker = broker.restarted();
             case RESTART_FROM_THE_CHECKPOINT -> {
-                broker.duties.runAll();
+                broker.backgroundTasks.runAll();
                 broker = broker.restarted();
             }
             case REBUILD -> {
-                broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+                broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
                 assertThat(broker.publish("elsewhere", "x")).isInstanceOf(Unknown.class);
                 broker.awaitServing();
             }
@@ -102,7 +102,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_commitReadsNothingThatWasJustPrepared() {
+    void l26_commitOfARecentlyPreparedBranchNeedsNoRead() {
         prepareReceiveAndSend("result");
         broker.rows().failNext(InMemoryVpnStore.Call.READ, InMemoryVpnStore.Fault.NOT_DONE);
 
@@ -126,19 +126,19 @@ class L26PreparedBranchTest {
 
     @ParameterizedTest
     @EnumSource
-    void l26_committedItIsWholeWhateverHappenedBetween(Between between) {
+    void l26_commitAppliesTheWholeBranchAfterAnyInterruption(Interruption interruption) {
         prepareReceiveAndSend("result");
-        happens(between);
+        simulate(interruption);
         assertThat(broker.vpn.preparedBranches()).isEqualTo(List.of(BRANCH));
         assertThat(broker.spooled("out")).isZero();
-        assertThat(broker.figures("out").reservedMsgCount()).isEqualTo(1);
-        assertThat(broker.figures("in").inDoubtMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("out").reservedMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("in").inDoubtMsgCount()).isEqualTo(1);
 
         CommitOutcome outcome = broker.vpn.commitPrepared(BRANCH);
 
         assertThat(outcome).isInstanceOf(Stored.class);
         assertThat(broker.spooled("in")).isZero();
-        assertThat(broker.figures("out").reservedMsgCount()).isZero();
+        assertThat(broker.queueStatistics("out").reservedMsgCount()).isZero();
         assertThat(broker.vpn.preparedBranches()).isEmpty();
         broker = broker.restarted();
         assertThat(broker.drain(broker.consume("out"))).containsExactly("result");
@@ -147,14 +147,14 @@ class L26PreparedBranchTest {
 
     @ParameterizedTest
     @EnumSource
-    void l26_rolledBackItIsNowhereWhateverHappenedBetween(Between between) {
+    void l26_rollbackDiscardsTheBranchAfterAnyInterruption(Interruption interruption) {
         prepareReceiveAndSend("result");
-        happens(between);
+        simulate(interruption);
 
         broker.vpn.rollbackPrepared(BRANCH).orThrow();
 
         assertThat(broker.spooled("out")).isZero();
-        assertThat(broker.figures("out").reservedMsgCount()).isZero();
+        assertThat(broker.queueStatistics("out").reservedMsgCount()).isZero();
         broker = broker.restarted();
         assertThat(broker.vpn.preparedBranches()).isEmpty();
         assertThat(next(broker.consume("in")).deliveryCount()).isEqualTo(2);
@@ -163,14 +163,14 @@ class L26PreparedBranchTest {
 
     @ParameterizedTest
     @EnumSource
-    void l26_largeBodiesComeThroughWholeWhateverHappenedBetween(Between between) {
+    void l26_largeBodiesAreCommittedIntactAfterAnyInterruption(Interruption interruption) {
         byte[] large = new byte[700_000];
         new Random(3).nextBytes(large);
         WorkUnit unit = new WorkUnit()
                 .publish(message("out", "small"))
                 .publish(Message.to(TopicName.of("out")).bytes(large).build());
         broker.vpn.prepare(BRANCH, unit).orThrow();
-        happens(between);
+        simulate(interruption);
 
         broker.vpn.commitPrepared(BRANCH).orThrow();
 
@@ -180,7 +180,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_limitsChangedBetweenDontKeepACommitFromSucceeding() {
+    void l26_commitIgnoresLimitsChangedAfterPrepare() {
         broker.vpn
                 .prepare(BRANCH, new WorkUnit().publish(message("out", "0123456789")))
                 .orThrow();
@@ -193,7 +193,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_anEndpointDeletedBetweenIsSkippedAndTheOthersGetTheirs() {
+    void l26_commitSkipsDeletedEndpointsAndDeliversToTheOthers() {
         broker.createQueue("also", "out");
         broker.publish("in", "work");
         broker.vpn
@@ -224,7 +224,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_itsMessagesGetTheirIdsAtCommitAndStandBehindWhatCameMeanwhile() {
+    void l26_preparedMessagesGetTheirIdsAndPositionAtCommit() {
         broker.vpn
                 .prepare(BRANCH, new WorkUnit().publish(message("out", "prepared")))
                 .orThrow();
@@ -236,7 +236,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_aRefusedPrepareLeavesNothingAndItsDeliveriesAreStillTheConsumers() {
+    void l26_rejectedPrepareStoresNothingAndLeavesDeliveriesInFlight() {
         broker.publish("in", "work");
         Delivery work = next(broker.consume("in"));
 
@@ -257,7 +257,7 @@ class L26PreparedBranchTest {
                 .isInstanceOf(Rejected.class);
 
         assertThat(broker.vpn.preparedBranches()).isEmpty();
-        assertThat(broker.figures("out").reservedMsgCount()).isZero();
+        assertThat(broker.queueStatistics("out").reservedMsgCount()).isZero();
     }
 
     @Test
@@ -274,7 +274,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_aDecidedBranchAndAnUnknownOneAreUnknown() {
+    void l26_completedBranchIsReportedAsUnknown() {
         prepareReceiveAndSend("result");
         broker.vpn.commitPrepared(BRANCH).orThrow();
 
@@ -287,7 +287,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_aBranchIsPreparedOnce() {
+    void l26_secondPrepareOfABranchIsRejected() {
         broker.vpn.prepare(BRANCH, new WorkUnit().publish(message("out", "1"))).orThrow();
 
         assertThat(broker.vpn.prepare(BRANCH, new WorkUnit().publish(message("out", "2"))))
@@ -303,41 +303,41 @@ class L26PreparedBranchTest {
      * doubt.
      */
     @Test
-    void l26_aRollbackThatMeetsItsPrepareInOneEntryRollsItBack() throws Exception {
+    void l26_rollbackInTheSameBatchAsItsPrepareSucceeds() throws Exception {
         ScriptedStore.Gate gate = broker.holdCommitter();
         Future<CommitOutcome> prepare =
                 broker.inBackground(() -> broker.vpn.prepare(BRANCH, new WorkUnit().publish(message("out", "x"))));
-        broker.awaitWaiting(1);
+        broker.awaitQueuedOperations(1);
         Future<CommitOutcome> rollback = broker.inBackground(() -> broker.vpn.rollbackPrepared(BRANCH));
-        broker.awaitWaiting(2);
+        broker.awaitQueuedOperations(2);
         gate.open();
 
         prepare.get(10, TimeUnit.SECONDS).orThrow();
         rollback.get(10, TimeUnit.SECONDS).orThrow();
         assertThat(broker.vpn.preparedBranches()).isEmpty();
-        assertThat(broker.figures("out").reservedMsgCount()).isZero();
+        assertThat(broker.queueStatistics("out").reservedMsgCount()).isZero();
     }
 
     @Test
-    void l26_twoDecisionsAtOnceTakeEffectOnce() throws Exception {
+    void l26_concurrentRollbacksTakeEffectOnce() throws Exception {
         prepareReceiveAndSend("result");
         ScriptedStore.Gate gate = broker.holdCommitter();
-        Future<CommitOutcome> one = broker.inBackground(() -> broker.vpn.rollbackPrepared(BRANCH));
-        broker.awaitWaiting(1);
-        Future<CommitOutcome> two = broker.inBackground(() -> broker.vpn.rollbackPrepared(BRANCH));
-        broker.awaitWaiting(2);
+        Future<CommitOutcome> first = broker.inBackground(() -> broker.vpn.rollbackPrepared(BRANCH));
+        broker.awaitQueuedOperations(1);
+        Future<CommitOutcome> second = broker.inBackground(() -> broker.vpn.rollbackPrepared(BRANCH));
+        broker.awaitQueuedOperations(2);
         gate.open();
 
-        assertThat(List.of(one.get(10, TimeUnit.SECONDS), two.get(10, TimeUnit.SECONDS)))
+        assertThat(List.of(first.get(10, TimeUnit.SECONDS), second.get(10, TimeUnit.SECONDS)))
                 .hasAtLeastOneElementOfType(Stored.class)
                 .hasAtLeastOneElementOfType(Rejected.class);
         assertThat(next(broker.consume("in")).deliveryCount()).isEqualTo(2);
     }
 
     @Test
-    void l26_anUnknownCommitThatWasStoredIsDoneWhenItIsTriedAgain() {
+    void l26_retryOfAStoredCommitWithALostAnswerHasNoSecondEffect() {
         prepareReceiveAndSend("result");
-        broker.script.once(ScriptedStore.Script.LOSE_THE_ANSWER);
+        broker.script.interceptNextAppend(ScriptedStore.Script.THROW_AFTER_STORING);
         assertThat(broker.vpn.commitPrepared(BRANCH)).isInstanceOf(Unknown.class);
         broker.awaitServing();
 
@@ -349,7 +349,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_purgeAndReplacementDontTouchWhatIsInDoubtOrReserved() {
+    void l26_purgeAndLastValueReplacementSkipPreparedMessages() {
         broker.createQueue("last", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "last");
         broker.publish("in", "work");
         broker.vpn
@@ -366,7 +366,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_timesToLiveRunFromThePrepareAndEndAsAnywhere() {
+    void l26_timeToLiveCountsFromThePrepare() {
         broker.vpn
                 .prepare(
                         BRANCH,
@@ -384,7 +384,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_withTheDatabaseAwayACommitIsNotDoneAndTriedAgainItIs() {
+    void l26_commitFailsWhileTheDatabaseIsUnavailableAndSucceedsOnRetry() {
         prepareReceiveAndSend("x".repeat(300_000));
         broker.rows().failNext(InMemoryVpnStore.Call.READ, InMemoryVpnStore.Fault.NOT_DONE);
         assertThat(broker.vpn.commitPrepared(BRANCH))

@@ -43,15 +43,15 @@ class NonPersistentTest {
         return Message.to(TopicName.of("q")).deliveryMode(mode).text(text).build();
     }
 
-    private static WorkUnit sending(String text) {
+    private static WorkUnit nonPersistentSend(String text) {
         return WorkUnit.sending(message(DeliveryMode.NON_PERSISTENT, text));
     }
 
     @Test
     void returnsWhileItsEntryIsStillBeingWritten() throws Exception {
-        ScriptedStore.Gate gate = broker.script.hold();
+        ScriptedStore.Gate gate = broker.script.holdAppends();
 
-        Future<CommitOutcome> sent = broker.inBackground(() -> broker.vpn.commit(sending("m")));
+        Future<CommitOutcome> sent = broker.inBackground(() -> broker.vpn.commit(nonPersistentSend("m")));
 
         assertThat(sent.get(10, TimeUnit.SECONDS)).isEqualTo(new Admitted(1));
         gate.awaitReached();
@@ -62,17 +62,17 @@ class NonPersistentTest {
     }
 
     @Test
-    void hearsOfARefusal() {
-        assertThat(broker.vpn.commit(sending("x".repeat(2_000))))
+    void sendReportsARejectionAtAdmission() {
+        assertThat(broker.vpn.commit(nonPersistentSend("x".repeat(2_000))))
                 .isInstanceOfSatisfying(
                         Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.MESSAGE_TOO_BIG));
     }
 
     @Test
-    void keepsItsPlaceAmongPersistentOnes() {
-        broker.vpn.commit(sending("1"));
+    void keepsItsOrderAmongPersistentMessages() {
+        broker.vpn.commit(nonPersistentSend("1"));
         broker.publish("q", "2");
-        broker.vpn.commit(sending("3"));
+        broker.vpn.commit(nonPersistentSend("3"));
         broker.publish("q", "4");
 
         assertThat(broker.drain(broker.consume("q"))).containsExactly("1", "2", "3", "4");
@@ -82,7 +82,7 @@ class NonPersistentTest {
     void isLostAndCountedIfItsEntryIsNotStored() {
         broker.rows().refuseNextAppend("disk full");
 
-        assertThat(broker.vpn.commit(sending("lost"))).isEqualTo(new Admitted(1));
+        assertThat(broker.vpn.commit(nonPersistentSend("lost"))).isEqualTo(new Admitted(1));
         broker.awaitCommitter();
 
         assertThat(broker.administration.statistics().lostMsgs()).isEqualTo(1);
@@ -91,10 +91,10 @@ class NonPersistentTest {
     }
 
     @Test
-    void isCountedIfNobodyKnowsWhetherItsEntryIsStored() {
-        broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+    void isCountedAsLostIfTheOutcomeOfItsEntryIsUnknown() {
+        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
 
-        assertThat(broker.vpn.commit(sending("perhaps"))).isEqualTo(new Admitted(1));
+        assertThat(broker.vpn.commit(nonPersistentSend("perhaps"))).isEqualTo(new Admitted(1));
 
         Awaitility.await()
                 .atMost(SOON)
@@ -105,11 +105,11 @@ class NonPersistentTest {
     @Test
     void aPersistentOneInTheSameEntryStillWaitsForTheDisk() {
         ScriptedStore.Gate first = broker.holdCommitter();
-        PendingOutcome nonPersistent = broker.vpn.submit(sending("1"));
+        PendingOutcome nonPersistent = broker.vpn.submit(nonPersistentSend("1"));
         PendingOutcome persistent = broker.vpn.submit(WorkUnit.sending(message(DeliveryMode.PERSISTENT, "2")));
-        broker.script.once((entry, really) -> {
+        broker.script.interceptNextAppend((entry, realAppend) -> {
             broker.rows().refuseNextAppend("disk full");
-            return really.get();
+            return realAppend.get();
         });
         first.open();
 
@@ -119,12 +119,12 @@ class NonPersistentTest {
     }
 
     @Test
-    void inATransactionOrForOneWhoWantsItStoredItIsAnsweredWhenItIs() {
+    void waitsForStorageInATransactionOrWhenTheSenderRequestsIt() {
         Message message = message(DeliveryMode.NON_PERSISTENT, "m");
 
         assertThat(broker.vpn.commit(WorkUnit.publishing(message))).isInstanceOf(Stored.class);
         assertThat(broker.vpn.commit(new WorkUnit().publish(message))).isInstanceOf(Stored.class);
-        assertThat(broker.vpn.commit(sending("a").publish(message(DeliveryMode.PERSISTENT, "b"))))
+        assertThat(broker.vpn.commit(nonPersistentSend("a").publish(message(DeliveryMode.PERSISTENT, "b"))))
                 .isInstanceOf(Stored.class);
     }
 }

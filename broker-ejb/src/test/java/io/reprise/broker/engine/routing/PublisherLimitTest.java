@@ -47,7 +47,7 @@ class PublisherLimitTest {
     private void useInOrder(String... publishers) {
         for (String publisher : publishers) {
             assertThat(isStored(publisher, 1)).isTrue();
-            broker.duties.runCheckpoint();
+            broker.backgroundTasks.runCheckpoint();
         }
     }
 
@@ -57,7 +57,7 @@ class PublisherLimitTest {
         useInOrder("a", "b", "c");
         assertThat(isStored("a", 2)).isTrue();
 
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         if (checkpointed) {
             broker.checkpointWholeLog();
         }
@@ -73,7 +73,7 @@ class PublisherLimitTest {
         broker.checkpointWholeLog();
         broker = broker.restarted();
 
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(List.of(isStored("a", 1), isStored("b", 1), isStored("c", 1)))
                 .containsExactly(false, true, false);
@@ -82,7 +82,7 @@ class PublisherLimitTest {
     @Test
     void recoveryKeepsAnIdThatWasUsedAgain() {
         useInOrder("a", "b", "c");
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         useInOrder("a");
 
         broker = broker.restarted();
@@ -97,7 +97,7 @@ class PublisherLimitTest {
         PendingOutcome sent = broker.vpn.submit(WorkUnit.publishing(stamped("a", 2)));
         Future<?> eviction =
                 broker.inBackground(Executors.callable(new PublisherEvictor(broker.core(), 2)::runOnce, true));
-        broker.awaitWaiting(2);
+        broker.awaitQueuedOperations(2);
 
         gate.open();
         sent.await().orThrow();
@@ -113,7 +113,7 @@ class PublisherLimitTest {
         createQueue();
         useInOrder("a", "b", "c");
 
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(isStored("a", 1)).isFalse();
     }

@@ -71,7 +71,7 @@ public class PublisherSequenceTest {
     }
 
     @Test
-    void sequencesOfDifferentPublishersHaveNothingToDoWithEachOther() {
+    void sequencesOfDifferentPublishersAreIndependent() {
         broker.publish(message("a", 5)).orThrow();
         broker.publish(message("b", 5)).orThrow();
 
@@ -79,7 +79,7 @@ public class PublisherSequenceTest {
     }
 
     @Test
-    void theWindowReaches1024BelowTheHighestAndBelowItNothingIsAcknowledged() {
+    void sequenceMoreThan1024BelowTheHighestIsRejected() {
         assertAccepted(5_000);
 
         assertAccepted(5_000 - 1_024);
@@ -92,13 +92,13 @@ public class PublisherSequenceTest {
     }
 
     @Test
-    void theWindowOutlivesARestartFromTheLogAndFromTheCheckpoint() {
+    void windowIsRecoveredFromTheLogAndFromTheCheckpoint() {
         assertAccepted(2_000);
         assertAccepted(1_990);
 
         broker = broker.restarted();
         assertDropped(1_990);
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         broker = broker.restarted();
 
         assertDropped(1_990);
@@ -108,7 +108,7 @@ public class PublisherSequenceTest {
     }
 
     @Test
-    void aRejectedOneWasNotSeen() {
+    void sequenceOfARejectedMessageCanBeReused() {
         broker.createQueue("small", queue().with(EndpointAttributes.MAX_MSG_SIZE, 2L), "q");
         assertRefused(broker.publish(message(7)), ErrorCode.MESSAGE_TOO_BIG);
         broker.administration.deleteEndpoint(io.reprise.broker.model.endpoint.EndpointKind.QUEUE, "small");
@@ -117,7 +117,7 @@ public class PublisherSequenceTest {
     }
 
     @Test
-    void oneThatTheDatabaseRefusedWasNotSeen() {
+    void sequenceOfAFailedWriteCanBeReused() {
         broker.rows().refuseNextAppend("disk full");
         assertRefused(broker.publish(message(7)), ErrorCode.NOT_STORED);
 
@@ -125,8 +125,8 @@ public class PublisherSequenceTest {
     }
 
     @Test
-    void oneOfAnUnknownOutcomeThatWasStoredIsDroppedWhenItIsSentAgain() {
-        broker.script.once(ScriptedStore.Script.LOSE_THE_ANSWER);
+    void resendAfterAnUnknownOutcomeIsDroppedIfTheFirstWasStored() {
+        broker.script.interceptNextAppend(ScriptedStore.Script.THROW_AFTER_STORING);
         assertThat(broker.publish(message(7))).isInstanceOf(CommitOutcome.Unknown.class);
 
         broker.awaitServing();
@@ -135,7 +135,7 @@ public class PublisherSequenceTest {
     }
 
     @Test
-    void twiceInOneTransactionIsOnce() {
+    void duplicateWithinOneTransactionIsStoredOnce() {
         CommitOutcome outcome =
                 broker.vpn.commit(new WorkUnit().publish(message(1)).publish(message(1)));
 
@@ -146,45 +146,45 @@ public class PublisherSequenceTest {
     }
 
     @Test
-    void twiceInOneEntryIsOnceAndBelowTheWindowOfThatEntryIsRefused() {
-        ScriptedStore.Gate gate = broker.script.hold();
+    void duplicateAndWindowChecksApplyWithinOneEntry() {
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome blocker = broker.vpn.submit(WorkUnit.publishing(TestVpn.message("elsewhere", "x")));
         gate.awaitReached();
         PendingOutcome first = broker.vpn.submit(WorkUnit.publishing(message(5_000)));
-        PendingOutcome again = broker.vpn.submit(WorkUnit.publishing(message(5_000)));
+        PendingOutcome duplicate = broker.vpn.submit(WorkUnit.publishing(message(5_000)));
         PendingOutcome atTheEdge = broker.vpn.submit(WorkUnit.publishing(message(5_000 - 1_024)));
         PendingOutcome below = broker.vpn.submit(WorkUnit.publishing(message(5_000 - 1_025)));
         gate.open();
 
         blocker.await().orThrow();
         assertThat(first.await().orThrow().messages()).isEqualTo(1);
-        assertThat(again.await().orThrow().messages()).isZero();
+        assertThat(duplicate.await().orThrow().messages()).isZero();
         assertThat(atTheEdge.await().orThrow().messages()).isEqualTo(1);
         assertRefused(below.await(), ErrorCode.PUBLISHER_SEQUENCE_BELOW_WINDOW);
     }
 
     @Test
-    void aDuplicateFailsWithTheEntryThatHasTheFirst() {
-        ScriptedStore.Gate gate = broker.script.hold();
+    void duplicateFailsIfTheEntryWithTheOriginalFails() {
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome blocker = broker.vpn.submit(WorkUnit.publishing(TestVpn.message("elsewhere", "x")));
         gate.awaitReached();
         PendingOutcome first = broker.vpn.submit(WorkUnit.publishing(message(1)));
-        PendingOutcome again = broker.vpn.submit(WorkUnit.publishing(message(1)));
-        broker.script.once((entry, really) -> {
+        PendingOutcome duplicate = broker.vpn.submit(WorkUnit.publishing(message(1)));
+        broker.script.interceptNextAppend((entry, realAppend) -> {
             broker.rows().refuseNextAppend("disk full");
-            return really.get();
+            return realAppend.get();
         });
         gate.open();
 
         blocker.await().orThrow();
         assertRefused(first.await(), ErrorCode.NOT_STORED);
-        assertRefused(again.await(), ErrorCode.NOT_STORED);
+        assertRefused(duplicate.await(), ErrorCode.NOT_STORED);
         assertAccepted(1);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void inAPreparedBranchItIsUndecidedUntilTheBranchIs(boolean restart) {
+    void duplicateOfAPreparedMessageIsRejectedUntilTheBranchCommits(boolean restart) {
         broker.vpn.prepare(BRANCH, WorkUnit.publishing(message(1))).orThrow();
         if (restart) {
             broker = broker.restarted();
@@ -198,7 +198,7 @@ public class PublisherSequenceTest {
     }
 
     @Test
-    void ofABranchRolledBackItWasNotSeen() {
+    void sequenceOfARolledBackBranchCanBeReused() {
         broker.vpn.prepare(BRANCH, WorkUnit.publishing(message(1))).orThrow();
         broker.vpn.rollbackPrepared(BRANCH).orThrow();
 
@@ -207,18 +207,18 @@ public class PublisherSequenceTest {
 
     /** If the duplicate were acknowledged, a rollback of the branch would lose the message. */
     @Test
-    void oneSentAgainInTheEntryThatPreparesItIsNotAcknowledged() throws Exception {
-        ScriptedStore.Gate gate = broker.script.hold();
+    void duplicateInTheSameBatchAsItsPrepareIsNotAcknowledged() throws Exception {
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome blocker = broker.vpn.submit(WorkUnit.publishing(TestVpn.message("elsewhere", "x")));
         gate.awaitReached();
         var prepared = broker.inBackground(() -> broker.vpn.prepare(BRANCH, WorkUnit.publishing(message(1))));
-        broker.awaitWaiting(1);
-        PendingOutcome again = broker.vpn.submit(WorkUnit.publishing(message(1)));
+        broker.awaitQueuedOperations(1);
+        PendingOutcome duplicate = broker.vpn.submit(WorkUnit.publishing(message(1)));
         gate.open();
 
         blocker.await().orThrow();
         prepared.get().orThrow();
-        assertRefused(again.await(), ErrorCode.BACK_PRESSURE);
+        assertRefused(duplicate.await(), ErrorCode.BACK_PRESSURE);
         broker.vpn.rollbackPrepared(BRANCH).orThrow();
         assertAccepted(1);
     }

@@ -37,14 +37,14 @@ class RoutingChangesTest {
         broker.close();
     }
 
-    private List<String> drained(String queue) {
+    private List<String> drainQueue(String queue) {
         try (Flow flow = broker.bind(queue)) {
             return broker.drain(flow.openSession());
         }
     }
 
     @Test
-    void aTopicEndpointTakesOneTopicAndAnotherOnlyInItsPlace() {
+    void topicEndpointAllowsOnlyOneSubscriptionAtATime() {
         assertThatThrownBy(() -> broker.createTopicEndpoint("te", TestVpn.topicEndpoint(), "a", "b"))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_ALLOWED))
@@ -69,17 +69,17 @@ class RoutingChangesTest {
     }
 
     @Test
-    void severalMatchingSubscriptionsGiveOneCopyAndTheQueuesOwnTopicOneMore() {
+    void queueGetsOneCopyForOverlappingSubscriptionsAndForItsOwnTopic() {
         broker.createQueue("q", "a/>", "a/*", "a/b", "*/b");
 
         broker.publish("a/b", "once");
         broker.publish(TopicName.queueTopic("q").text(), "directly");
 
-        assertThat(drained("q")).containsExactly("once", "directly");
+        assertThat(drainQueue("q")).containsExactly("once", "directly");
     }
 
     @Test
-    void exceptionsWinInAnyOrderOfCreation() {
+    void subscriptionExceptionsApplyRegardlessOfCreationOrder() {
         broker.createQueue("included first", "a/>");
         broker.createQueue("excepted first", "!a/secret/>");
         broker.createQueue("only exceptions", "!a/secret/>");
@@ -89,25 +89,25 @@ class RoutingChangesTest {
         broker.publish("a/open", "open");
         broker.publish("a/secret/x", "secret");
 
-        assertThat(drained("included first")).containsExactly("open");
-        assertThat(drained("excepted first")).containsExactly("open");
-        assertThat(drained("only exceptions")).isEmpty();
+        assertThat(drainQueue("included first")).containsExactly("open");
+        assertThat(drainQueue("excepted first")).containsExactly("open");
+        assertThat(drainQueue("only exceptions")).isEmpty();
         broker.administration.removeSubscription(EndpointKind.QUEUE, "excepted first", TopicFilter.of("!a/secret/>"));
         broker.publish("a/secret/y", "no secret");
-        assertThat(drained("excepted first")).containsExactly("no secret");
+        assertThat(drainQueue("excepted first")).containsExactly("no secret");
     }
 
     @Test
-    void exceptionsDontKeepAMessageFromTheQueueItIsSentTo() {
+    void subscriptionExceptionsDoNotApplyToMessagesSentToTheQueue() {
         broker.createQueue("q", "!#P2P/>", "a");
 
         broker.publish(TopicName.queueTopic("q").text(), "directly");
 
-        assertThat(drained("q")).containsExactly("directly");
+        assertThat(drainQueue("q")).containsExactly("directly");
     }
 
     @Test
-    void subscriptionsOutliveARestart() {
+    void subscriptionsSurviveARestart() {
         broker.createQueue("q", "a/>", "b");
         broker.administration.addSubscription(EndpointKind.QUEUE, "q", TopicFilter.of("!a/x"));
         broker.administration.removeSubscription(EndpointKind.QUEUE, "q", TopicFilter.of("b"));
@@ -115,11 +115,11 @@ class RoutingChangesTest {
         broker = broker.restarted();
         List.of("a/x", "a/y", "b").forEach(topic -> broker.publish(topic, topic));
 
-        assertThat(drained("q")).containsExactly("a/y");
+        assertThat(drainQueue("q")).containsExactly("a/y");
     }
 
     @Test
-    void addingWhatIsThereAndRemovingWhatIsNotAreRefusedByName() {
+    void addingADuplicateOrRemovingAMissingSubscriptionFails() {
         broker.createQueue("q", "a");
 
         assertThatThrownBy(() -> broker.administration.addSubscription(EndpointKind.QUEUE, "q", TopicFilter.of("a")))
@@ -138,7 +138,7 @@ class RoutingChangesTest {
     }
 
     @Test
-    void aPublishToAMissingQueueIsRefusedAndNowhere() {
+    void publishToAMissingQueueIsRejectedAndNotStored() {
         broker.createQueue("spy", "#P2P/QUE/>");
 
         CommitOutcome outcome = broker.publish(TopicName.queueTopic("missing").text(), "x");
@@ -156,18 +156,18 @@ class RoutingChangesTest {
      * unchanged queue must receive every message.
      */
     @Test
-    void whileSubscriptionsChangeEveryMessageIsRoutedWholeByTheOldOrTheNew() throws Exception {
+    void concurrentPublishesUseEitherTheOldOrTheNewSubscriptions() throws Exception {
         broker.createQueue("unchanged", "t/>");
         broker.createQueue("changed");
         broker.createQueue("also", "none");
         AtomicInteger stored = new AtomicInteger();
-        AtomicBoolean going = new AtomicBoolean(true);
+        AtomicBoolean running = new AtomicBoolean(true);
         List<Future<Map<Long, long[]>>> publishers = new ArrayList<>();
         for (int p = 0; p < PUBLISHERS; p++) {
             String topic = "t/" + p;
             publishers.add(broker.inBackground(() -> {
                 Map<Long, long[]> spans = new HashMap<>();
-                while (going.get()) {
+                while (running.get()) {
                     long began = System.nanoTime();
                     long id = broker.vpn
                             .commit(WorkUnit.publishing(message(topic, topic)))
@@ -179,8 +179,8 @@ class RoutingChangesTest {
                 return spans;
             }));
         }
-        List<long[]> on = new ArrayList<>();
-        List<long[]> off = new ArrayList<>();
+        List<long[]> subscribeSpans = new ArrayList<>();
+        List<long[]> unsubscribeSpans = new ArrayList<>();
         TopicFilter filter = TopicFilter.of("t/>");
         for (int change = 0; change < 60; change++) {
             int until = stored.get() + 50;
@@ -188,53 +188,53 @@ class RoutingChangesTest {
             long began = System.nanoTime();
             if (change % 2 == 0) {
                 broker.administration.addSubscription(EndpointKind.QUEUE, "changed", filter);
-                on.add(new long[] {began, System.nanoTime()});
+                subscribeSpans.add(new long[] {began, System.nanoTime()});
             } else {
                 broker.administration.removeSubscription(EndpointKind.QUEUE, "changed", filter);
-                off.add(new long[] {began, System.nanoTime()});
+                unsubscribeSpans.add(new long[] {began, System.nanoTime()});
             }
         }
-        going.set(false);
+        running.set(false);
         Map<Long, long[]> spans = new HashMap<>();
         for (Future<Map<Long, long[]>> publisher : publishers) {
             spans.putAll(publisher.get());
         }
 
         assertThat(broker.spooled("unchanged")).isEqualTo(stored.get());
-        Set<Long> routed = broker.onQueue("changed");
-        int surelyOn = 0;
-        int surelyOff = 0;
+        Set<Long> routed = broker.messageIdsOn("changed");
+        int whileSubscribed = 0;
+        int whileUnsubscribed = 0;
         for (Map.Entry<Long, long[]> span : spans.entrySet()) {
-            for (int i = 0; i < on.size(); i++) {
-                if (lies(span.getValue(), on.get(i), off.get(i))) {
-                    surelyOn++;
+            for (int i = 0; i < subscribeSpans.size(); i++) {
+                if (liesBetween(span.getValue(), subscribeSpans.get(i), unsubscribeSpans.get(i))) {
+                    whileSubscribed++;
                     assertThat(routed).contains(span.getKey());
                 }
-                if (i + 1 < on.size() && lies(span.getValue(), off.get(i), on.get(i + 1))) {
-                    surelyOff++;
+                if (i + 1 < subscribeSpans.size() && liesBetween(span.getValue(), unsubscribeSpans.get(i), subscribeSpans.get(i + 1))) {
+                    whileUnsubscribed++;
                     assertThat(routed).doesNotContain(span.getKey());
                 }
             }
         }
-        assertThat(surelyOn).isPositive();
-        assertThat(surelyOff).isPositive();
+        assertThat(whileSubscribed).isPositive();
+        assertThat(whileUnsubscribed).isPositive();
     }
 
     /** Returns whether {@code span} began after {@code after} ended, and ended before {@code before} began. */
-    private static boolean lies(long[] span, long[] after, long[] before) {
+    private static boolean liesBetween(long[] span, long[] after, long[] before) {
         return span[0] - after[1] > 0 && before[0] - span[1] > 0;
     }
 
     @Test
-    void aQueueDeletedWhileItIsPublishedToHasEveryMessageOrRefusesIt() throws Exception {
+    void workUnitsStayAtomicWhileATargetQueueIsDeleted() throws Exception {
         broker.createQueue("unchanged", "t");
-        AtomicBoolean going = new AtomicBoolean(true);
+        AtomicBoolean running = new AtomicBoolean(true);
         AtomicInteger stored = new AtomicInteger();
         List<Future<Integer>> publishers = new ArrayList<>();
         for (int p = 0; p < PUBLISHERS; p++) {
             publishers.add(broker.inBackground(() -> {
                 int refused = 0;
-                while (going.get()) {
+                while (running.get()) {
                     CommitOutcome outcome = broker.vpn.commit(new WorkUnit()
                             .publish(message("t", "x"))
                             .publish(message(
@@ -251,7 +251,7 @@ class RoutingChangesTest {
             Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> stored.get() >= until);
             broker.administration.deleteEndpoint(EndpointKind.QUEUE, "comes and goes");
         }
-        going.set(false);
+        running.set(false);
         for (Future<Integer> publisher : publishers) {
             publisher.get();
         }

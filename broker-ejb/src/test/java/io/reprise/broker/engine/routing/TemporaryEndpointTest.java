@@ -80,14 +80,14 @@ class TemporaryEndpointTest {
                 .toList();
     }
 
-    private static void refused(ErrorCode code, Runnable call) {
+    private static void assertRejected(ErrorCode code, Runnable call) {
         assertThatExceptionOfType(BrokerException.class)
                 .isThrownBy(call::run)
                 .satisfies(e -> assertThat(e.code()).isEqualTo(code));
     }
 
     @Test
-    void aTemporaryQueueTakesWhatIsSentToItsNameAndRedelivers() {
+    void temporaryQueueReceivesAndRedeliversMessages() {
         TemporaryEndpoint queue = queue();
         DeliverySession session = consume(queue);
         broker.publish("#P2P/QUE/" + queue.name(), "reply");
@@ -103,7 +103,7 @@ class TemporaryEndpointTest {
     }
 
     @Test
-    void aTemporaryTopicEndpointKeepsWhatItsSelectorWantsFromItsCreationOn() {
+    void temporaryTopicEndpointStoresMatchesPublishedAfterItsCreation() {
         broker.publish("a/b", "before");
         TemporaryEndpoint endpoint = subscription("a/*");
 
@@ -114,7 +114,7 @@ class TemporaryEndpointTest {
     }
 
     @Test
-    void isGoneWithItsOwnerAndWithItWhatIsOnIt() {
+    void closeDeletesTheEndpointAndItsMessages() {
         TemporaryEndpoint queue = queue();
         Flow flow = bind(queue);
         broker.publish("#P2P/QUE/" + queue.name(), "never read");
@@ -127,26 +127,26 @@ class TemporaryEndpointTest {
         assertThat(broker.administration.statistics().spooledMsgCount()).isZero();
         assertThat(broker.publish("#P2P/QUE/" + queue.name(), "too late"))
                 .isInstanceOfSatisfying(
-                        Rejected.class, no -> assertThat(no.code()).isEqualTo(ErrorCode.NO_SUCH_QUEUE));
+                        Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.NO_SUCH_QUEUE));
     }
 
     @Test
-    void isShownAsAnyOtherAndBounded() {
+    void temporaryEndpointIsListedAndHasAQuota() {
         TemporaryEndpoint queue = queue();
         TemporaryEndpoint endpoint = subscription("t");
 
         assertThat(names(EndpointKind.QUEUE)).containsExactly(queue.name());
-        EndpointSettings of = broker.administration
+        EndpointSettings settings = broker.administration
                 .endpoint(EndpointKind.TOPIC_ENDPOINT, endpoint.name())
                 .orElseThrow()
                 .settings();
-        assertThat(of.maxSpoolBytes()).isEqualTo(500_000_000);
-        assertThat(of.rejectMsgToSender()).isEqualTo(RejectToSender.NEVER);
-        assertThat(broker.figures(queue.name()).spooledMsgCount()).isZero();
+        assertThat(settings.maxSpoolBytes()).isEqualTo(500_000_000);
+        assertThat(settings.rejectMsgToSender()).isEqualTo(RejectToSender.NEVER);
+        assertThat(broker.queueStatistics(queue.name()).spooledMsgCount()).isZero();
     }
 
     @Test
-    void consumersShareOneUntilTheLastHasGone() {
+    void sharedSubscriptionExistsUntilItsLastConsumerCloses() {
         TemporaryEndpoint first = shared("s", "t", "");
         TemporaryEndpoint second = shared("s", "t", "");
         DeliverySession one = consume(first);
@@ -168,19 +168,19 @@ class TemporaryEndpointTest {
     }
 
     @Test
-    void oneThatIsSharedHasOneTopicAndOneSelectorWhileItLives() {
+    void sharedSubscriptionInUseRejectsAnotherTopicOrSelector() {
         TemporaryEndpoint first = shared("s", "t", "x = 1");
 
-        refused(ErrorCode.NOT_ALLOWED, () -> shared("s", "other", "x = 1"));
-        refused(ErrorCode.NOT_ALLOWED, () -> shared("s", "t", "x = 2"));
+        assertRejected(ErrorCode.NOT_ALLOWED, () -> shared("s", "other", "x = 1"));
+        assertRejected(ErrorCode.NOT_ALLOWED, () -> shared("s", "t", "x = 2"));
 
         first.close();
         assertThat(shared("s", "other", "").name()).isEqualTo(first.name());
     }
 
     @Test
-    void aSelectorThatIsNoneIsRefusedAndNothingMade() {
-        refused(
+    void invalidSelectorIsRejectedAndCreatesNoEndpoint() {
+        assertRejected(
                 ErrorCode.INVALID_SELECTOR,
                 () -> broker.vpn.createTemporary(new TemporaryRequest.Subscription(TopicFilter.of("t"), "x = = 1")));
 
@@ -188,41 +188,41 @@ class TemporaryEndpointTest {
     }
 
     @Test
-    void administratorsNeitherMakeNorChangeNorDeleteOne() {
+    void administratorCannotCreateChangeOrDeleteATemporaryEndpoint() {
         TemporaryEndpoint endpoint = subscription("t");
         EndpointKind kind = EndpointKind.TOPIC_ENDPOINT;
         TopicFilter filter = TopicFilter.of("u");
 
-        refused(ErrorCode.NOT_ALLOWED, () -> broker.createQueue("#TEMP/mine"));
-        refused(
+        assertRejected(ErrorCode.NOT_ALLOWED, () -> broker.createQueue("#TEMP/mine"));
+        assertRejected(
                 ErrorCode.NOT_ALLOWED,
                 () -> broker.administration.changeEndpoint(
                         kind,
                         endpoint.name(),
                         TestVpn.topicEndpoint().with(EndpointAttributes.EGRESS_ENABLED, false),
                         -1));
-        refused(ErrorCode.NOT_ALLOWED, () -> broker.administration.deleteEndpoint(kind, endpoint.name()));
-        refused(ErrorCode.NOT_ALLOWED, () -> broker.administration.addSubscription(kind, endpoint.name(), filter));
-        refused(
+        assertRejected(ErrorCode.NOT_ALLOWED, () -> broker.administration.deleteEndpoint(kind, endpoint.name()));
+        assertRejected(ErrorCode.NOT_ALLOWED, () -> broker.administration.addSubscription(kind, endpoint.name(), filter));
+        assertRejected(
                 ErrorCode.NOT_ALLOWED,
                 () -> broker.administration.removeSubscription(kind, endpoint.name(), TopicFilter.of("t")));
         assertThat(names(kind)).containsExactly(endpoint.name());
     }
 
     @Test
-    void isNotReplayed() {
+    void replayOfATemporaryEndpointIsRejected() {
         ReplayLogs.enable(broker);
         TemporaryEndpoint endpoint = subscription("t");
         ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
 
-        refused(
+        assertRejected(
                 ErrorCode.REPLAY_TEMPORARY_ENDPOINT,
                 () -> broker.administration.replays().start(endpoint.kind(), endpoint.name(), all));
-        refused(ErrorCode.REPLAY_TEMPORARY_ENDPOINT, () -> bind(endpoint).startReplay("mine", all));
+        assertRejected(ErrorCode.REPLAY_TEMPORARY_ENDPOINT, () -> bind(endpoint).startReplay("mine", all));
     }
 
     @Test
-    void whatAnEndLeavesBehindIsNeverSeenAgainAndDeletedByTheFirstEntry() {
+    void restartHidesLeftoverEndpointsAndDeletesThemInTheFirstEntry() {
         TemporaryEndpoint queue = queue();
         TemporaryEndpoint endpoint = subscription("t");
         broker.createQueue("kept", "t");
@@ -237,7 +237,7 @@ class TemporaryEndpointTest {
         assertThat(names(EndpointKind.QUEUE)).containsExactly("kept");
         broker.awaitCommitter();
         assertThat(storedNames()).noneMatch(EndpointName::isTemporary);
-        List<EndpointState> left = broker.core().atBoundary(state -> List.copyOf(state.endpoints()));
+        List<EndpointState> left = broker.core().callOnCommitter(state -> List.copyOf(state.endpoints()));
         assertThat(left).hasSize(2);
         assertThat(broker.administration.statistics().spooledMsgCount()).isOne();
         assertThat(broker.lastCommitNo()).isGreaterThan(before);
@@ -248,7 +248,7 @@ class TemporaryEndpointTest {
 
     /** A branch that sends to or acknowledges from a deleted endpoint commits without that endpoint [LOG.md L26]. */
     @Test
-    void aBranchPreparedBeforeAnEndIsCommittedAsFarAsItsEndpointsLast() {
+    void branchCommittedAfterARestartSkipsTemporaryEndpoints() {
         broker.createQueue("kept", "t");
         TemporaryEndpoint endpoint = subscription("in");
         subscription("t");
@@ -258,7 +258,7 @@ class TemporaryEndpointTest {
         broker.vpn
                 .prepare(branch, new WorkUnit().acknowledge(work).publish(TestVpn.message("t", "result")))
                 .orThrow();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         broker = broker.restarted();
 
@@ -271,21 +271,21 @@ class TemporaryEndpointTest {
     }
 
     @Test
-    void oneThatCouldNotBeDeletedIsDeletedByTheNextRunOfTheDuty() {
+    void failedDeletionIsRetriedByTheBackgroundTask() {
         TemporaryEndpoint queue = queue();
         broker.rows().refuseNextAppend("disk full");
 
         queue.close();
         assertThat(names(EndpointKind.QUEUE)).containsExactly(queue.name());
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(names(EndpointKind.QUEUE)).isEmpty();
     }
 
     @Test
-    void oneOfWhichItIsNotKnownWhetherItWasMadeIsNobodysAfterwards() {
-        broker.script.once(ScriptedStore.Script.LOSE_THE_ANSWER);
-        refused(ErrorCode.OUTCOME_UNKNOWN, this::queue);
+    void creationWithAnUnknownOutcomeLeavesNoEndpoint() {
+        broker.script.interceptNextAppend(ScriptedStore.Script.THROW_AFTER_STORING);
+        assertRejected(ErrorCode.OUTCOME_UNKNOWN, this::queue);
 
         broker.awaitServing();
         broker.awaitCommitter();
@@ -295,7 +295,7 @@ class TemporaryEndpointTest {
     }
 
     @Test
-    void onARealDatabaseNoneIsLeftAfterAnEndWithoutClose() {
+    void restartOnMariaDbDeletesUnclosedTemporaryEndpoints() {
         try (TestBroker first = TestBroker.onNewDatabase()) {
             TemporaryEndpoint queue = first.vpn.createTemporary(new TemporaryRequest.Queue());
             first.vpn.createTemporary(new TemporaryRequest.Subscription(TopicFilter.of("t"), "x > 1"));

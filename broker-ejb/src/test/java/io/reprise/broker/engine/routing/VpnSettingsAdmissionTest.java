@@ -55,7 +55,7 @@ class VpnSettingsAdmissionTest {
     }
 
     @Test
-    void theQuotaIsOverAllEndpointsTogetherAndAnAcknowledgementMakesRoom() {
+    void quotaCoversAllEndpointsAndAcknowledgementsFreeSpace() {
         broker.createQueue("a", "a");
         broker.createQueue("b", "b");
         set(VpnAttributes.MAX_SPOOL_USAGE, 1L);
@@ -71,7 +71,7 @@ class VpnSettingsAdmissionTest {
     }
 
     @Test
-    void oneMessageOnTwoEndpointsNeedsRoomForBothOrIsNowhere() {
+    void messageIsRejectedUnlessAllItsCopiesFitTheQuota() {
         broker.createQueue("a", "t");
         broker.createQueue("b", "t");
         broker.createQueue("c", "t");
@@ -83,7 +83,7 @@ class VpnSettingsAdmissionTest {
     }
 
     @Test
-    void whatTheSameEntryAddsCounts() {
+    void earlierPublishesInTheSameEntryCountAgainstTheQuota() {
         broker.createQueue("a", "a");
         set(VpnAttributes.MAX_SPOOL_USAGE, 1L);
         ScriptedStore.Gate gate = broker.holdCommitter();
@@ -102,7 +102,7 @@ class VpnSettingsAdmissionTest {
     }
 
     @Test
-    void anEndpointThatRefusesSilentlyIsSkipped() {
+    void endpointThatDiscardsSilentlyIsSkippedWhenTheVpnIsFull() {
         broker.createQueue("silent", queue().with(EndpointAttributes.REJECT_MSG_TO_SENDER, RejectToSender.NEVER), "t");
         broker.createTopicEndpoint("te", topicEndpoint(), "t");
         set(VpnAttributes.MAX_SPOOL_USAGE, 1L);
@@ -111,7 +111,7 @@ class VpnSettingsAdmissionTest {
         assertThat(broker.publish(large("t"))).isInstanceOf(Stored.class);
 
         assertThat(broker.administration.statistics().spooledMsgCount()).isEqualTo(2);
-        assertThat(broker.figures("silent").discardedMsgs()).isEqualTo(1);
+        assertThat(broker.queueStatistics("silent").discardedMsgs()).isEqualTo(1);
         assertThat(broker.administration
                         .endpointStatistics(EndpointKind.TOPIC_ENDPOINT, "te")
                         .discardedMsgs())
@@ -119,7 +119,7 @@ class VpnSettingsAdmissionTest {
     }
 
     @Test
-    void theNewestOfALastValueQueueTakesThePlaceOfTheOneBefore() {
+    void lastValueQueueCanReplaceItsMessageWhenTheVpnIsFull() {
         broker.createQueue("last", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "l");
         broker.createQueue("a", "a");
         set(VpnAttributes.MAX_SPOOL_USAGE, 1L);
@@ -131,7 +131,7 @@ class VpnSettingsAdmissionTest {
     }
 
     @Test
-    void aLowerQuotaTakesNothingAwayAndZeroIsUnlimited() {
+    void loweringTheQuotaKeepsMessagesAndZeroMeansUnlimited() {
         broker.createQueue("a", "a");
         broker.publish(large("a"));
         broker.publish(large("a"));
@@ -146,7 +146,7 @@ class VpnSettingsAdmissionTest {
     }
 
     @Test
-    void aMessageThatNobodyAttractsIsRefusedIfTheVpnSaysSo() {
+    void unmatchedMessageIsRejectedWhenRejectUnmatchedIsSet() {
         broker.createQueue("a", "a");
         assertThat(broker.publish("nobody's", "dropped")).isInstanceOf(Stored.class);
         set(VpnAttributes.REJECT_UNMATCHED, true);
@@ -159,7 +159,7 @@ class VpnSettingsAdmissionTest {
     }
 
     @Test
-    void settingsAreKeptAndAnOldVersionIsRefused() {
+    void settingsSurviveARestartAndAStaleVersionIsRejected() {
         long version = broker.administration.vpn().version();
         set(VpnAttributes.MAX_SPOOL_USAGE, 3L);
         assertThatThrownBy(() -> broker.administration.changeVpn(VpnSettings.DEFAULTS, version))
@@ -174,7 +174,7 @@ class VpnSettingsAdmissionTest {
     }
 
     @Test
-    void settingsAreKeptByTheDatabase() {
+    void settingsSurviveARestartOnMariaDb() {
         try (TestBroker first = TestBroker.onNewDatabase()) {
             VpnSettings settings = first.administration.vpn().settings().with(VpnAttributes.MAX_SPOOL_USAGE, 3L);
             long version = first.administration.vpn().version();

@@ -45,7 +45,7 @@ class SelectorIndexTest {
     }
 
     @Test
-    void findsWhatEvaluatingEverySelectorFinds() {
+    void agreesWithEvaluatingEverySelector() {
         List<Selector> selectors = Stream.of(
                         "'1'",
                         "1",

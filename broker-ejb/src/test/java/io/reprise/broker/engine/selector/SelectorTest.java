@@ -199,7 +199,7 @@ class SelectorTest {
             größe IS NULL AND xpath IS NULL | true
             $a IS NULL AND _a IS NULL | true
             """)
-    void isAsTheStandardSays(String selector, boolean expected) {
+    void evaluatesAsTheStandardRequires(String selector, boolean expected) {
         assertThat(Selector.compile(selector).matches(MESSAGE, 3)).isEqualTo(expected);
     }
 
@@ -244,7 +244,7 @@ class SelectorTest {
             NOT n = | column 7
             NOT (n = 1)) | column 12
             """)
-    void isRefusedWithTextPlaceAndReason(String selector, String reason) {
+    void invalidSelectorIsRejectedWithTextPositionAndReason(String selector, String reason) {
         assertThatThrownBy(() -> Selector.compile(selector)).isInstanceOfSatisfying(BrokerException.class, refused -> {
             assertThat(refused.code()).isEqualTo(ErrorCode.INVALID_SELECTOR);
             assertThat(refused).hasMessageStartingWith("selector \"" + selector + "\"");
@@ -258,7 +258,7 @@ class SelectorTest {
      */
     @Test
     @Timeout(10)
-    void manyWildcardsOverALongTextAreNoTrap() {
+    void manyWildcardsOverALongTextAreEvaluatedQuickly() {
         Message message =
                 Message.to(TopicName.of("t")).property("s", "a".repeat(10_000)).build();
 
@@ -270,14 +270,14 @@ class SelectorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"(", "NOT ", "- "})
-    void nestedAsDeeplyAsTheLengthAllowsItIsRefusedOrEvaluated(String nesting) {
+    void deepestPossibleNestingIsRejectedOrEvaluated(String nesting) {
         String text = nesting.repeat((SelectorParser.MAX_LENGTH - 10) / nesting.length()) + "n = 5";
 
-        assertThat(compiledOrRefused(text)).isIn(true, false);
+        assertThat(matchesUnlessRejected(text)).isIn(true, false);
     }
 
     @Test
-    void tooLongATextIsRefused() {
+    void overlongSelectorIsRejected() {
         String text = "n = 5 OR ".repeat(SelectorParser.MAX_LENGTH / 9) + "n = 12345";
 
         assertThatThrownBy(() -> Selector.compile(text))
@@ -286,13 +286,13 @@ class SelectorTest {
     }
 
     @Test
-    void aSumAsLongAsAllowedIsEvaluated() {
+    void sumNearTheLengthLimitIsEvaluated() {
         String text = "1" + "+1".repeat(1_900) + " > n";
 
         assertThat(Selector.compile(text).matches(MESSAGE, 1)).isTrue();
     }
 
-    private static boolean compiledOrRefused(String text) {
+    private static boolean matchesUnlessRejected(String text) {
         try {
             return Selector.compile(text).matches(MESSAGE, 1);
         } catch (BrokerException e) {

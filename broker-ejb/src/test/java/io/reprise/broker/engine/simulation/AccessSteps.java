@@ -18,12 +18,12 @@ final class AccessSteps {
         vpn.objects().create(ObjectName.of(ObjectKind.CLIENT_USERNAME, World.USER), Acl.withProfile(World.USER));
     }
 
-    static Step draw(Dice dice) {
-        return dice.percent(50)
-                ? new SetRights(dice.percent(60), dice.percent(60))
+    static Step draw(RandomChoices choices) {
+        return choices.percent(50)
+                ? new SetRights(choices.percent(60), choices.percent(60))
                 : new EndpointSteps.Configure(
-                        dice.endpoint(),
-                        Map.of("permission", dice.pick("consume", "consume", "read-only", "no-access")));
+                        choices.endpoint(),
+                        Map.of("permission", choices.pick("consume", "consume", "read-only", "no-access")));
     }
 
     record SetRights(boolean publish, boolean subscribe) implements Step {

@@ -8,7 +8,7 @@ import io.reprise.broker.model.delivery.Delivery;
  */
 final class ActiveConsumer implements Invariant {
     @Override
-    public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {
+    public void checkDelivery(World world, Client client, ExpectedCopy copy, Delivery delivery) {
         Binding binding = client.binding;
         // A revoked flow may receive until the broker ends it, which happens within the step.
         Violation.check(
@@ -19,7 +19,7 @@ final class ActiveConsumer implements Invariant {
                 client,
                 copy);
         Violation.check(binding.selects(copy), "selector", "%s got %s", client, copy);
-        Violation.check(binding.room() > 0, "unacknowledged limit", "%s got %s", client, copy);
+        Violation.check(binding.remainingCapacity() > 0, "unacknowledged limit", "%s got %s", client, copy);
     }
 
     @Override

@@ -26,7 +26,7 @@ final class BatchingClient extends PushedClient {
 
     @Override
     boolean isWaiting() {
-        return credit > 0 && held.isEmpty();
+        return credit > 0 && unsettledDeliveries.isEmpty();
     }
 
     @Override
@@ -52,15 +52,15 @@ final class BatchingClient extends PushedClient {
     }
 
     @Override
-    Held hold(Copy copy, Delivery delivery) {
-        Held taken = super.hold(copy, delivery);
-        held.forEach(member -> member.batched = held.size() > 1);
+    OpenDelivery hold(ExpectedCopy copy, Delivery delivery) {
+        OpenDelivery taken = super.hold(copy, delivery);
+        unsettledDeliveries.forEach(member -> member.batched = unsettledDeliveries.size() > 1);
         requested = false;
         return taken;
     }
 
     @Override
-    List<Held> oldest(int count) {
-        return List.copyOf(held);
+    List<OpenDelivery> oldest(int count) {
+        return List.copyOf(unsettledDeliveries);
     }
 }

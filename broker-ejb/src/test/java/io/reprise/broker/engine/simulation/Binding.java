@@ -40,16 +40,16 @@ final class Binding {
         return request.restricted() && !isPermitted(endpoint);
     }
 
-    boolean selects(Copy copy) {
+    boolean selects(ExpectedCopy copy) {
         return request.selection().selects(copy);
     }
 
-    Stream<Held> held() {
-        return clients.stream().flatMap(client -> client.held.stream());
+    Stream<OpenDelivery> held() {
+        return clients.stream().flatMap(client -> client.unsettledDeliveries.stream());
     }
 
     /** Returns how many more deliveries {@code maxDeliveredUnackedMsgsPerFlow} allows. */
-    long room() {
+    long remainingCapacity() {
         return endpoint.settings.maxDeliveredUnackedMsgsPerFlow()
                 - held().filter(held -> !held.isVoid()).count();
     }

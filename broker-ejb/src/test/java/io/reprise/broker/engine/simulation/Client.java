@@ -30,7 +30,7 @@ abstract class Client {
 
     final int slot;
     final Binding binding;
-    final List<Held> held = new ArrayList<>();
+    final List<OpenDelivery> unsettledDeliveries = new ArrayList<>();
 
     /** The number of further messages that the client has requested. */
     int credit;
@@ -97,9 +97,9 @@ abstract class Client {
         return arrivals.poll();
     }
 
-    Held hold(Copy copy, Delivery delivery) {
-        Held taken = new Held(this, copy, delivery);
-        held.add(taken);
+    OpenDelivery hold(ExpectedCopy copy, Delivery delivery) {
+        OpenDelivery taken = new OpenDelivery(this, copy, delivery);
+        unsettledDeliveries.add(taken);
         if (copy.present) {
             copy.holder = taken;
             copy.minAttempts = delivery.deliveryCount() - 1;
@@ -109,8 +109,8 @@ abstract class Client {
     }
 
     /** Returns up to {@code count} of the oldest deliveries, which a step settles together. */
-    List<Held> oldest(int count) {
-        return List.copyOf(held.subList(0, Math.min(count, held.size())));
+    List<OpenDelivery> oldest(int count) {
+        return List.copyOf(unsettledDeliveries.subList(0, Math.min(count, unsettledDeliveries.size())));
     }
 
     abstract PendingOutcome settle(Delivery delivery, Outcome outcome);
@@ -125,7 +125,7 @@ abstract class Client {
     abstract void close();
 
     /** Records the effect of an orderly close on an unsettled delivery. */
-    void closedWith(Held unsettled) {
+    void closedWith(OpenDelivery unsettled) {
         unsettled.failed();
     }
 

@@ -49,24 +49,24 @@ final class Conservation {
     private void followReplay(EndpointLedger endpoint, ReplayState state) {
         if (state == ReplayState.FAILED) {
             Violation.check(endpoint.replay.trimmed, "replay failed", "on %s", endpoint.name);
-            endpoint.copies.stream().filter(this::diedBeforeFailure).toList().forEach(endpoint::deadLetter);
+            endpoint.copies.stream().filter(this::wasDeadLetteredBeforeFailure).toList().forEach(endpoint::deadLetter);
             endpoint.copies.stream().filter(copy -> copy.replayed).forEach(endpoint.withdrawn::add);
             ReplayLedger.fail(endpoint);
         } else if (endpoint.replay != null) {
             endpoint.copies.stream()
-                    .filter(Copy::awaitsReplay)
+                    .filter(ExpectedCopy::awaitsReplay)
                     .forEach(copy -> copy.sinceStep = endpoint.ledger.step());
             endpoint.replay.holdsBack = state.holdsBack();
         }
     }
 
     /** A copy can be dead-lettered in the step in which its replay fails. Only the dead message queue shows which came first. */
-    private boolean diedBeforeFailure(Copy copy) {
-        if (!copy.replayed || !copy.mayDie()) {
+    private boolean wasDeadLetteredBeforeFailure(ExpectedCopy copy) {
+        if (!copy.replayed || !copy.mayBeDeadLettered()) {
             return false;
         }
         EndpointLedger queue = copy.endpoint.deadMessageQueue().orElseThrow();
-        Copy letter = copy.deadLetteredTo(queue);
+        ExpectedCopy letter = copy.deadLetteredTo(queue);
         // Only new arrivals are compared, because an older copy may have left the queue in the same step.
         return list(queue).stream()
                         .filter(view -> queue.copies.stream().noneMatch(known -> known.msgId == view.msgId()))
@@ -92,30 +92,30 @@ final class Conservation {
     }
 
     private static void compare(EndpointLedger endpoint, List<MessageView> listing) {
-        Set<Copy> missing = new LinkedHashSet<>(endpoint.copies);
+        Set<ExpectedCopy> missing = new LinkedHashSet<>(endpoint.copies);
         for (MessageView view : listing) {
-            Copy copy = missing.stream()
+            ExpectedCopy copy = missing.stream()
                     .filter(each -> isListedBy(each, view))
                     .findFirst()
                     .orElse(null);
             Violation.check(copy != null, "unexpected message", "%s lists %s", endpoint.name, view);
             missing.remove(copy);
             if (copy.replayed && copy.view == null) {
-                copy.expiresMillis = Copy.expiry(endpoint, copy.sent.replayTtlMillis());
+                copy.expiresMillis = ExpectedCopy.expiry(endpoint, copy.sent.replayTtlMillis());
             }
             copy.msgId = view.msgId();
             copy.view = view;
         }
-        for (Copy copy : missing) {
+        for (ExpectedCopy copy : missing) {
             if (!copy.awaitsReplay()) {
-                Violation.check(copy.mayDie(), "lost message", "%s is gone", copy);
+                Violation.check(copy.mayBeDeadLettered(), "lost message", "%s is gone", copy);
                 endpoint.deadLetter(copy);
             }
         }
     }
 
     /** A moved message has a new id, and is recognised by its original id and its history. */
-    private static boolean isListedBy(Copy copy, MessageView view) {
+    private static boolean isListedBy(ExpectedCopy copy, MessageView view) {
         if (copy.msgId != 0) {
             return copy.msgId == view.msgId();
         }
@@ -127,11 +127,11 @@ final class Conservation {
     }
 
     /** Returns the copy that was delivered, and checks that no other consumer has it. */
-    static Copy identify(Client client, Delivery delivery) {
+    static ExpectedCopy identify(Client client, Delivery delivery) {
         EndpointLedger endpoint = client.binding.endpoint;
         boolean replayed = delivery.replay() > 0;
         int number = Send.numberOf(delivery.message());
-        Copy copy = Stream.concat(endpoint.copies.stream(), endpoint.withdrawn.stream())
+        ExpectedCopy copy = Stream.concat(endpoint.copies.stream(), endpoint.withdrawn.stream())
                 .filter(each -> each.msgId == delivery.msgId() && each.replayed == replayed)
                 .findFirst()
                 .orElse(null);

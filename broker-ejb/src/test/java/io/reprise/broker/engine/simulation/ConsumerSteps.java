@@ -20,19 +20,19 @@ final class ConsumerSteps {
     record Bind(
             int slot, String endpoint, Client.Kind kind, Selection selection, int credit, int node, boolean restricted)
             implements Step {
-        static Bind draw(Dice dice) {
-            return draw(dice, dice.slot());
+        static Bind draw(RandomChoices choices) {
+            return draw(choices, choices.slot());
         }
 
-        static Bind draw(Dice dice, int slot) {
+        static Bind draw(RandomChoices choices, int slot) {
             return new Bind(
                     slot,
-                    dice.anyEndpoint(),
-                    dice.pick(Client.Kind.values()),
-                    dice.sometimes("selectors", 60) ? dice.pick(Selection.values()) : Selection.ALL,
-                    dice.pick(0, 1, 1, 3, 20),
-                    dice.node(),
-                    dice.restricted());
+                    choices.anyEndpoint(),
+                    choices.pick(Client.Kind.values()),
+                    choices.sometimes("selectors", 60) ? choices.pick(Selection.values()) : Selection.ALL,
+                    choices.pick(0, 1, 1, 3, 20),
+                    choices.node(),
+                    choices.restricted());
         }
 
         @Override
@@ -75,14 +75,14 @@ final class ConsumerSteps {
     }
 
     /** Opens another session on a consumer's flow, as a bean with {@code maxSession} above 1 does. */
-    record AddSession(int slot, int ofSlot) implements Step {
-        static AddSession draw(Dice dice) {
-            return new AddSession(dice.slot(), dice.slot());
+    record AddSession(int slot, int existingSlot) implements Step {
+        static AddSession draw(RandomChoices choices) {
+            return new AddSession(choices.slot(), choices.slot());
         }
 
         @Override
         public void apply(World world) {
-            world.onClient(ofSlot, other -> {
+            world.onClient(existingSlot, other -> {
                 if (other.binding.open && !other.isRemote() && !world.clients.containsKey(slot)) {
                     open(world, slot, other.binding, 1);
                 }
@@ -92,8 +92,8 @@ final class ConsumerSteps {
 
     /** Asks for more messages. 0 revokes the credit. */
     record Credit(int slot, int messages) implements Step {
-        static Credit draw(Dice dice) {
-            return new Credit(dice.slot(), dice.pick(0, 1, 1, 1, 2, 5, 20));
+        static Credit draw(RandomChoices choices) {
+            return new Credit(choices.slot(), choices.pick(0, 1, 1, 1, 2, 5, 20));
         }
 
         @Override
@@ -104,11 +104,11 @@ final class ConsumerSteps {
 
     /** Settles one delivery, counted from the oldest, or a whole batch. */
     record Settle(int slot, int index, Outcome outcome) implements Step {
-        static Settle draw(Dice dice) {
+        static Settle draw(RandomChoices choices) {
             return new Settle(
-                    dice.slot(),
-                    dice.pick(0, 0, 0, 1, 2),
-                    dice.pick(
+                    choices.slot(),
+                    choices.pick(0, 0, 0, 1, 2),
+                    choices.pick(
                             Outcome.ACCEPT,
                             Outcome.ACCEPT,
                             Outcome.FAIL,
@@ -123,15 +123,15 @@ final class ConsumerSteps {
             world.onClient(slot, client -> {
                 if (client instanceof BatchingClient) {
                     settle(client, client.oldest(1), outcome);
-                } else if (!client.held.isEmpty()) {
-                    settle(client, List.of(client.held.get(index % client.held.size())), outcome);
+                } else if (!client.unsettledDeliveries.isEmpty()) {
+                    settle(client, List.of(client.unsettledDeliveries.get(index % client.unsettledDeliveries.size())), outcome);
                 }
             });
         }
     }
 
-    static void settle(Client client, List<Held> deliveries, Outcome outcome) {
-        for (Held held : deliveries) {
+    static void settle(Client client, List<OpenDelivery> deliveries, Outcome outcome) {
+        for (OpenDelivery held : deliveries) {
             client.settle(held.delivery, outcome).await().orThrow();
             switch (outcome) {
                 case ACCEPT -> held.acknowledged();
@@ -144,8 +144,8 @@ final class ConsumerSteps {
 
     /** Browses an endpoint. The browser must see only messages that the ledger expects, and must change nothing. */
     record BrowseAll(String name, Selection selection, int node) implements Step {
-        static BrowseAll draw(Dice dice) {
-            return new BrowseAll(dice.anyEndpoint(), dice.pick(Selection.values()), dice.node());
+        static BrowseAll draw(RandomChoices choices) {
+            return new BrowseAll(choices.anyEndpoint(), choices.pick(Selection.values()), choices.node());
         }
 
         @Override
@@ -156,13 +156,13 @@ final class ConsumerSteps {
                         .takeWhile(Objects::nonNull)
                         .map(StoredMessage::msgId)
                         .toList();
-                List<Copy> selected = endpoint.copies.stream()
+                List<ExpectedCopy> selected = endpoint.copies.stream()
                         .filter(copy -> !copy.awaitsReplay() && selection.selects(copy))
                         .toList();
                 Violation.check(
                         shown.stream().allMatch(id -> selected.stream().anyMatch(copy -> copy.msgId == id))
                                 && selected.stream()
-                                        .filter(Copy::isAvailable)
+                                        .filter(ExpectedCopy::isAvailable)
                                         .allMatch(copy -> shown.contains(copy.msgId)),
                         "browse",
                         "shows the ids %s for %s",
@@ -172,7 +172,7 @@ final class ConsumerSteps {
         }
     }
 
-    enum Ending {
+    enum StopMode {
         /** The flow closes while its sessions finish their deliveries, as when a bean is paused. */
         UNBIND,
         /** The session closes, and then the flow if it has no other. */
@@ -181,21 +181,21 @@ final class ConsumerSteps {
         LOSE
     }
 
-    record Stop(int slot, Ending how) implements Step {
-        static Stop draw(Dice dice) {
-            return new Stop(dice.slot(), dice.pick(Ending.values()));
+    record Stop(int slot, StopMode mode) implements Step {
+        static Stop draw(RandomChoices choices) {
+            return new Stop(choices.slot(), choices.pick(StopMode.values()));
         }
 
         @Override
         public void apply(World world) {
             world.onClient(slot, client -> {
-                if (how != Ending.CLOSE && !client.isRemote()) {
+                if (mode != StopMode.CLOSE && !client.isRemote()) {
                     client.binding.close();
                 }
-                if (how == Ending.LOSE && client instanceof RemoteClient remote) {
+                if (mode == StopMode.LOSE && client instanceof RemoteClient remote) {
                     remote.lose();
                 }
-                if (how != Ending.UNBIND || client.held.isEmpty() || client.isRemote()) {
+                if (mode != StopMode.UNBIND || client.unsettledDeliveries.isEmpty() || client.isRemote()) {
                     close(world, client);
                 }
             });
@@ -204,7 +204,7 @@ final class ConsumerSteps {
 
     static void close(World world, Client client) {
         client.close();
-        List.copyOf(client.held).forEach(client::closedWith);
+        List.copyOf(client.unsettledDeliveries).forEach(client::closedWith);
         world.clients.remove(client.slot);
         Binding binding = client.binding;
         binding.clients.remove(client);

@@ -8,7 +8,7 @@ import io.reprise.broker.model.delivery.Delivery;
  */
 final class DeliveryCounts implements Invariant {
     @Override
-    public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {
+    public void checkDelivery(World world, Client client, ExpectedCopy copy, Delivery delivery) {
         int attempts = delivery.deliveryCount() - 1;
         checkCount(copy, attempts);
         Violation.check(
@@ -27,7 +27,7 @@ final class DeliveryCounts implements Invariant {
                 .forEach(copy -> checkCount(copy, copy.view.deliveryCount()));
     }
 
-    private static void checkCount(Copy copy, int attempts) {
+    private static void checkCount(ExpectedCopy copy, int attempts) {
         Violation.check(
                 attempts >= copy.minAttempts && attempts <= copy.maxAttempts,
                 "delivery count",

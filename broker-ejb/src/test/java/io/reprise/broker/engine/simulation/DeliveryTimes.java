@@ -5,7 +5,7 @@ import io.reprise.broker.model.delivery.Delivery;
 /** Checks that no message is delivered before its delivery time, during its back-off, or after its expiry. */
 final class DeliveryTimes implements Invariant {
     @Override
-    public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {
+    public void checkDelivery(World world, Client client, ExpectedCopy copy, Delivery delivery) {
         long earlyMillis = copy.notBeforeMillis - world.ledger.nowMillis();
         Violation.check(
                 earlyMillis <= 0,

@@ -9,7 +9,7 @@ import io.reprise.broker.engine.store.DiskBound;
 final class DiskUsage implements Invariant {
     @Override
     public void checkIdle(World world) {
-        if (world.ledger.restedStep != world.ledger.step()) {
+        if (world.ledger.lastIdleStep != world.ledger.step()) {
             return;
         }
         DiskBound bytes =

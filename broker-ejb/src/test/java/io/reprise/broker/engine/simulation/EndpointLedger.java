@@ -25,10 +25,10 @@ final class EndpointLedger {
      * The messages that the endpoint must still deliver. During a replay, this includes those that the broker has not
      * added yet.
      */
-    final List<Copy> copies = new ArrayList<>();
+    final List<ExpectedCopy> copies = new ArrayList<>();
 
     /** The copies of a replay that has just failed by itself. They may have been delivered before that. */
-    final List<Copy> withdrawn = new ArrayList<>();
+    final List<ExpectedCopy> withdrawn = new ArrayList<>();
 
     /** The flows, in the order of binding. A closed flow may still have deliveries. */
     final List<Binding> bindings = new ArrayList<>();
@@ -68,7 +68,7 @@ final class EndpointLedger {
         return RedeliveryOverride.NONE.over(settings);
     }
 
-    boolean attracts(Send send) {
+    boolean matches(Send send) {
         TopicName topic = TopicName.of(send.topic());
         return topic.isQueueTopic()
                 ? topic.queueName().equals(name)
@@ -80,19 +80,19 @@ final class EndpointLedger {
     }
 
     /** Whether a message that is moved here must be accepted.  */
-    boolean surelyAccepts(Copy copy) {
+    boolean mustAccept(ExpectedCopy copy) {
         long usedBytes =
                 Send.totalBytes(Stream.concat(copies.stream(), Stream.of(copy)).map(each -> each.sent.send()));
         return settings.ingressEnabled() && usedBytes <= settings.maxSpoolBytes();
     }
 
     /** Whether the message must leave this endpoint when it is dead-lettered. */
-    boolean canDeadLetter(Copy copy) {
-        return deadMessageQueue().map(queue -> queue.surelyAccepts(copy)).orElse(true);
+    boolean canDeadLetter(ExpectedCopy copy) {
+        return deadMessageQueue().map(queue -> queue.mustAccept(copy)).orElse(true);
     }
 
     /** Moves a message to the dead message queue, or deletes it if there is none. */
-    void deadLetter(Copy copy) {
+    void deadLetter(ExpectedCopy copy) {
         remove(copy);
         deadMessageQueue().ifPresent(queue -> queue.copies.add(copy.deadLetteredTo(queue)));
     }
@@ -100,7 +100,7 @@ final class EndpointLedger {
     /**
      * Removes a copy. Removing a replayed copy also removes its original, so that a cancellation does not restore it.
      */
-    void remove(Copy copy) {
+    void remove(ExpectedCopy copy) {
         if (replay != null && copy.replayed && copy.present) {
             replay.setAside.stream()
                     .filter(original -> original.msgId == copy.msgId)
@@ -110,7 +110,7 @@ final class EndpointLedger {
         discard(copy);
     }
 
-    void discard(Copy copy) {
+    void discard(ExpectedCopy copy) {
         copy.present = false;
         copy.holder = null;
         copies.remove(copy);

@@ -13,39 +13,39 @@ import java.util.function.Function;
 final class EndpointSteps {
     private static final String PRIORITY = "respectMsgPriorityEnabled";
 
-    private static final List<Function<Dice, Map<String, ?>>> SETTINGS = List.of(
-            dice -> Map.of("maxRedelivery", dice.pick(0, 1, 2, 2, 3)),
-            dice -> Map.of("redeliveryDelayEnabled", dice.percent(80)),
-            dice -> Map.of("maxDeliveredUnackedMsgsPerFlow", dice.pick(1, 2, 4, 6)),
-            dice -> Map.of("prefetch", dice.<Object>pick("none", 1, 3)),
-            dice -> Map.of("respectTtlEnabled", dice.percent(50)),
-            dice -> Map.of("maxTtl", dice.pick(0, 2, 10)),
-            dice -> Map.of("deliveryDelay", dice.pick(0, 0, 1)));
+    private static final List<Function<RandomChoices, Map<String, ?>>> SETTINGS = List.of(
+            choices -> Map.of("maxRedelivery", choices.pick(0, 1, 2, 2, 3)),
+            choices -> Map.of("redeliveryDelayEnabled", choices.percent(80)),
+            choices -> Map.of("maxDeliveredUnackedMsgsPerFlow", choices.pick(1, 2, 4, 6)),
+            choices -> Map.of("prefetch", choices.<Object>pick("none", 1, 3)),
+            choices -> Map.of("respectTtlEnabled", choices.percent(50)),
+            choices -> Map.of("maxTtl", choices.pick(0, 2, 10)),
+            choices -> Map.of("deliveryDelay", choices.pick(0, 0, 1)));
 
     private EndpointSteps() {}
 
     /** Each setting is a step of its own, so that the shrinker can remove it. */
-    static List<Step> setUp(Dice dice) {
+    static List<Step> setUp(RandomChoices choices) {
         List<Step> steps = new ArrayList<>();
-        for (String name : dice.endpoints()) {
+        for (String name : choices.endpoints()) {
             Type type = name.equals("c")
                     ? Type.TOPIC_ENDPOINT
-                    : dice.pick(Type.EXCLUSIVE, Type.EXCLUSIVE, Type.SHARED, Type.PARTITIONED);
-            steps.add(new Create(name, type, dice.pick("t/>", "t/>", "t/0")));
-            if (dice.sometimes("priorities", 70)) {
+                    : choices.pick(Type.EXCLUSIVE, Type.EXCLUSIVE, Type.SHARED, Type.PARTITIONED);
+            steps.add(new Create(name, type, choices.pick("t/>", "t/>", "t/0")));
+            if (choices.sometimes("priorities", 70)) {
                 steps.add(new Configure(name, Map.of(PRIORITY, true)));
             }
-            if (dice.sometimes("small windows", 80)) {
-                steps.add(new Configure(name, Map.of("maxDeliveredUnackedMsgsPerFlow", dice.pick(3, 4))));
+            if (choices.sometimes("small windows", 80)) {
+                steps.add(new Configure(name, Map.of("maxDeliveredUnackedMsgsPerFlow", choices.pick(3, 4))));
             }
             SETTINGS.stream()
-                    .filter(setting -> dice.percent(40))
-                    .forEach(setting -> steps.add(new Configure(name, setting.apply(dice))));
+                    .filter(setting -> choices.percent(40))
+                    .forEach(setting -> steps.add(new Configure(name, setting.apply(choices))));
         }
-        if (dice.sometimes("dead message queues", 60)) {
+        if (choices.sometimes("dead message queues", 60)) {
             steps.add(new Configure(
                     Ledger.DEAD,
-                    dice.pick(Map.of("maxTtl", 2), Map.of("maxRedelivery", 1), Map.of("maxMsgSpoolUsage", 1))));
+                    choices.pick(Map.of("maxTtl", 2), Map.of("maxRedelivery", 1), Map.of("maxMsgSpoolUsage", 1))));
         }
         return steps;
     }
@@ -71,17 +71,17 @@ final class EndpointSteps {
     }
 
     record Configure(String name, Map<String, ?> change) implements Step {
-        static Configure draw(Dice dice) {
+        static Configure draw(RandomChoices choices) {
             return new Configure(
-                    dice.anyEndpoint(),
-                    SETTINGS.get(dice.below(SETTINGS.size())).apply(dice));
+                    choices.anyEndpoint(),
+                    SETTINGS.get(choices.below(SETTINGS.size())).apply(choices));
         }
 
         /** Pauses or resumes an endpoint's consumers, or the dead letters that go to a queue. */
-        static Configure drawSwitch(Dice dice) {
-            return dice.percent(50)
-                    ? new Configure(dice.endpoint(), Map.of("egressEnabled", dice.percent(60)))
-                    : new Configure(dice.deadMessageQueue(), Map.of("ingressEnabled", dice.percent(50)));
+        static Configure drawSwitch(RandomChoices choices) {
+            return choices.percent(50)
+                    ? new Configure(choices.endpoint(), Map.of("egressEnabled", choices.percent(60)))
+                    : new Configure(choices.deadMessageQueue(), Map.of("ingressEnabled", choices.percent(50)));
         }
 
         @Override
@@ -97,8 +97,8 @@ final class EndpointSteps {
     }
 
     record ToggleSubscription(String name, String filter) implements Step {
-        static ToggleSubscription draw(Dice dice) {
-            return new ToggleSubscription(dice.endpoint(), dice.pick("t/0", "t/1", "t/>"));
+        static ToggleSubscription draw(RandomChoices choices) {
+            return new ToggleSubscription(choices.endpoint(), choices.pick("t/0", "t/1", "t/>"));
         }
 
         @Override
@@ -120,8 +120,8 @@ final class EndpointSteps {
 
     /** Deletes or dead-letters the selected messages that are not in flight. */
     record MessageAction(String name, Selection selection, boolean deadLetter) implements Step {
-        static MessageAction draw(Dice dice) {
-            return new MessageAction(dice.anyEndpoint(), dice.pick(Selection.values()), dice.percent(70));
+        static MessageAction draw(RandomChoices choices) {
+            return new MessageAction(choices.anyEndpoint(), choices.pick(Selection.values()), choices.percent(70));
         }
 
         @Override
@@ -132,13 +132,13 @@ final class EndpointSteps {
                     .filter(endpoint -> endpoint.replay == null || !endpoint.replay.holdsBack)
                     .filter(endpoint -> !deadLetter
                             || endpoint.deadMessageQueue()
-                                    .filter(EndpointSteps::takesAll)
+                                    .filter(EndpointSteps::acceptsEverything)
                                     .isPresent())
                     .ifPresent(endpoint -> act(world.administration().messages(endpoint.kind(), name), endpoint));
         }
 
         private void act(EndpointMessages messages, EndpointLedger endpoint) {
-            List<Copy> free = endpoint.copies.stream()
+            List<ExpectedCopy> free = endpoint.copies.stream()
                     .filter(copy -> !copy.isTaken() && selection.selects(copy))
                     .toList();
             long done = deadLetter ? messages.deadLetter(selection.text) : messages.delete(selection.text);
@@ -147,32 +147,32 @@ final class EndpointSteps {
         }
     }
 
-    private static boolean takesAll(EndpointLedger queue) {
+    private static boolean acceptsEverything(EndpointLedger queue) {
         return queue.settings.ingressEnabled() && queue.settings.maxSpoolBytes() > 100_000_000;
     }
 
     /** Returns one dead-lettered message to the endpoint that it came from. */
     record Retry(String name, int index) implements Step {
-        static Retry draw(Dice dice) {
-            return new Retry(dice.deadMessageQueue(), dice.below(10));
+        static Retry draw(RandomChoices choices) {
+            return new Retry(choices.deadMessageQueue(), choices.below(10));
         }
 
         @Override
         public void apply(World world) {
             EndpointLedger queue = world.ledger.endpoint(name).orElseThrow();
-            List<Copy> free =
+            List<ExpectedCopy> free =
                     queue.copies.stream().filter(copy -> !copy.isTaken()).toList();
             if (free.isEmpty()) {
                 return;
             }
-            Copy copy = free.get(index % free.size());
+            ExpectedCopy copy = free.get(index % free.size());
             EndpointLedger origin = world.ledger
                     .endpoint(copy.origins.get(copy.origins.size() - 1))
                     .orElseThrow();
             try {
                 world.administration().messages(queue.kind(), name).retryOne(copy.msgId);
             } catch (BrokerException e) {
-                Violation.check(!origin.surelyAccepts(copy), "retry", "%s: %s", copy, e.getMessage());
+                Violation.check(!origin.mustAccept(copy), "retry", "%s: %s", copy, e.getMessage());
                 return;
             }
             queue.remove(copy);

@@ -5,8 +5,8 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.simulation.NaiveQueue.Held;
-import io.reprise.broker.engine.simulation.NaiveQueue.Place;
+import io.reprise.broker.engine.simulation.ModelQueue.QueuedMessage;
+import io.reprise.broker.engine.simulation.ModelQueue.State;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
@@ -38,17 +38,17 @@ import java.util.stream.IntStream;
 final class EngineModelRun implements AutoCloseable {
     private final Random random;
     private TestVpn broker = TestVpn.start(settings -> settings.withCacheBytes(100_000));
-    private final List<NaiveQueue> queues = new ArrayList<>();
+    private final List<ModelQueue> queues = new ArrayList<>();
     private final List<Consumer> consumers = new ArrayList<>();
     private final Map<BranchId, Work> branches = new LinkedHashMap<>();
     private final List<Long> acceptedSequences = new ArrayList<>();
     private long nextSequence = 10;
-    private int made;
-    private Fate fate = Fate.NORMAL;
+    private int nameCounter;
+    private AppendFault fault = AppendFault.NORMAL;
     private volatile boolean cutOff;
 
     /** The fault to inject into the next append. */
-    private enum Fate {
+    private enum AppendFault {
         NORMAL,
         REFUSED,
         CUT_OFF_BEFORE,
@@ -57,30 +57,30 @@ final class EngineModelRun implements AutoCloseable {
 
     /** A consumer and its unsettled deliveries. */
     private static final class Consumer {
-        final NaiveQueue queue;
+        final ModelQueue queue;
         DeliverySession session;
-        final List<Delivery> hands = new ArrayList<>();
+        final List<Delivery> unsettled = new ArrayList<>();
 
-        Consumer(NaiveQueue queue, DeliverySession session) {
+        Consumer(ModelQueue queue, DeliverySession session) {
             this.queue = queue;
             this.session = session;
         }
     }
 
     /** The model's record of a message to be sent. */
-    private record Sending(NaiveQueue to, String text, int priority, long expiresMillis, long sequence) {}
+    private record PendingSend(ModelQueue to, String text, int priority, long expiresMillis, long sequence) {}
 
     /** A work unit, with the model's record of its sends and acknowledgements. */
     private static final class Work {
         final WorkUnit unit = new WorkUnit();
-        final List<Sending> sends = new ArrayList<>();
+        final List<PendingSend> sends = new ArrayList<>();
         final Map<Delivery, Consumer> acks = new LinkedHashMap<>();
     }
 
     EngineModelRun(long seed) {
         random = new Random(seed);
         for (int i = 0; i < 4; i++) {
-            NaiveQueue queue = new NaiveQueue("q" + i, i % 2 == 1, i < 2 ? 0 : i);
+            ModelQueue queue = new ModelQueue("q" + i, i % 2 == 1, i < 2 ? 0 : i);
             queues.add(queue);
             createQueue(queue);
             consumers.add(new Consumer(queue, broker.consume(queue.name)));
@@ -88,7 +88,7 @@ final class EngineModelRun implements AutoCloseable {
         }
     }
 
-    private void createQueue(NaiveQueue queue) {
+    private void createQueue(ModelQueue queue) {
         broker.createQueue(
                 queue.name,
                 queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE)
@@ -112,16 +112,16 @@ final class EngineModelRun implements AutoCloseable {
                 compare();
             }
         }
-        consumers.forEach(this::letGo);
+        consumers.forEach(this::reopenSession);
         compare();
     }
 
     private void step() {
-        fate = switch (random.nextInt(40)) {
-            case 0 -> Fate.CUT_OFF_BEFORE;
-            case 1 -> Fate.CUT_OFF_AFTER;
-            case 2, 3 -> Fate.REFUSED;
-            default -> Fate.NORMAL;
+        fault = switch (random.nextInt(40)) {
+            case 0 -> AppendFault.CUT_OFF_BEFORE;
+            case 1 -> AppendFault.CUT_OFF_AFTER;
+            case 2, 3 -> AppendFault.REFUSED;
+            default -> AppendFault.NORMAL;
         };
         switch (random.nextInt(24)) {
             case 0, 1, 2, 3 -> commit(work(1 + random.nextInt(4), 0));
@@ -131,9 +131,9 @@ final class EngineModelRun implements AutoCloseable {
             case 14 -> release();
             case 15 -> withoutFaults(this::giveBack);
             case 16 -> prepare();
-            case 17, 18 -> decide();
-            case 19 -> withoutFaults(this::dutiesAndTime);
-            case 20 -> withoutFaults(() -> letGo(any(consumers)));
+            case 17, 18 -> completeBranch();
+            case 19 -> withoutFaults(this::advanceClockAndRunTasks);
+            case 20 -> withoutFaults(() -> reopenSession(any(consumers)));
             case 21 -> occasionally(this::restart);
             case 22 -> occasionally(this::purge);
             default -> occasionally(this::recreateQueue);
@@ -141,7 +141,7 @@ final class EngineModelRun implements AutoCloseable {
     }
 
     private void withoutFaults(Runnable step) {
-        fate = Fate.NORMAL;
+        fault = AppendFault.NORMAL;
         step.run();
     }
 
@@ -164,8 +164,8 @@ final class EngineModelRun implements AutoCloseable {
         }
         for (int i = 0; i < acks; i++) {
             Consumer consumer = any(consumers);
-            if (!consumer.hands.isEmpty()) {
-                Delivery delivery = consumer.hands.remove(random.nextInt(consumer.hands.size()));
+            if (!consumer.unsettled.isEmpty()) {
+                Delivery delivery = consumer.unsettled.remove(random.nextInt(consumer.unsettled.size()));
                 work.acks.put(delivery, consumer);
                 work.unit.acknowledge(delivery);
             }
@@ -174,14 +174,14 @@ final class EngineModelRun implements AutoCloseable {
     }
 
     private void send(Work work) {
-        NaiveQueue to = any(queues);
-        String text = "m" + made++ + "x".repeat(random.nextInt(8) == 0 ? random.nextInt(30_000) : 5);
+        ModelQueue to = any(queues);
+        String text = "m" + nameCounter++ + "x".repeat(random.nextInt(8) == 0 ? random.nextInt(30_000) : 5);
         int priority = random.nextInt(10);
         long ttlMillis = random.nextInt(4) == 0 ? 1 + random.nextInt(20_000) : 0;
         long sequence = 0;
         if (random.nextInt(3) == 0) {
-            boolean again = !acceptedSequences.isEmpty() && random.nextBoolean();
-            sequence = again ? any(acceptedSequences) : nextSequence++;
+            boolean duplicate = !acceptedSequences.isEmpty() && random.nextBoolean();
+            sequence = duplicate ? any(acceptedSequences) : nextSequence++;
         }
         work.unit.publish(Message.to(TopicName.of(to.name))
                 .priority(priority)
@@ -190,32 +190,32 @@ final class EngineModelRun implements AutoCloseable {
                 .text(text)
                 .build());
         long expiresMillis = ttlMillis == 0 ? 0 : broker.clock.millis() + ttlMillis;
-        work.sends.add(new Sending(to, text, priority, expiresMillis, sequence));
+        work.sends.add(new PendingSend(to, text, priority, expiresMillis, sequence));
     }
 
     private void commit(Work work) {
-        CommitOutcome outcome = underFate(() -> broker.vpn.commit(work.unit));
-        if (isDone(outcome)) {
-            place(work, firstMsgId(outcome));
+        CommitOutcome outcome = runWithFault(() -> broker.vpn.commit(work.unit));
+        if (tookEffect(outcome)) {
+            addToModel(work, firstMsgId(outcome));
             work.acks.forEach((delivery, consumer) -> consumer.queue.acknowledge(delivery.msgId()));
         } else {
-            backInHands(work);
+            restoreUnsettled(work);
         }
         recoverIfCutOff();
     }
 
-    private void backInHands(Work work) {
-        work.acks.forEach((delivery, consumer) -> consumer.hands.add(delivery));
+    private void restoreUnsettled(Work work) {
+        work.acks.forEach((delivery, consumer) -> consumer.unsettled.add(delivery));
     }
 
     /** Adds the sent messages to the model. Like the broker, it skips duplicates and assigns consecutive ids. */
-    private void place(Work work, long firstMsgId) {
+    private void addToModel(Work work, long firstMsgId) {
         long msgId = firstMsgId;
-        for (Sending sending : work.sends) {
-            if (sending.sequence == 0 || !acceptedSequences.contains(sending.sequence)) {
-                sending.to.place(msgId++, sending.text, sending.priority, sending.expiresMillis);
-                if (sending.sequence != 0) {
-                    acceptedSequences.add(sending.sequence);
+        for (PendingSend send : work.sends) {
+            if (send.sequence == 0 || !acceptedSequences.contains(send.sequence)) {
+                send.to.enqueue(msgId++, send.text, send.priority, send.expiresMillis);
+                if (send.sequence != 0) {
+                    acceptedSequences.add(send.sequence);
                 }
             }
         }
@@ -223,7 +223,7 @@ final class EngineModelRun implements AutoCloseable {
 
     private void receive() {
         Consumer consumer = any(consumers);
-        NaiveQueue queue = consumer.queue;
+        ModelQueue queue = consumer.queue;
         Delivery delivery = consumer.session.receive(NOW);
         if (delivery == null) {
             assertThat(queue.next(broker.clock.millis())).isNull();
@@ -231,32 +231,32 @@ final class EngineModelRun implements AutoCloseable {
             assertThat(queue.mayComeNext(delivery.msgId(), broker.clock.millis()))
                     .as("%d, where %s was due", delivery.msgId(), queue.next(broker.clock.millis()))
                     .isTrue();
-            Held held = Objects.requireNonNull(queue.messages.get(delivery.msgId()));
-            assertThat(text(delivery)).isEqualTo(held.text);
-            assertThat(delivery.deliveryCount()).isEqualTo(held.attempts + 1);
-            queue.present(held.msgId);
-            consumer.hands.add(delivery);
+            QueuedMessage expectedMessage = Objects.requireNonNull(queue.messages.get(delivery.msgId()));
+            assertThat(text(delivery)).isEqualTo(expectedMessage.text);
+            assertThat(delivery.deliveryCount()).isEqualTo(expectedMessage.attempts + 1);
+            queue.present(expectedMessage.msgId);
+            consumer.unsettled.add(delivery);
         }
         broker.awaitCommitter();
     }
 
     private void release() {
         Consumer consumer = any(consumers);
-        if (consumer.hands.isEmpty()) {
+        if (consumer.unsettled.isEmpty()) {
             return;
         }
-        Delivery delivery = consumer.hands.remove(0);
-        underFate(() -> {
+        Delivery delivery = consumer.unsettled.remove(0);
+        runWithFault(() -> {
             consumer.session.release(delivery);
-            return decided();
+            return awaitOutcome();
         });
-        if (fate != Fate.CUT_OFF_BEFORE) {
-            consumer.queue.fail(delivery.msgId(), fate != Fate.REFUSED);
+        if (fault != AppendFault.CUT_OFF_BEFORE) {
+            consumer.queue.fail(delivery.msgId(), fault != AppendFault.REFUSED);
         }
         recoverIfCutOff();
     }
 
-    private CommitOutcome decided() {
+    private CommitOutcome awaitOutcome() {
         try {
             broker.awaitCommitter();
             return new CommitOutcome.Stored(0, 0);
@@ -267,45 +267,45 @@ final class EngineModelRun implements AutoCloseable {
 
     private void giveBack() {
         Consumer consumer = any(consumers);
-        if (!consumer.hands.isEmpty()) {
-            Delivery delivery = consumer.hands.remove(0);
+        if (!consumer.unsettled.isEmpty()) {
+            Delivery delivery = consumer.unsettled.remove(0);
             consumer.session.giveBack(delivery);
-            consumer.queue.takeBack(delivery.msgId());
+            consumer.queue.returnUncounted(delivery.msgId());
             broker.awaitCommitter();
         }
     }
 
     private void prepare() {
         Work work = work(random.nextInt(3), random.nextInt(2));
-        if (work.sends.stream().anyMatch(sending -> sending.sequence != 0)) {
-            backInHands(work);
+        if (work.sends.stream().anyMatch(send -> send.sequence != 0)) {
+            restoreUnsettled(work);
             return;
         }
-        BranchId branch = new BranchId(1, new byte[] {(byte) (made >> 8), (byte) made++}, new byte[] {1});
-        CommitOutcome outcome = underFate(() -> broker.vpn.prepare(branch, work.unit));
-        if (isDone(outcome)) {
+        BranchId branch = new BranchId(1, new byte[] {(byte) (nameCounter >> 8), (byte) nameCounter++}, new byte[] {1});
+        CommitOutcome outcome = runWithFault(() -> broker.vpn.prepare(branch, work.unit));
+        if (tookEffect(outcome)) {
             branches.put(branch, work);
-            work.sends.forEach(sending -> sending.to.reserved++);
-            work.acks.forEach((delivery, consumer) -> consumer.queue.move(delivery.msgId(), Place.IN_DOUBT));
+            work.sends.forEach(send -> send.to.reserved++);
+            work.acks.forEach((delivery, consumer) -> consumer.queue.setState(delivery.msgId(), State.IN_DOUBT));
         } else {
-            backInHands(work);
+            restoreUnsettled(work);
         }
         recoverIfCutOff();
     }
 
-    private void decide() {
+    private void completeBranch() {
         if (branches.isEmpty()) {
             return;
         }
         BranchId branch = any(List.copyOf(branches.keySet()));
         boolean commit = random.nextBoolean();
         CommitOutcome outcome =
-                underFate(() -> commit ? broker.vpn.commitPrepared(branch) : broker.vpn.rollbackPrepared(branch));
-        if (isDone(outcome)) {
+                runWithFault(() -> commit ? broker.vpn.commitPrepared(branch) : broker.vpn.rollbackPrepared(branch));
+        if (tookEffect(outcome)) {
             Work work = Objects.requireNonNull(branches.remove(branch));
-            work.sends.forEach(sending -> sending.to.reserved--);
+            work.sends.forEach(send -> send.to.reserved--);
             if (commit) {
-                place(work, firstMsgId(outcome));
+                addToModel(work, firstMsgId(outcome));
                 work.acks.forEach((delivery, consumer) -> consumer.queue.acknowledge(delivery.msgId()));
             } else {
                 work.acks.forEach((delivery, consumer) -> consumer.queue.returnFromDoubt(delivery.msgId()));
@@ -314,13 +314,13 @@ final class EngineModelRun implements AutoCloseable {
         recoverIfCutOff();
     }
 
-    private void dutiesAndTime() {
+    private void advanceClockAndRunTasks() {
         broker.clock.advance(Duration.ofMillis(random.nextInt(5_000)));
         if (random.nextInt(3) == 0) {
             queues.forEach(queue -> queue.sweep(broker.clock.millis()));
             sweepFully();
         }
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
     }
 
     /**
@@ -328,20 +328,20 @@ final class EngineModelRun implements AutoCloseable {
      * delivery detects the expiry at once.
      */
     private void sweepFully() {
-        broker.duties.runAll();
-        queues.forEach(this::assertHolds);
+        broker.backgroundTasks.runAll();
+        queues.forEach(this::assertBacklogMatches);
     }
 
-    private void assertHolds(NaiveQueue queue) {
-        Set<Long> there = broker.onQueue(queue.name);
-        there.removeAll(queue.expiredIds);
-        assertThat(there).as(queue.name).isEqualTo(queue.ids());
+    private void assertBacklogMatches(ModelQueue queue) {
+        Set<Long> actualIds = broker.messageIdsOn(queue.name);
+        actualIds.removeAll(queue.expiredIds);
+        assertThat(actualIds).as(queue.name).isEqualTo(queue.ids());
     }
 
-    private void letGo(Consumer consumer) {
+    private void reopenSession(Consumer consumer) {
         consumer.session.close();
-        consumer.hands.forEach(delivery -> consumer.queue.fail(delivery.msgId(), true));
-        consumer.hands.clear();
+        consumer.unsettled.forEach(delivery -> consumer.queue.fail(delivery.msgId(), true));
+        consumer.unsettled.clear();
         broker.awaitCommitter();
         consumer.session = broker.consume(consumer.queue.name);
     }
@@ -349,19 +349,19 @@ final class EngineModelRun implements AutoCloseable {
     private void restart() {
         broker = broker.restarted();
         broker.awaitCommitter();
-        loseConsumers();
+        rebindConsumers();
     }
 
     private void purge() {
-        NaiveQueue queue = any(queues);
+        ModelQueue queue = any(queues);
         queue.sweep(broker.clock.millis());
         long expected = queue.purge();
         assertThat(broker.administration.purge(EndpointKind.QUEUE, queue.name)).isGreaterThanOrEqualTo(expected);
     }
 
     private void recreateQueue() {
-        NaiveQueue queue = any(queues);
-        if (queue.reserved > 0 || queue.count(Place.IN_DOUBT) > 0) {
+        ModelQueue queue = any(queues);
+        if (queue.reserved > 0 || queue.count(State.IN_DOUBT) > 0) {
             return;
         }
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, queue.name);
@@ -371,29 +371,29 @@ final class EngineModelRun implements AutoCloseable {
         queue.purged += queue.expiredIds.size();
         queue.expiredIds.clear();
         consumers.stream().filter(consumer -> consumer.queue == queue).forEach(consumer -> {
-            consumer.hands.clear();
+            consumer.unsettled.clear();
             consumer.session = broker.consume(queue.name);
         });
     }
 
     // ---- faults ----
 
-    private CommitOutcome underFate(Supplier<CommitOutcome> step) {
+    private CommitOutcome runWithFault(Supplier<CommitOutcome> step) {
         cutOff = false;
-        switch (fate) {
+        switch (fault) {
             case NORMAL -> {}
             case REFUSED ->
-                broker.script.once((entry, really) -> {
+                broker.script.interceptNextAppend((entry, realAppend) -> {
                     broker.rows().refuseNextAppend("refused by the run");
-                    return really.get();
+                    return realAppend.get();
                 });
-            case CUT_OFF_BEFORE -> broker.script.once((entry, really) -> cutOff("before"));
+            case CUT_OFF_BEFORE -> broker.script.interceptNextAppend((entry, realAppend) -> cutOff("before"));
             case CUT_OFF_AFTER ->
-                broker.script.once(
-                        (entry, really) -> cutOff("after " + really.get().kind()));
+                broker.script.interceptNextAppend(
+                        (entry, realAppend) -> cutOff("after " + realAppend.get().kind()));
         }
         CommitOutcome outcome = step.get();
-        broker.script.playNormally();
+        broker.script.stopIntercepting();
         return outcome;
     }
 
@@ -402,9 +402,9 @@ final class EngineModelRun implements AutoCloseable {
         return AppendResult.of(AppendResult.Kind.ABANDONED, "cut off " + when);
     }
 
-    private boolean isDone(CommitOutcome outcome) {
+    private boolean tookEffect(CommitOutcome outcome) {
         return outcome instanceof CommitOutcome.Stored
-                || outcome instanceof CommitOutcome.Unknown && fate == Fate.CUT_OFF_AFTER;
+                || outcome instanceof CommitOutcome.Unknown && fault == AppendFault.CUT_OFF_AFTER;
     }
 
     /**
@@ -428,28 +428,28 @@ final class EngineModelRun implements AutoCloseable {
             broker.awaitServing();
             // The attempts that recovery counts must be stored before the next step injects a fault.
             broker.awaitCommitter();
-            loseConsumers();
+            rebindConsumers();
         }
     }
 
-    private void loseConsumers() {
-        queues.forEach(NaiveQueue::forgetMemory);
+    private void rebindConsumers() {
+        queues.forEach(ModelQueue::loseVolatileState);
         for (Consumer consumer : consumers) {
-            consumer.hands.clear();
+            consumer.unsettled.clear();
             consumer.session = broker.consume(consumer.queue.name);
         }
     }
 
     private void compare() {
         broker.awaitCommitter();
-        for (NaiveQueue queue : queues) {
-            EndpointStatistics figures = broker.figures(queue.name);
+        for (ModelQueue queue : queues) {
+            EndpointStatistics statistics = broker.queueStatistics(queue.name);
             queue.sweep(broker.clock.millis());
-            assertHolds(queue);
-            assertThat(figures.inFlightMsgCount()).isEqualTo(queue.count(Place.IN_FLIGHT));
-            assertThat(figures.bufferedMsgCount()).isBetween(0L, 2L * queue.prefetch);
-            assertThat(figures.inDoubtMsgCount()).isEqualTo(queue.count(Place.IN_DOUBT));
-            assertThat(figures.reservedMsgCount()).isEqualTo(queue.reserved);
+            assertBacklogMatches(queue);
+            assertThat(statistics.inFlightMsgCount()).isEqualTo(queue.count(State.IN_FLIGHT));
+            assertThat(statistics.bufferedMsgCount()).isBetween(0L, 2L * queue.prefetch);
+            assertThat(statistics.inDoubtMsgCount()).isEqualTo(queue.count(State.IN_DOUBT));
+            assertThat(statistics.reservedMsgCount()).isEqualTo(queue.reserved);
             assertThat(queue.isBalanced()).as("what was sent to " + queue.name).isTrue();
         }
         assertThat(List.copyOf(broker.vpn.preparedBranches())).hasSameSizeAs(branches.keySet());

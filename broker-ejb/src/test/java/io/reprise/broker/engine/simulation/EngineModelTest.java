@@ -15,13 +15,13 @@ class EngineModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void behavesAsTheModelWhateverHappens(long seed) {
+    void engineMatchesTheModelWithFixedSeeds(long seed) {
         run(seed, STEPS);
     }
 
     /** A failure reports its seed. For a longer run, set {@code -Dreprise.model.steps=100000}. */
     @Test
-    void behavesAsTheModelWithAnySeed() {
+    void engineMatchesTheModelWithARandomSeed() {
         run(new Random(Seeds.seed()).nextLong(), Integer.getInteger("reprise.model.steps", STEPS));
     }
 

@@ -8,14 +8,14 @@ import io.reprise.broker.model.delivery.Delivery;
  */
 final class ExclusiveOrder implements Invariant {
     @Override
-    public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {
+    public void checkDelivery(World world, Client client, ExpectedCopy copy, Delivery delivery) {
         if (!copy.endpoint.isExclusive()) {
             return;
         }
-        for (Copy other : copy.endpoint.copies) {
+        for (ExpectedCopy other : copy.endpoint.copies) {
             Violation.check(
                     (other.voided && other.holder == null)
-                            || other.runningWith().allMatch(session -> session.binding == client.binding),
+                            || other.deliveringSessions().allMatch(session -> session.binding == client.binding),
                     "standby started early",
                     "%s got %s while the previous consumer has %s",
                     client,
@@ -32,12 +32,12 @@ final class ExclusiveOrder implements Invariant {
     }
 
     /** A message of higher priority must come first only if it was there before this step. */
-    static boolean mustPrecede(Copy first, Copy second) {
+    static boolean mustPrecede(ExpectedCopy first, ExpectedCopy second) {
         if (!first.isAvailable()) {
             return false;
         }
         return first.priority == second.priority
-                ? Copy.POSITION.compare(first, second) < 0 && first.msgId != 0
+                ? ExpectedCopy.POSITION.compare(first, second) < 0 && first.msgId != 0
                 : first.priority > second.priority
                         && first.sinceStep < first.endpoint.ledger.step()
                         && !first.awaitsReplay();

@@ -38,7 +38,7 @@ final class FinalDrain implements Step {
                         .toList());
         if (world.clients.isEmpty()) {
             bindAll(world);
-        } else if (world.clients.values().stream().allMatch(client -> client.held.isEmpty())) {
+        } else if (world.clients.values().stream().allMatch(client -> client.unsettledDeliveries.isEmpty())) {
             new TimeSteps.Advance(owing.stream().anyMatch(endpoint -> endpoint.replay != null) ? 1_000 : 5_000, true)
                     .apply(world);
         } else {

@@ -6,8 +6,8 @@ import java.util.List;
 
 /** Injects a fault. The consumers and subscribers that it ends start again afterwards. */
 record Inject(Deployment.Fault fault, int node) implements Step {
-    static Inject draw(Dice dice) {
-        return new Inject(dice.pick(Deployment.Fault.values()), dice.node());
+    static Inject draw(RandomChoices choices) {
+        return new Inject(choices.pick(Deployment.Fault.values()), choices.node());
     }
 
     @Override
@@ -22,8 +22,8 @@ record Inject(Deployment.Fault fault, int node) implements Step {
         if (fault == Deployment.Fault.HANDOVER) {
             finishDeliveries(world, ended);
         }
-        List<Held> lost = ended.stream().flatMap(client -> client.held.stream()).toList();
-        List<Held> running = lost.stream()
+        List<OpenDelivery> lost = ended.stream().flatMap(client -> client.unsettledDeliveries.stream()).toList();
+        List<OpenDelivery> running = lost.stream()
                 .filter(held -> !held.isVoid() && !held.client.isRemote())
                 .toList();
         lost.forEach(held -> recordLoss(world, held));
@@ -39,7 +39,7 @@ record Inject(Deployment.Fault fault, int node) implements Step {
         world.threads.runRetries();
         world.awaitEngine();
 
-        running.forEach(held -> SendSteps.commitInVain(world, held.client, List.of(held), "lost delivery committed"));
+        running.forEach(held -> SendSteps.commitExpectingRejection(world, held.client, List.of(held), "lost delivery committed"));
         ended.forEach(client -> ConsumerSteps.close(world, client));
         world.awaitEngine();
         ended.forEach(client -> client.binding.request.apply(world));
@@ -50,11 +50,11 @@ record Inject(Deployment.Fault fault, int node) implements Step {
     private static void finishDeliveries(World world, List<Client> clients) {
         clients.forEach(Client::revokeCredit);
         world.awaitEngine();
-        clients.forEach(client -> ConsumerSteps.settle(client, List.copyOf(client.held), Outcome.RELEASE));
+        clients.forEach(client -> ConsumerSteps.settle(client, List.copyOf(client.unsettledDeliveries), Outcome.RELEASE));
     }
 
     /** An attempt may go uncounted if it was delivered over a link or in a batch. */
-    private static void recordLoss(World world, Held held) {
+    private static void recordLoss(World world, OpenDelivery held) {
         Client client = held.client;
         if (client.isRemote()) {
             held.returned();

@@ -11,7 +11,7 @@ interface Invariant {
     default void observe(World world) {}
 
     /** Checks a delivery before the ledger records it. */
-    default void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {}
+    default void checkDelivery(World world, Client client, ExpectedCopy copy, Delivery delivery) {}
 
     /** Checks the idle broker after a step. A violation counts only if it remains after the background tasks have run. */
     default void checkIdle(World world) {}

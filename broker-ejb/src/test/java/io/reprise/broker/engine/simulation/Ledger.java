@@ -16,10 +16,10 @@ final class Ledger {
     static final String PARK = "park";
 
     /** Every confirmed message, in the VPN's order. */
-    final List<Sent> confirmed = new ArrayList<>();
+    final List<ConfirmedMessage> confirmed = new ArrayList<>();
 
     /** The last step that left the broker idle for long enough to reclaim space. */
-    int restedStep = -1;
+    int lastIdleStep = -1;
 
     boolean logging = true;
     boolean mayPublish = true;
@@ -60,13 +60,13 @@ final class Ledger {
         return endpoints.values();
     }
 
-    List<Sent> logged() {
+    List<ConfirmedMessage> logged() {
         return confirmed.stream()
                 .filter(sent -> sent.msgId() > trimmedThroughMsgId && sent.logged())
                 .toList();
     }
 
-    void trimThrough(Sent last) {
+    void trimThrough(ConfirmedMessage last) {
         trimmedThroughMsgId = last.msgId();
         endpoints().stream()
                 .filter(endpoint -> endpoint.replay != null)

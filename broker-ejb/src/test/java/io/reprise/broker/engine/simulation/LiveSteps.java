@@ -14,13 +14,13 @@ final class LiveSteps {
 
     /** Subscribes, in place of the slot's previous subscriber. */
     record Subscribe(int slot, String filter, LiveStart start, int node, boolean restricted) implements Step {
-        static Subscribe draw(Dice dice) {
+        static Subscribe draw(RandomChoices choices) {
             return new Subscribe(
-                    dice.below(SLOTS),
-                    dice.pick("t/0", "t/>"),
-                    dice.pick(new LiveStart.Snapshot(), new LiveStart.Nothing(), new LiveStart.History(2)),
-                    dice.node(),
-                    dice.restricted());
+                    choices.below(SLOTS),
+                    choices.pick("t/0", "t/>"),
+                    choices.pick(new LiveStart.Snapshot(), new LiveStart.Nothing(), new LiveStart.History(2)),
+                    choices.node(),
+                    choices.restricted());
         }
 
         @Override
@@ -38,8 +38,8 @@ final class LiveSteps {
     }
 
     record PauseReading(int slot, boolean paused) implements Step {
-        static PauseReading draw(Dice dice) {
-            return new PauseReading(dice.below(SLOTS), dice.percent(50));
+        static PauseReading draw(RandomChoices choices) {
+            return new PauseReading(choices.below(SLOTS), choices.percent(50));
         }
 
         @Override
@@ -53,8 +53,8 @@ final class LiveSteps {
 
     /** Subscribes again from the last position. */
     record Recover(int slot) implements Step {
-        static Recover draw(Dice dice) {
-            return new Recover(dice.below(SLOTS));
+        static Recover draw(RandomChoices choices) {
+            return new Recover(choices.below(SLOTS));
         }
 
         @Override
@@ -73,8 +73,8 @@ final class LiveSteps {
     }
 
     record LimitHistory(int maxCacheBytes, int cacheExpireTime) implements Step {
-        static LimitHistory draw(Dice dice) {
-            return new LimitHistory(dice.pick(1_000, 300_000, 64_000_000), dice.pick(0, 5, 180));
+        static LimitHistory draw(RandomChoices choices) {
+            return new LimitHistory(choices.pick(1_000, 300_000, 64_000_000), choices.pick(0, 5, 180));
         }
 
         @Override

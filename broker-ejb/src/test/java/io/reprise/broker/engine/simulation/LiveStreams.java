@@ -49,7 +49,7 @@ final class LiveStreams implements Invariant {
      * Recovery is still checked.
      */
     private static boolean mayMissDelayed(Ledger ledger, Subscriber subscriber) {
-        return ledger.restedStep == ledger.step()
+        return ledger.lastIdleStep == ledger.step()
                 && ledger.confirmed.stream()
                         .filter(sent -> sent.isDelayed()
                                 && sent.deliveryTimeMillis() > subscriber.afterMillis
@@ -65,8 +65,8 @@ final class LiveStreams implements Invariant {
     private static void check(Ledger ledger, Subscriber subscriber, LiveEvent event) {
         if (event instanceof LiveEvent.Received received) {
             int number = Send.numberOf(received.message().message());
-            Sent sent = ledger.confirmed.stream()
-                    .filter(each -> each.send().number() == number)
+            ConfirmedMessage sent = ledger.confirmed.stream()
+                    .filter(candidate -> candidate.send().number() == number)
                     .findFirst()
                     .orElse(null);
             Violation.check(
@@ -92,12 +92,12 @@ final class LiveStreams implements Invariant {
     }
 
     /** A resent duplicate reaches live subscribers again, without a position. */
-    private static boolean isResent(LiveEvent.Received received, Sent sent) {
+    private static boolean isResent(LiveEvent.Received received, ConfirmedMessage sent) {
         return sent.send().number() >= SendSteps.Resend.FIRST_NUMBER
                 && received.message().position().equals(SubjectPosition.NONE);
     }
 
-    private static void checkMessage(Ledger ledger, Subscriber subscriber, Sent sent, LiveMessageType type) {
+    private static void checkMessage(Ledger ledger, Subscriber subscriber, ConfirmedMessage sent, LiveMessageType type) {
         long nowMillis = ledger.nowMillis();
         Violation.check(nowMillis >= sent.deliveryTimeMillis(), "live message early", "%s got %s", subscriber, sent);
         Violation.check(!sent.isExpired(nowMillis), "live message expired", "%s got %s", subscriber, sent);
@@ -108,7 +108,7 @@ final class LiveStreams implements Invariant {
         }
     }
 
-    private static void checkSnapshot(Ledger ledger, Subscriber subscriber, Sent sent) {
+    private static void checkSnapshot(Ledger ledger, Subscriber subscriber, ConfirmedMessage sent) {
         boolean replaced = retained(ledger, subscriber)
                 .anyMatch(later -> later.send().topic().equals(sent.send().topic())
                         && later.msgId() > sent.msgId()
@@ -127,11 +127,11 @@ final class LiveStreams implements Invariant {
         retained(ledger, subscriber)
                 .collect(Collectors.groupingBy(sent -> sent.send().topic()))
                 .forEach((subject, all) -> {
-                    Sent last = all.get(all.size() - 1);
+                    ConfirmedMessage last = all.get(all.size() - 1);
                     Violation.check(
                             subscriber.snapshotSubjects.contains(subject)
                                     || last.mayBeExpired(ledger.nowMillis())
-                                    || all.stream().anyMatch(Sent::isDelayed),
+                                    || all.stream().anyMatch(ConfirmedMessage::isDelayed),
                             "missing snapshot",
                             "%s did not get %s",
                             subscriber,
@@ -139,14 +139,14 @@ final class LiveStreams implements Invariant {
                 });
     }
 
-    private static Stream<Sent> retained(Ledger ledger, Subscriber subscriber) {
+    private static Stream<ConfirmedMessage> retained(Ledger ledger, Subscriber subscriber) {
         return ledger.confirmed.stream()
                 .filter(sent -> sent.send().retained()
                         && subscriber.wants(sent)
                         && sent.msgId() <= subscriber.subscribedAfterMsgId);
     }
 
-    private static void checkOrder(Ledger ledger, Subscriber subscriber, Sent sent) {
+    private static void checkOrder(Ledger ledger, Subscriber subscriber, ConfirmedMessage sent) {
         Violation.check(
                 subscriber.received.add(sent.send().number())
                         && (sent.isDelayed() || sent.msgId() > subscriber.afterMsgId),
@@ -154,11 +154,11 @@ final class LiveStreams implements Invariant {
                 "%s got %s",
                 subscriber,
                 sent);
-        for (Sent earlier : ledger.confirmed) {
+        for (ConfirmedMessage earlier : ledger.confirmed) {
             Violation.check(
                     earlier.msgId() >= sent.msgId()
                             || earlier.isDelayed()
-                            || !subscriber.isOwed(earlier, ledger.nowMillis()),
+                            || !subscriber.mustReceive(earlier, ledger.nowMillis()),
                     "live order",
                     "%s got %s before %s",
                     subscriber,
@@ -174,7 +174,7 @@ final class LiveStreams implements Invariant {
                 Violation.check(
                         !isRevoked(world, subscriber), "revoked subscriber", "%s is still subscribed", subscriber);
                 world.ledger.confirmed.forEach(sent -> Violation.check(
-                        !subscriber.isOwed(sent, world.ledger.nowMillis()),
+                        !subscriber.mustReceive(sent, world.ledger.nowMillis()),
                         "live message missing",
                         "%s waits for %s",
                         subscriber,

@@ -24,7 +24,7 @@ final class MessageStates implements Invariant {
                 world.branches.size());
     }
 
-    private static void check(Copy copy) {
+    private static void check(ExpectedCopy copy) {
         Violation.check(
                 copy.isListedAs(MessageState.IN_DOUBT) != copy.preparedBy.isEmpty(),
                 "in doubt",
@@ -41,7 +41,7 @@ final class MessageStates implements Invariant {
 
         boolean bound = copy.endpoint.bindings.stream().anyMatch(binding -> binding.open);
         boolean dead = (copy.isListedAs(MessageState.HELD) && (bound || copy.maxAttempts == 0))
-                || copy.condemnedStep == copy.endpoint.ledger.step();
+                || copy.deadLetterDueStep == copy.endpoint.ledger.step();
         Violation.check(
                 !dead || !copy.endpoint.canDeadLetter(copy), "not dead-lettered", "%s, although there is room", copy);
     }

@@ -8,20 +8,20 @@ import io.reprise.broker.model.delivery.Delivery;
  */
 final class PartitionOrder implements Invariant {
     @Override
-    public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {
+    public void checkDelivery(World world, Client client, ExpectedCopy copy, Delivery delivery) {
         if (!copy.endpoint.isPartitioned()) {
             return;
         }
-        for (Copy other : copy.endpoint.copies) {
+        for (ExpectedCopy other : copy.endpoint.copies) {
             if (other != copy && other.sent.send().key() == copy.sent.send().key()) {
                 check(client, copy, other);
             }
         }
     }
 
-    private static void check(Client client, Copy copy, Copy other) {
+    private static void check(Client client, ExpectedCopy copy, ExpectedCopy other) {
         Violation.check(
-                other.runningWith().allMatch(session -> session == client),
+                other.deliveringSessions().allMatch(session -> session == client),
                 "key with two sessions",
                 "%s got %s while another has %s",
                 client,
@@ -35,7 +35,7 @@ final class PartitionOrder implements Invariant {
                 copy,
                 other);
         boolean backsOff = other.minAttempts > 0 && other.notBeforeMillis > copy.endpoint.ledger.nowMillis();
-        boolean waits = (backsOff && !other.mayDie()) || !other.preparedBy.isEmpty();
+        boolean waits = (backsOff && !other.mayBeDeadLettered()) || !other.preparedBy.isEmpty();
         Violation.check(
                 !waits || other.priority != copy.priority || other.msgId > copy.msgId,
                 "key did not wait",

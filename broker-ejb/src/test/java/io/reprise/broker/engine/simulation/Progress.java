@@ -9,7 +9,7 @@ final class Progress implements Invariant {
     @Override
     public void checkIdle(World world) {
         for (Client client : world.clients.values()) {
-            if (isServed(client)) {
+            if (mustBeServed(client)) {
                 client.binding.endpoint.copies.stream()
                         .filter(copy -> copy.isAvailable() && client.binding.selects(copy))
                         .forEach(copy -> check(client, copy));
@@ -17,9 +17,9 @@ final class Progress implements Invariant {
         }
     }
 
-    private static void check(Client client, Copy copy) {
+    private static void check(Client client, ExpectedCopy copy) {
         if (copy.awaitsReplay()) {
-            Violation.check(copy.endpoint.replay.ratePerSecond > 0, stall(client), "%s waits for %s", client, copy);
+            Violation.check(copy.endpoint.replay.ratePerSecond > 0, stallCause(client), "%s waits for %s", client, copy);
         } else {
             Violation.check(
                     copy.endpoint.isPartitioned() && partitionMayWait(copy),
@@ -31,14 +31,14 @@ final class Progress implements Invariant {
     }
 
     /** Whether the client is waiting, and neither its own state nor the other consumers justify the wait. */
-    private static boolean isServed(Client client) {
+    private static boolean mustBeServed(Client client) {
         Binding binding = client.binding;
         EndpointLedger endpoint = binding.endpoint;
         boolean predecessorIsBusy = endpoint.isExclusive()
-                && endpoint.copies.stream().flatMap(Copy::runningWith).anyMatch(other -> other.binding != binding);
+                && endpoint.copies.stream().flatMap(ExpectedCopy::deliveringSessions).anyMatch(other -> other.binding != binding);
         return client.isWaiting()
                 && endpoint.activeBindings().contains(binding)
-                && binding.room() > 0
+                && binding.remainingCapacity() > 0
                 && !predecessorIsBusy
                 && !lastAttemptMayRunAlone(client);
     }
@@ -46,12 +46,12 @@ final class Progress implements Invariant {
     private static boolean lastAttemptMayRunAlone(Client client) {
         EndpointLedger endpoint = client.binding.endpoint;
         return endpoint.hasDoubts
-                && endpoint.clients().anyMatch(other -> other != client && !other.held.isEmpty())
+                && endpoint.clients().anyMatch(other -> other != client && !other.unsettledDeliveries.isEmpty())
                 && endpoint.copies.stream().anyMatch(copy -> copy.maxAttempts + 1 >= endpoint.lowestLimit);
     }
 
     /** Names the cause of a stall, so that the search reports each cause separately. */
-    private static String stall(Client client) {
+    private static String stallCause(Client client) {
         if (client.binding.endpoint.copies.stream().allMatch(copy -> copy.awaitsReplay() || copy.holder != null)) {
             return "replay stalled within the window";
         }
@@ -59,27 +59,27 @@ final class Progress implements Invariant {
     }
 
     /** The broker chooses which flow has a partition, so it must deliver a message only if every flow is waiting. */
-    private static boolean partitionMayWait(Copy copy) {
+    private static boolean partitionMayWait(ExpectedCopy copy) {
         EndpointLedger queue = copy.endpoint;
         return queue.activeBindings().stream()
-                        .anyMatch(flow -> flow.clients.stream().noneMatch(Progress::isServed))
+                        .anyMatch(flow -> flow.clients.stream().noneMatch(Progress::mustBeServed))
                 || queue.copies.stream()
                         .filter(other -> partition(other) == partition(copy))
                         .anyMatch(other ->
-                                holdsUpKey(other, copy) || !other.runningWith().allMatch(Progress::keepsPartition));
+                                blocksKey(other, copy) || !other.deliveringSessions().allMatch(Progress::keepsPartition));
     }
 
-    private static boolean holdsUpKey(Copy other, Copy copy) {
+    private static boolean blocksKey(ExpectedCopy other, ExpectedCopy copy) {
         return other.sent.send().key() == copy.sent.send().key()
                 && (other.isBackingOff() || !other.preparedBy.isEmpty());
     }
 
     /** Another session gets the partition only after this one has settled its messages. */
     private static boolean keepsPartition(Client client) {
-        return isServed(client) && client.binding.endpoint.activeBindings().size() == 1;
+        return mustBeServed(client) && client.binding.endpoint.activeBindings().size() == 1;
     }
 
-    private static int partition(Copy copy) {
+    private static int partition(ExpectedCopy copy) {
         return PartitionKey.partition(
                 PartitionKey.hash(Message.to(TopicName.of("t"))
                         .property("JMSXGroupID", "k" + copy.sent.send().key())

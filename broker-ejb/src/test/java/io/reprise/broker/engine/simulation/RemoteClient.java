@@ -34,7 +34,7 @@ final class RemoteClient extends ReceiverClient {
      */
     @Override
     boolean isWaiting() {
-        return credit > 0 && (held.isEmpty() || !binding.endpoint.hasDoubts);
+        return credit > 0 && (unsettledDeliveries.isEmpty() || !binding.endpoint.hasDoubts);
     }
 
     @Override
@@ -43,9 +43,9 @@ final class RemoteClient extends ReceiverClient {
     }
 
     @Override
-    Held hold(Copy copy, Delivery delivery) {
-        Held taken = super.hold(copy, delivery);
-        taken.probe = held.size() == 1 && RemoteProbes.needsProbe(copy, delivery);
+    OpenDelivery hold(ExpectedCopy copy, Delivery delivery) {
+        OpenDelivery taken = super.hold(copy, delivery);
+        taken.probe = unsettledDeliveries.size() == 1 && RemoteProbes.needsProbe(copy, delivery);
         return taken;
     }
 
@@ -60,7 +60,7 @@ final class RemoteClient extends ReceiverClient {
         connection.lost();
         binding.endpoint.hasDoubts = true;
         boolean oldest = true;
-        for (Held open : List.copyOf(held)) {
+        for (OpenDelivery open : List.copyOf(unsettledDeliveries)) {
             boolean counts = open.probe && open.copy.strikes > 0;
             open.copy.strikes += oldest ? 1 : 0;
             oldest &= open.isVoid();
@@ -78,7 +78,7 @@ final class RemoteClient extends ReceiverClient {
     }
 
     @Override
-    void closedWith(Held unsettled) {
+    void closedWith(OpenDelivery unsettled) {
         unsettled.returned();
     }
 }

@@ -9,16 +9,16 @@ import io.reprise.broker.model.delivery.Delivery;
 final class RemoteProbes implements Invariant {
     private static final long SHORTEST_PAUSE_MILLIS = 1_000;
 
-    static boolean needsProbe(Copy copy, Delivery delivery) {
+    static boolean needsProbe(ExpectedCopy copy, Delivery delivery) {
         return delivery.doubted() && copy.endpoint.policy().maxDeliveries() > 0;
     }
 
     @Override
-    public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {
+    public void checkDelivery(World world, Client client, ExpectedCopy copy, Delivery delivery) {
         if (!client.isRemote() || world.ledger.nowMillis() - client.binding.boundMillis >= SHORTEST_PAUSE_MILLIS) {
             return;
         }
-        for (Held open : client.held) {
+        for (OpenDelivery open : client.unsettledDeliveries) {
             Violation.check(
                     open.isVoid() || (!open.probe && !needsProbe(copy, delivery)),
                     "probe not alone",

@@ -8,7 +8,7 @@ import java.util.List;
  * adds them to the endpoint.
  */
 final class ReplayLedger {
-    final List<Copy> setAside;
+    final List<ExpectedCopy> setAside;
     final int ratePerSecond;
 
     /** Whether the broker still holds live messages back. */
@@ -17,27 +17,27 @@ final class ReplayLedger {
     /** Whether the log was trimmed since the start, which may fail the replay. */
     boolean trimmed;
 
-    private ReplayLedger(List<Copy> setAside, int ratePerSecond) {
+    private ReplayLedger(List<ExpectedCopy> setAside, int ratePerSecond) {
         this.setAside = new ArrayList<>(setAside);
         this.ratePerSecond = ratePerSecond;
     }
 
-    static void start(EndpointLedger endpoint, List<Sent> range, int ratePerSecond) {
+    static void start(EndpointLedger endpoint, List<ConfirmedMessage> range, int ratePerSecond) {
         if (endpoint.replay != null) {
             fail(endpoint);
         }
-        endpoint.copies.forEach(Copy::voidDelivery);
+        endpoint.copies.forEach(ExpectedCopy::voidDelivery);
         endpoint.replay = new ReplayLedger(endpoint.copies, ratePerSecond);
         endpoint.copies.clear();
         range.stream()
-                .filter(sent -> endpoint.attracts(sent.send()))
-                .forEach(sent -> endpoint.copies.add(Copy.replayed(endpoint, sent)));
+                .filter(sent -> endpoint.matches(sent.send()))
+                .forEach(sent -> endpoint.copies.add(ExpectedCopy.replayed(endpoint, sent)));
     }
 
     /** Removes the replayed copies and restores the old backlog. */
     static void fail(EndpointLedger endpoint) {
         endpoint.copies.stream().filter(copy -> copy.replayed).toList().forEach(endpoint::discard);
-        endpoint.copies.forEach(Copy::voidDelivery);
+        endpoint.copies.forEach(ExpectedCopy::voidDelivery);
         endpoint.copies.addAll(0, endpoint.replay.setAside);
         endpoint.replay = null;
     }

@@ -12,7 +12,7 @@ final class ReplayLogContent {
 
     static void reconcile(World world) {
         ReplayLogStatus status = world.monitor().replayLog().status();
-        List<Sent> logged = world.ledger.logged();
+        List<ConfirmedMessage> logged = world.ledger.logged();
         int trimmed = logged.size() - (int) status.messages();
         Violation.check(
                 trimmed >= 0 && status.usageBytes() <= World.REPLAY_LOG_BYTES,
@@ -21,7 +21,7 @@ final class ReplayLogContent {
                 status,
                 logged);
         if (trimmed > 0) {
-            long neededBytes = Send.totalBytes(logged.stream().map(Sent::send)) + world.preparedBytes();
+            long neededBytes = Send.totalBytes(logged.stream().map(ConfirmedMessage::send)) + world.preparedBytes();
             Violation.check(
                     neededBytes > World.REPLAY_LOG_BYTES * 0.9, "replay log", "trimmed at %d bytes", neededBytes);
             world.ledger.trimThrough(logged.get(trimmed - 1));

@@ -34,12 +34,12 @@ final class ReplaySteps {
     }
 
     record StartReplay(String name, int fromPercent, int toPercent, int ratePerSecond) implements Step {
-        static StartReplay draw(Dice dice) {
+        static StartReplay draw(RandomChoices choices) {
             return new StartReplay(
-                    dice.endpoint(),
-                    dice.pick(0, 0, 30, 60),
-                    dice.pick(100, 100, 70),
-                    dice.sometimes("replay rates", 60) ? dice.pick(1, 2) : 0);
+                    choices.endpoint(),
+                    choices.pick(0, 0, 30, 60),
+                    choices.pick(100, 100, 70),
+                    choices.sometimes("replay rates", 60) ? choices.pick(1, 2) : 0);
         }
 
         @Override
@@ -48,7 +48,7 @@ final class ReplaySteps {
         }
 
         private void start(World world, EndpointLedger endpoint) {
-            List<Sent> log = world.ledger.logged();
+            List<ConfirmedMessage> log = world.ledger.logged();
             int from = log.size() * fromPercent / 100;
             int to = Math.min(log.size(), Math.max(from + 1, log.size() * toPercent / 100));
             ReplayRequest request = new ReplayRequest(
@@ -67,7 +67,7 @@ final class ReplaySteps {
         }
     }
 
-    private static ReplicationGroupMsgId id(World world, Sent logged) {
+    private static ReplicationGroupMsgId id(World world, ConfirmedMessage logged) {
         LoggedMessage found =
                 world.monitor().replayLog().after(logged.msgId() - 1, 1).get(0);
         Violation.check(found.msgId() == logged.msgId(), "replay log", "%s is not in the log", logged);
@@ -75,8 +75,8 @@ final class ReplaySteps {
     }
 
     record CancelReplay(String name) implements Step {
-        static CancelReplay draw(Dice dice) {
-            return new CancelReplay(dice.endpoint());
+        static CancelReplay draw(RandomChoices choices) {
+            return new CancelReplay(choices.endpoint());
         }
 
         @Override
@@ -92,8 +92,8 @@ final class ReplaySteps {
     }
 
     record SetLogging(boolean enabled) implements Step {
-        static SetLogging draw(Dice dice) {
-            return new SetLogging(dice.percent(40));
+        static SetLogging draw(RandomChoices choices) {
+            return new SetLogging(choices.percent(40));
         }
 
         @Override
@@ -104,13 +104,13 @@ final class ReplaySteps {
     }
 
     record Trim(int percent) implements Step {
-        static Trim draw(Dice dice) {
-            return new Trim(dice.pick(20, 50, 99));
+        static Trim draw(RandomChoices choices) {
+            return new Trim(choices.pick(20, 50, 99));
         }
 
         @Override
         public void apply(World world) {
-            List<Sent> log = world.ledger.logged();
+            List<ConfirmedMessage> log = world.ledger.logged();
             int count = log.size() * percent / 100;
             if (count == 0) {
                 return;

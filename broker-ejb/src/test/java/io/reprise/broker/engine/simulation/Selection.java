@@ -20,7 +20,7 @@ enum Selection {
         this.keys = keys;
     }
 
-    boolean selects(Copy copy) {
+    boolean selects(ExpectedCopy copy) {
         return keys.test(copy.sent.send().key());
     }
 }

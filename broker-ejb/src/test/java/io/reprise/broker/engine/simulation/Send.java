@@ -27,19 +27,19 @@ record Send(
 
     private static final String NUMBER = "n";
 
-    static Send draw(Dice dice) {
-        String topic = dice.sometimes("queue sends", 15)
-                ? TopicName.QUEUE_PREFIX + dice.pick("a", "b")
-                : dice.pick("t/0", "t/0", "t/1");
+    static Send draw(RandomChoices choices) {
+        String topic = choices.sometimes("queue sends", 15)
+                ? TopicName.QUEUE_PREFIX + choices.pick("a", "b")
+                : choices.pick("t/0", "t/0", "t/1");
         return new Send(
-                dice.nextNumber(),
+                choices.nextNumber(),
                 topic,
-                dice.below(KEYS),
-                dice.sometimes("priorities", 40) ? dice.pick(1, 7) : Message.DEFAULT_PRIORITY,
-                dice.sometimes("time to live", 25) ? dice.pick(500, 2_000, 10_000) : 0,
-                dice.sometimes("delivery times", 20) ? dice.pick(500, 3_000, 20_000) : 0,
-                dice.sometimes("large bodies", 40) ? dice.pick(2_000, 100_000, 200_000, 400_000) : 8,
-                dice.sometimes("retained", 40));
+                choices.below(KEYS),
+                choices.sometimes("priorities", 40) ? choices.pick(1, 7) : Message.DEFAULT_PRIORITY,
+                choices.sometimes("time to live", 25) ? choices.pick(500, 2_000, 10_000) : 0,
+                choices.sometimes("delivery times", 20) ? choices.pick(500, 3_000, 20_000) : 0,
+                choices.sometimes("large bodies", 40) ? choices.pick(2_000, 100_000, 200_000, 400_000) : 8,
+                choices.sometimes("retained", 40));
     }
 
     static Send plain(int number) {

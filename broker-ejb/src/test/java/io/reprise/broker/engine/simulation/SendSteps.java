@@ -14,8 +14,8 @@ final class SendSteps {
     private SendSteps() {}
 
     record Publish(int node, boolean restricted, List<Send> sends) implements Step {
-        static Publish draw(Dice dice) {
-            return new Publish(dice.node(), dice.restricted(), dice.sends(dice.pick(1, 1, 1, 2, 5)));
+        static Publish draw(RandomChoices choices) {
+            return new Publish(choices.node(), choices.restricted(), choices.sends(choices.pick(1, 1, 1, 2, 5)));
         }
 
         @Override
@@ -32,8 +32,8 @@ final class SendSteps {
     record Resend(int node, Send send) implements Step {
         static final int FIRST_NUMBER = 1_000;
 
-        static Resend draw(Dice dice) {
-            return new Resend(dice.node(), Send.plain(FIRST_NUMBER + dice.below(3)));
+        static Resend draw(RandomChoices choices) {
+            return new Resend(choices.node(), Send.plain(FIRST_NUMBER + choices.below(3)));
         }
 
         @Override
@@ -55,14 +55,14 @@ final class SendSteps {
 
     /** Acknowledges a consumer's oldest deliveries and sends messages, in one phase. */
     record Commit(int slot, int acks, List<Send> sends) implements Step {
-        static Commit draw(Dice dice) {
-            return new Commit(dice.slot(), dice.pick(1, 2, 9), dice.sends(dice.below(2)));
+        static Commit draw(RandomChoices choices) {
+            return new Commit(choices.slot(), choices.pick(1, 2, 9), choices.sends(choices.below(2)));
         }
 
         @Override
         public void apply(World world) {
             world.onClient(slot, client -> {
-                List<Held> held = client.oldest(acks);
+                List<OpenDelivery> held = client.oldest(acks);
                 Transaction transaction = new Transaction(world, sends, held);
                 CommitOutcome outcome = client.binding.vpn.commit(transaction.unit);
                 if (transaction.isStored(outcome, client.binding.request.restricted())) {
@@ -76,8 +76,8 @@ final class SendSteps {
 
     /** A commit that the database refuses. None of it takes effect, and the consumer keeps its deliveries. */
     record RefusedCommit(int slot) implements Step {
-        static RefusedCommit draw(Dice dice) {
-            return new RefusedCommit(dice.slot());
+        static RefusedCommit draw(RandomChoices choices) {
+            return new RefusedCommit(choices.slot());
         }
 
         @Override
@@ -86,7 +86,7 @@ final class SendSteps {
                 // These would be rejected before they reach the database, or change state when they are enlisted.
                 if (world.ledger.mayPublish && !client.isRemote()) {
                     world.deployment.store().refuseNextAppend("refused by the simulation");
-                    commitInVain(world, client, client.oldest(2), "refused commit");
+                    commitExpectingRejection(world, client, client.oldest(2), "refused commit");
                 }
             });
         }
@@ -96,15 +96,15 @@ final class SendSteps {
      * Commits acknowledgements together with a send that must be rejected. {@link Conservation} detects any part that
      * is stored.
      */
-    static void commitInVain(World world, Client client, List<Held> held, String rule) {
+    static void commitExpectingRejection(World world, Client client, List<OpenDelivery> held, String rule) {
         CommitOutcome outcome = client.binding.vpn.commit(new Transaction(world, List.of(Send.plain(0)), held).unit);
         Violation.check(outcome instanceof CommitOutcome.Rejected, rule, "%s got %s", client, outcome);
     }
 
     /** Like {@link Commit}, as the first phase of an XA transaction. Remote consumers have no XA. */
     record Prepare(int branch, int slot, int acks, List<Send> sends) implements Step {
-        static Prepare draw(Dice dice) {
-            return new Prepare(dice.below(BRANCHES), dice.slot(), dice.pick(0, 1, 1, 2), dice.sends(dice.below(3)));
+        static Prepare draw(RandomChoices choices) {
+            return new Prepare(choices.below(BRANCHES), choices.slot(), choices.pick(0, 1, 1, 2), choices.sends(choices.below(3)));
         }
 
         @Override
@@ -116,7 +116,7 @@ final class SendSteps {
             });
         }
 
-        private void prepare(World world, Client client, List<Held> held) {
+        private void prepare(World world, Client client, List<OpenDelivery> held) {
             Transaction transaction = new Transaction(world, sends, held);
             if (transaction.unit.isEmpty()) {
                 return;
@@ -132,8 +132,8 @@ final class SendSteps {
     }
 
     record Decide(int branch, int node, boolean commit) implements Step {
-        static Decide draw(Dice dice) {
-            return new Decide(dice.below(BRANCHES), dice.node(), dice.percent(50));
+        static Decide draw(RandomChoices choices) {
+            return new Decide(choices.below(BRANCHES), choices.node(), choices.percent(50));
         }
 
         @Override

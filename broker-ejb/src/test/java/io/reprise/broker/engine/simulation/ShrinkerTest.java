@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
-    private final Trace whole = Trace.of(1, false);
+    private final Trace fullTrace = Trace.of(1, false);
 
     /** Steps 3, 40 and 41 together break the rule "wanted". Step 3 without step 40 breaks another. */
     private static Optional<Failure> run(Trace trace) {
@@ -19,13 +19,13 @@ class ShrinkerTest {
 
     @Test
     void keepsOnlyTheStepsThatBreakTheSameRule() {
-        Failure shrunk = new Shrinker(ShrinkerTest::run, 200).shrink(run(whole).orElseThrow());
+        Failure shrunk = new Shrinker(ShrinkerTest::run, 200).shrink(run(fullTrace).orElseThrow());
 
         assertThat(shrunk.trace().id()).isEqualTo("single:1:3,40,41");
     }
 
     @Test
-    void idOfATraceRepeatsItsSteps() {
+    void traceIdReproducesItsSteps() {
         Trace part = Trace.of(7, true).keeping(List.of(0, 20, 21, 50));
 
         assertThat(Trace.parse(part.id()).steps()).isEqualTo(part.steps());

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.engine.fixture.HandDrivenDuties;
+import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.vpn.EngineThreads;
@@ -15,7 +15,7 @@ final class SimulatedThreads implements InMemoryCluster.Environment, AutoCloseab
     private static final int MAX_RETRIES = 8;
 
     private final SettableClock clock = new SettableClock();
-    private final List<HandDrivenDuties> engines = new CopyOnWriteArrayList<>();
+    private final List<ManualScheduler> engines = new CopyOnWriteArrayList<>();
     private final AtomicLong submitted = new AtomicLong();
     private int runningLinkTasks;
 
@@ -26,21 +26,21 @@ final class SimulatedThreads implements InMemoryCluster.Environment, AutoCloseab
 
     /** Returns the threads of a server that is not in a cluster. */
     EngineThreads single() {
-        HandDrivenDuties duties = newDuties();
+        ManualScheduler duties = newBackgroundTasks();
         return new EngineThreads(SimulatedThreads::daemon, duties, duties, clock);
     }
 
     /** The election of owners measures real time, so its checks keep running by themselves. */
     @Override
     public EngineThreads threads(ThreadPools pools) {
-        HandDrivenDuties duties = newDuties();
+        ManualScheduler duties = newBackgroundTasks();
         EngineThreads.OwnershipTimer ownership =
                 new EngineThreads(pools.factory(), pools.start("ownership", 2), duties).ownership();
         return new EngineThreads(pools.factory(), duties, duties, clock, ownership, duties);
     }
 
-    private HandDrivenDuties newDuties() {
-        HandDrivenDuties duties = new HandDrivenDuties();
+    private ManualScheduler newBackgroundTasks() {
+        ManualScheduler duties = new ManualScheduler();
         duties.holdRetries();
         duties.onSubmit = submitted::incrementAndGet;
         engines.add(duties);
@@ -75,7 +75,7 @@ final class SimulatedThreads implements InMemoryCluster.Environment, AutoCloseab
     /** Waits for the submitted tasks. They may have caused further work. */
     void awaitTasks() {
         try {
-            for (HandDrivenDuties duties : engines) {
+            for (ManualScheduler duties : engines) {
                 duties.awaitIdle();
             }
             synchronized (this) {
@@ -90,16 +90,16 @@ final class SimulatedThreads implements InMemoryCluster.Environment, AutoCloseab
 
     /** Runs each periodic task once, and each engine's next attempt to open the VPN. */
     void runBackgroundTasks() {
-        engines.forEach(HandDrivenDuties::runAll);
+        engines.forEach(ManualScheduler::runAll);
         runRetries();
     }
 
     /** Runs the tasks that were scheduled for later. Each attempt to open the VPN may schedule another, and some are obsolete. */
     void runRetries() {
         try {
-            for (HandDrivenDuties duties : engines) {
+            for (ManualScheduler duties : engines) {
                 for (int i = 0; i < MAX_RETRIES && duties.hasRetry(); i++) {
-                    duties.retry();
+                    duties.runNextRetry();
                 }
             }
         } catch (InterruptedException e) {
@@ -120,6 +120,6 @@ final class SimulatedThreads implements InMemoryCluster.Environment, AutoCloseab
 
     @Override
     public void close() {
-        engines.forEach(HandDrivenDuties::shutdownNow);
+        engines.forEach(ManualScheduler::shutdownNow);
     }
 }

@@ -23,7 +23,7 @@ final class Simulation {
                 new ExclusiveOrder(),
                 new PartitionOrder(),
                 new RemoteProbes(),
-                new ReplayPace(),
+                new ReplayRate(),
                 new MessageStates(),
                 new LiveStreams(),
                 new DiskUsage(),
@@ -89,7 +89,7 @@ final class Simulation {
     }
 
     private void record(Client client, Delivery delivery) {
-        Copy copy = Conservation.identify(client, delivery);
+        ExpectedCopy copy = Conservation.identify(client, delivery);
         if (copy.present) {
             invariants.forEach(invariant -> invariant.checkDelivery(world, client, copy, delivery));
         }

@@ -11,7 +11,7 @@ final class StepCatalog {
     private static final String ALWAYS = "";
 
     /** A kind of step, which occurs only in the traces that use its feature. */
-    private record Kind(String feature, int weight, Function<Dice, Step> draw) {}
+    private record Kind(String feature, int weight, Function<RandomChoices, Step> draw) {}
 
     private static final List<Kind> KINDS = List.of(
             new Kind(ALWAYS, 16, SendSteps.Publish::draw),
@@ -41,33 +41,33 @@ final class StepCatalog {
             new Kind("live", 1, LiveSteps.Recover::draw),
             new Kind("history", 1, LiveSteps.LimitHistory::draw),
             new Kind(ALWAYS, 8, TimeSteps.Advance::draw),
-            new Kind("large bodies", 1, dice -> new TimeSteps.Rest()),
+            new Kind("large bodies", 1, choices -> new TimeSteps.Idle()),
             new Kind("faults", 3, Inject::draw));
 
     private StepCatalog() {}
 
     static List<Step> draw(long seed, boolean clustered) {
-        Dice dice = new Dice(clustered ? ~seed : seed);
-        List<Step> steps = new ArrayList<>(EndpointSteps.setUp(dice));
+        RandomChoices choices = new RandomChoices(clustered ? ~seed : seed);
+        List<Step> steps = new ArrayList<>(EndpointSteps.setUp(choices));
         List<Kind> weighted = new ArrayList<>();
         for (Kind kind : KINDS) {
             boolean required = kind.feature().equals(ALWAYS)
                     || (clustered && kind.feature().equals("faults"));
-            if (required || dice.uses(kind.feature())) {
-                weighted.addAll(Collections.nCopies(kind.weight() * dice.pick(1, 2, 2, 3), kind));
+            if (required || choices.uses(kind.feature())) {
+                weighted.addAll(Collections.nCopies(kind.weight() * choices.pick(1, 2, 2, 3), kind));
             }
         }
-        if (dice.uses("backlog")) {
-            steps.add(new SendSteps.Publish(0, false, dice.sends(8)));
+        if (choices.uses("backlog")) {
+            steps.add(new SendSteps.Publish(0, false, choices.sends(8)));
         }
-        for (int slot = 0; slot < dice.slots(); slot++) {
-            steps.add(ConsumerSteps.Bind.draw(dice, slot));
+        for (int slot = 0; slot < choices.slots(); slot++) {
+            steps.add(ConsumerSteps.Bind.draw(choices, slot));
         }
         for (int i = 0; i < STEPS; i++) {
-            steps.add(weighted.get(dice.below(weighted.size())).draw().apply(dice));
+            steps.add(weighted.get(choices.below(weighted.size())).draw().apply(choices));
         }
         steps.add(new FinalDrain());
-        steps.add(new TimeSteps.Rest());
+        steps.add(new TimeSteps.Idle());
         return steps;
     }
 }

@@ -48,7 +48,7 @@ final class Subscriber {
     }
 
     void subscribe(World world, LiveStart start) {
-        List<Sent> confirmed = world.ledger.confirmed;
+        List<ConfirmedMessage> confirmed = world.ledger.confirmed;
         subscribedAfterMsgId =
                 confirmed.isEmpty() ? 0 : confirmed.get(confirmed.size() - 1).msgId();
         subscribedMillis = world.ledger.nowMillis();
@@ -70,12 +70,12 @@ final class Subscriber {
         afterMillis = subscribedMillis;
     }
 
-    boolean wants(Sent sent) {
+    boolean wants(ConfirmedMessage sent) {
         return sent.matches(TopicFilter.of(request.filter()));
     }
 
     /** Whether the broker must still deliver the message. */
-    boolean isOwed(Sent sent, long nowMillis) {
+    boolean mustReceive(ConfirmedMessage sent, long nowMillis) {
         boolean due = sent.isDelayed()
                 ? sent.deliveryTimeMillis() > afterMillis && sent.deliveryTimeMillis() <= nowMillis
                 : sent.msgId() > afterMsgId;

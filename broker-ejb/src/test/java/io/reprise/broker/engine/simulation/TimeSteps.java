@@ -8,8 +8,8 @@ final class TimeSteps {
 
     /** @param maintain whether the background tasks run afterwards, such as expiry, checkpoints and compaction */
     record Advance(int millis, boolean maintain) implements Step {
-        static Advance draw(Dice dice) {
-            return new Advance(dice.pick(0, 250, 500, 1_000, 1_000, 2_000, 8_000), dice.percent(60));
+        static Advance draw(RandomChoices choices) {
+            return new Advance(choices.pick(0, 250, 500, 1_000, 1_000, 2_000, 8_000), choices.percent(60));
         }
 
         @Override
@@ -22,11 +22,11 @@ final class TimeSteps {
     }
 
     /** Leaves the broker idle for the time in which it must reclaim space. */
-    record Rest() implements Step {
+    record Idle() implements Step {
         @Override
         public void apply(World world) {
             new Advance(30_000, true).apply(world);
-            world.ledger.restedStep = world.ledger.step();
+            world.ledger.lastIdleStep = world.ledger.step();
         }
     }
 }

@@ -17,7 +17,7 @@ final class Transaction {
 
     private final Ledger ledger;
     private final List<Send> sends;
-    private final List<Held> acknowledged;
+    private final List<OpenDelivery> acknowledged;
     private final long sentMillis;
     private final boolean logging;
     private final long reservedBytes;
@@ -25,7 +25,7 @@ final class Transaction {
     /** For each message, its endpoints and its expiry there. */
     private final Map<Send, Map<EndpointLedger, Long>> routes = new HashMap<>();
 
-    Transaction(World world, List<Send> sends, List<Held> acknowledged) {
+    Transaction(World world, List<Send> sends, List<OpenDelivery> acknowledged) {
         this.ledger = world.ledger;
         this.logging = ledger.logging;
         this.reservedBytes = world.preparedBytes();
@@ -37,9 +37,9 @@ final class Transaction {
             routes.put(
                     send,
                     ledger.endpoints().stream()
-                            .filter(endpoint -> endpoint.attracts(send))
+                            .filter(endpoint -> endpoint.matches(send))
                             .collect(Collectors.toMap(
-                                    endpoint -> endpoint, endpoint -> Copy.expiry(endpoint, send.ttlMillis()))));
+                                    endpoint -> endpoint, endpoint -> ExpectedCopy.expiry(endpoint, send.ttlMillis()))));
         }
         acknowledged.forEach(
                 held -> Optional.ofNullable(held.client.enlist(held.delivery)).ifPresent(unit::acknowledge));
@@ -69,14 +69,14 @@ final class Transaction {
     }
 
     void prepared() {
-        acknowledged.forEach(Held::prepared);
+        acknowledged.forEach(OpenDelivery::prepared);
     }
 
     void committed(CommitOutcome.Stored stored) {
         long msgId = stored.firstMsgId();
         Violation.check(stored.messages() == sends.size(), "outcome of a send", "%s for %s", stored, sends);
         for (Send send : sends) {
-            Sent sent = new Sent(
+            ConfirmedMessage sent = new ConfirmedMessage(
                     send,
                     msgId++,
                     sentMillis,
@@ -88,12 +88,12 @@ final class Transaction {
                     "%s has no higher id than the messages before it",
                     sent);
             ledger.confirmed.add(sent);
-            routes.get(send).forEach((endpoint, expiry) -> endpoint.copies.add(Copy.published(endpoint, sent, expiry)));
+            routes.get(send).forEach((endpoint, expiry) -> endpoint.copies.add(ExpectedCopy.published(endpoint, sent, expiry)));
         }
-        acknowledged.forEach(Held::acknowledged);
+        acknowledged.forEach(OpenDelivery::acknowledged);
     }
 
     void rolledBack() {
-        acknowledged.forEach(Held::rolledBack);
+        acknowledged.forEach(OpenDelivery::rolledBack);
     }
 }

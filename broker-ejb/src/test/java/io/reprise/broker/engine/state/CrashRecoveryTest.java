@@ -13,7 +13,7 @@ class CrashRecoveryTest {
     private static final int QUICK_RUNS = 200;
 
     @Test
-    void recoversWhatTheLogSaysAfterACrashAtAnyMoment() {
+    void recoveryMatchesTheModelAfterACrashAtAnyMoment() {
         run(0, QUICK_RUNS);
     }
 

@@ -36,16 +36,16 @@ final class CrashSimulation {
     private final long seed;
     private final Random random;
     private final Profile profile;
-    private final NaiveVpn model = new NaiveVpn();
+    private final ReferenceVpnState model = new ReferenceVpnState();
     private final EntryGenerator generator;
     private final Deque<Supplier<String>> events = new ArrayDeque<>();
     private InMemoryVpnStore store = InMemoryVpnStore.create("v");
     private VpnState state = new VpnState();
-    private Checkpointing checkpointing = new Checkpointing("v", state);
+    private CheckpointCopier checkpointCopier = new CheckpointCopier("v", state);
     private @Nullable CheckpointBatch batch;
     private boolean batchWritten;
-    private List<Long> deleting = List.of();
-    private boolean deletedThere;
+    private List<Long> pendingDeletes = List.of();
+    private boolean deletedInStore;
     private long durableTailFrom = 1;
 
     private CrashSimulation(long seed) {
@@ -62,13 +62,13 @@ final class CrashSimulation {
 
     private void run(int steps) {
         try {
-            foldOpening();
+            applyOpening();
             for (int step = 0; step < steps; step++) {
                 step();
             }
             crash();
         } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError("seed " + seed + ", profile " + profile.name() + ", lately:\n  " + lately(), e);
+            throw new AssertionError("seed " + seed + ", profile " + profile.name() + ", lately:\n  " + recentEvents(), e);
         }
     }
 
@@ -83,10 +83,10 @@ final class CrashSimulation {
         } else if (choice < 94) {
             compact();
         } else if (choice < 97) {
-            compareAndProbe();
+            assertStateAndRecovery();
         } else if (choice < 98) {
             if (profile == Profile.IDLE || chance(0.2)) {
-                idle();
+                commitEmptyEntries();
             }
         } else {
             crash();
@@ -98,7 +98,7 @@ final class CrashSimulation {
         int bodyBytes = head.messages().size() * 10;
         long commitNo = append(head, bodyBytes);
         if (chance(0.01)) {
-            happened("crash before entry %d was folded", commitNo);
+            recordEvent("crash before entry %d was folded", commitNo);
             crash();
         } else {
             state.apply(commitNo, head, bodyBytes);
@@ -125,24 +125,24 @@ final class CrashSimulation {
                 new byte[bodyBytes]);
         AppendResult result = store.append(entry);
         if (refused) {
-            happened("entry %d refused, its slot closed", commitNo);
+            recordEvent("entry %d refused, its slot closed", commitNo);
             assertThat(result.kind()).isEqualTo(AppendResult.Kind.REFUSED);
             EntryHead empty = EntryCodec.decode(EntryCodec.emptyHead());
             model.apply(commitNo, empty, 0);
             state.apply(commitNo, empty, 0);
             return append(head, bodyBytes);
         }
-        happened("entry %d: %s", commitNo, head);
+        recordEvent("entry %d: %s", commitNo, head);
         assertThat(result).isEqualTo(AppendResult.committed());
         model.apply(commitNo, head, bodyBytes);
         return commitNo;
     }
 
     /** Commits many empty entries, so that blocks of the entry index fill up and become reclaimable. */
-    private void idle() {
-        EntryHead nothing = EntryCodec.decode(EntryCodec.emptyHead());
+    private void commitEmptyEntries() {
+        EntryHead emptyHead = EntryCodec.decode(EntryCodec.emptyHead());
         for (int left = random.nextInt(700); left > 0; left--) {
-            state.apply(append(nothing, 0), nothing, 0);
+            state.apply(append(emptyHead, 0), emptyHead, 0);
         }
     }
 
@@ -159,13 +159,13 @@ final class CrashSimulation {
 
     private void copyBatch() {
         if (chance(0.3)) {
-            checkpointing.saveOpenBlock();
+            checkpointCopier.saveOpenBlock();
         }
-        CheckpointBatch copied = checkpointing.copy(chance(0.3) ? 256 : 1 + random.nextInt(12));
+        CheckpointBatch copied = checkpointCopier.copy(chance(0.3) ? 256 : 1 + random.nextInt(12));
         batch = copied;
         batchWritten = false;
         Checkpoint header = copied.checkpoint();
-        happened(
+        recordEvent(
                 "batch copied at %d: tail_from %d, %d rows, %d gone",
                 header.asOf(),
                 header.tailFrom(),
@@ -179,67 +179,67 @@ final class CrashSimulation {
     private void writeBatch(CheckpointBatch inFlight) {
         store.writeCheckpoint(inFlight);
         batchWritten = true;
-        happened("batch of %d is on disk", inFlight.checkpoint().asOf());
-        probe();
+        recordEvent("batch of %d is on disk", inFlight.checkpoint().asOf());
+        assertRecoverable();
     }
 
     private void endBatch(Checkpoint header) {
         if (chance(0.05)) {
-            happened("nobody is told how the batch of %d ended", header.asOf());
+            recordEvent("nobody is told how the batch of %d ended", header.asOf());
         } else if (!batchWritten || chance(0.05)) {
-            happened("batch of %d counts as not written", header.asOf());
-            checkpointing.notWritten();
+            recordEvent("batch of %d counts as not written", header.asOf());
+            checkpointCopier.batchFailed();
         } else {
-            happened("batch of %d counts as written", header.asOf());
-            checkpointing.written();
+            recordEvent("batch of %d counts as written", header.asOf());
+            checkpointCopier.batchWritten();
             durableTailFrom = header.tailFrom();
         }
         batch = null;
     }
 
     private void reclaim() {
-        if (deleting.isEmpty()) {
-            deleting = state.entries().dead(Math.min(durableTailFrom, state.lastCommitNo()), 1 + random.nextInt(300));
-            deletedThere = false;
-        } else if (!deletedThere) {
-            deleteThem();
+        if (pendingDeletes.isEmpty()) {
+            pendingDeletes = state.entries().unreferenced(Math.min(durableTailFrom, state.lastCommitNo()), 1 + random.nextInt(300));
+            deletedInStore = false;
+        } else if (!deletedInStore) {
+            deletePendingEntries();
         } else {
-            checkpointing.entriesDeleted(deleting);
-            happened("deletion of %s noted", deleting);
-            deleting = List.of();
+            checkpointCopier.entriesDeleted(pendingDeletes);
+            recordEvent("deletion of %s noted", pendingDeletes);
+            pendingDeletes = List.of();
         }
     }
 
-    private void deleteThem() {
-        for (long commitNo : deleting) {
-            NaiveVpn.Entry entry = model.entries.get(commitNo);
+    private void deletePendingEntries() {
+        for (long commitNo : pendingDeletes) {
+            ReferenceVpnState.Entry entry = model.entries.get(commitNo);
             assertThat(commitNo).as("entry to delete").isLessThan(durableTailFrom);
             assertThat(entry != null && entry.opening())
                     .as("opening entry %d dead", commitNo)
                     .isFalse();
         }
-        assertThat(model.references().keySet()).as("entries needed").doesNotContainAnyElementsOf(deleting);
+        assertThat(model.references().keySet()).as("entries needed").doesNotContainAnyElementsOf(pendingDeletes);
         if (chance(0.1)) {
             store.failNext(Call.DELETE_ENTRIES, Fault.NOT_DONE);
             try {
-                store.deleteEntries(deleting);
+                store.deleteEntries(pendingDeletes);
             } catch (StoreUnavailableException e) {
-                deleting = List.of();
+                pendingDeletes = List.of();
                 return;
             }
         }
-        store.deleteEntries(deleting);
-        happened("entries %s deleted", deleting);
-        model.deleteEntries(deleting);
-        deletedThere = true;
-        probe();
+        store.deleteEntries(pendingDeletes);
+        recordEvent("entries %s deleted", pendingDeletes);
+        model.deleteEntries(pendingDeletes);
+        deletedInStore = true;
+        assertRecoverable();
     }
 
     private void compact() {
-        List<Long> worth = new ArrayList<>(state.entries().due(0, durableTailFrom, 10));
-        worth.addAll(state.entries().changed(durableTailFrom, 10));
-        Collections.shuffle(worth, random);
-        for (long commitNo : worth) {
+        List<Long> candidates = new ArrayList<>(state.entries().dueForCompaction(0, durableTailFrom, 10));
+        candidates.addAll(state.entries().changedSinceMeasured(durableTailFrom, 10));
+        Collections.shuffle(candidates, random);
+        for (long commitNo : candidates) {
             LogEntry before = store.readEntries(commitNo, 1, Long.MAX_VALUE).get(0);
             assertThat(before.commitNo()).isEqualTo(commitNo);
             int bodyBytes = before.bodyBytes() / 2;
@@ -253,17 +253,17 @@ final class CrashSimulation {
                     0,
                     0,
                     bodyBytes,
-                    survivors(before),
+                    compactedHead(before),
                     new byte[bodyBytes]));
             model.shrink(commitNo, bodyBytes);
-            EntryUsage usage = EntryUsage.of(EntryCodec.decode(survivors(before)), bodyBytes, bodyBytes, bodyBytes);
-            checkpointing.entryMeasured(commitNo, usage, state.entries().releases(commitNo));
-            checkpointing.entryRewritten(commitNo, usage, false);
-            happened("entry %d compacted", commitNo);
+            EntryUsage usage = EntryUsage.of(EntryCodec.decode(compactedHead(before)), bodyBytes, bodyBytes, bodyBytes);
+            checkpointCopier.entryMeasured(commitNo, usage, state.entries().releases(commitNo));
+            checkpointCopier.entryRewritten(commitNo, usage, false);
+            recordEvent("entry %d compacted", commitNo);
         }
     }
 
-    private byte[] survivors(LogEntry entry) {
+    private byte[] compactedHead(LogEntry entry) {
         EntryHead head = EntryCodec.decode(entry.head());
         Set<Long> roots = model.roots();
         return EntryCodec.encode(new EntryHead(
@@ -274,15 +274,15 @@ final class CrashSimulation {
                 head.messages().stream()
                         .filter(slot -> model.replayLog.containsKey(slot.msgId())
                                 || roots.contains(slot.msgId())
-                                || model.isHeld(slot.msgId()))
+                                || model.isOnAnyEndpoint(slot.msgId()))
                         .toList(),
                 head.effects()));
     }
 
-    private void compareAndProbe() {
+    private void assertStateAndRecovery() {
         StateAssertions.assertRecovered(model, state);
         assertBodiesInTheLog();
-        probe();
+        assertRecoverable();
     }
 
     /**
@@ -290,21 +290,21 @@ final class CrashSimulation {
      * of every moved message.
      */
     private void assertBodiesInTheLog() {
-        Set<Long> there = new HashSet<>();
+        Set<Long> storedIds = new HashSet<>();
         for (LogEntry entry : store.log()) {
-            EntryCodec.decode(entry.head()).messages().forEach(slot -> there.add(slot.msgId()));
+            EntryCodec.decode(entry.head()).messages().forEach(slot -> storedIds.add(slot.msgId()));
         }
         Set<Long> needed = new HashSet<>(model.roots());
         needed.addAll(model.replayLog.keySet());
         model.endpoints
                 .values()
                 .forEach(endpoint -> endpoint.parts().forEach(part -> needed.addAll(part.copies.keySet())));
-        needed.removeAll(there);
+        needed.removeAll(storedIds);
         assertThat(needed).as("messages missing from the log").isEmpty();
     }
 
     /** Checks the state that another owner would recover at this moment. */
-    private void probe() {
+    private void assertRecoverable() {
         StateAssertions.assertRecovered(model, Recovery.recover(store).state());
     }
 
@@ -313,39 +313,39 @@ final class CrashSimulation {
             writeBatch(batch);
         } else if (batch != null && !batchWritten && chance(0.5)) {
             store.beginCheckpoint(batch);
-            happened("batch of %d has begun", batch.checkpoint().asOf());
+            recordEvent("batch of %d has begun", batch.checkpoint().asOf());
         }
-        if (!deleting.isEmpty() && !deletedThere && chance(0.5)) {
-            deleteThem();
+        if (!pendingDeletes.isEmpty() && !deletedInStore && chance(0.5)) {
+            deletePendingEntries();
         }
         batch = null;
-        deleting = List.of();
+        pendingDeletes = List.of();
         store = store.takeOver();
-        foldOpeningIntoModel();
+        applyOpeningToModel();
         Recovery.Recovered recovered = Recovery.recover(store);
         state = recovered.state();
-        checkpointing = new Checkpointing("v", state);
+        checkpointCopier = new CheckpointCopier("v", state);
         Checkpoint checkpoint = store.checkpoint();
         durableTailFrom = checkpoint == null ? 1 : checkpoint.tailFrom();
-        happened("owner %d recovered %d entries", store.epoch(), recovered.foldedEntries());
+        recordEvent("owner %d recovered %d entries", store.epoch(), recovered.appliedEntries());
         StateAssertions.assertRecovered(model, state);
     }
 
-    private void foldOpening() {
-        foldOpeningIntoModel();
+    private void applyOpening() {
+        applyOpeningToModel();
         state.apply(store.openingCommitNo(), EntryCodec.decode(EntryCodec.openingHead(store.epoch())), 0);
     }
 
-    private void foldOpeningIntoModel() {
+    private void applyOpeningToModel() {
         model.apply(store.openingCommitNo(), EntryCodec.decode(EntryCodec.openingHead(store.epoch())), 0);
     }
 
-    private String lately() {
+    private String recentEvents() {
         return events.stream().map(Supplier::get).collect(Collectors.joining("\n  "));
     }
 
-    private void happened(String what, Object... arguments) {
-        events.addLast(() -> String.format(what, arguments));
+    private void recordEvent(String format, Object... arguments) {
+        events.addLast(() -> String.format(format, arguments));
         if (events.size() > EVENTS_SHOWN) {
             events.removeFirst();
         }

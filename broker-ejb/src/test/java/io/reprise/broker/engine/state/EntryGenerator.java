@@ -3,7 +3,7 @@ package io.reprise.broker.engine.state;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.BodyLocation;
-import io.reprise.broker.engine.log.Death;
+import io.reprise.broker.engine.log.DeadLetterEvent;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.BranchDecided;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
@@ -39,7 +39,7 @@ final class EntryGenerator {
 
     /** The size and mix of the generated entries. */
     record Profile(
-            String name, int maxMessages, long maxIdGap, int endpoints, int lanes, double removing, double logging) {
+            String name, int maxMessages, long maxIdGap, int endpoints, int lanes, double removeProbability, double logProbability) {
         /** Few messages, ids close together. */
         static final Profile SMALL = new Profile("small", 4, 3, 4, 3, 0.6, 0.4);
         /** Ids are so far apart that a chunk holds at most two of them. */
@@ -66,29 +66,29 @@ final class EntryGenerator {
 
     private final Random random;
     private final Profile profile;
-    private final NaiveVpn vpn;
-    private final DeliveryEffects deliveries;
-    private final ReplayEffects replays;
+    private final ReferenceVpnState vpn;
+    private final DeliveryEffectGenerator deliveries;
+    private final ReplayEffectGenerator replays;
     private long branchesMade;
     /** The copies that this entry already removes or puts in doubt, and those that prepared branches hold. */
-    private final Set<List<Long>> taken = new HashSet<>();
+    private final Set<List<Long>> usedCopies = new HashSet<>();
 
     private List<MessageSlot> messages = List.of();
     private List<Effect> effects = List.of();
 
-    EntryGenerator(Random random, Profile profile, NaiveVpn vpn) {
+    EntryGenerator(Random random, Profile profile, ReferenceVpnState vpn) {
         this.random = random;
         this.profile = profile;
         this.vpn = vpn;
-        this.deliveries = new DeliveryEffects(random, vpn);
-        this.replays = new ReplayEffects(random, vpn);
+        this.deliveries = new DeliveryEffectGenerator(random, vpn);
+        this.replays = new ReplayEffectGenerator(random, vpn);
     }
 
     EntryHead next() {
         messages = new ArrayList<>();
         effects = new ArrayList<>();
-        taken.clear();
-        vpn.inDoubt().forEach(ack -> taken.add(List.of(ack.endpointId(), ack.msgId())));
+        usedCopies.clear();
+        vpn.inDoubt().forEach(ack -> usedCopies.add(List.of(ack.endpointId(), ack.msgId())));
         long time = vpn.lastTimeMillis + random.nextInt(3);
         long firstId = vpn.lastMsgId + 1 + gap();
         effects.addAll(replays.start());
@@ -107,7 +107,7 @@ final class EntryGenerator {
         configure();
         remove();
         effects.addAll(deliveries.next());
-        accept();
+        acceptPublisherSequence();
         if (chance(0.1)) {
             prepare();
         }
@@ -143,7 +143,7 @@ final class EntryGenerator {
 
     private MessageSlot slot(long msgId, long time) {
         UploadRef upload = chance(0.02) ? new UploadRef(1, msgId) : null;
-        boolean logged = chance(profile.logging());
+        boolean logged = chance(profile.logProbability());
         return TestSlots.published(
                 msgId,
                 "a/b",
@@ -161,7 +161,7 @@ final class EntryGenerator {
     private void move(long firstId, long time) {
         for (long from : List.copyOf(vpn.endpoints.keySet())) {
             vpn.endpoint(from).copies.forEach((msgId, copy) -> {
-                if (messages.size() < profile.maxMessages() * 2 && chance(0.2) && taken.add(List.of(from, msgId))) {
+                if (messages.size() < profile.maxMessages() * 2 && chance(0.2) && usedCopies.add(List.of(from, msgId))) {
                     messages.add(moved(firstId + messages.size(), from, msgId, copy, time));
                     effects.add(new Removed(
                             from, copy.generation(), Removal.REDELIVERY_LIMIT, new long[] {msgId}, copy.sizeBytes()));
@@ -170,9 +170,9 @@ final class EntryGenerator {
         }
     }
 
-    private MessageSlot moved(long newId, long from, long msgId, NaiveVpn.Copy copy, long time) {
+    private MessageSlot moved(long newId, long from, long msgId, ReferenceVpnState.Copy copy, long time) {
         long root = vpn.endpoint(from).note(msgId).rootMsgId();
-        Death first = new Death(DeathReason.REDELIVERY, "e" + from, time, random.nextInt(9));
+        DeadLetterEvent first = new DeadLetterEvent(DeathReason.REDELIVERY, "e" + from, time, random.nextInt(9));
         return new MessageSlot(
                 newId,
                 "a/b",
@@ -183,8 +183,8 @@ final class EntryGenerator {
                 time,
                 0,
                 SubjectPosition.NONE,
-                List.of(new Placement(chance(0.02) ? anyGoneEndpoint() : anyEndpoint(), anyLane(), 0)),
-                BodyLocation.NOWHERE,
+                List.of(new Placement(chance(0.02) ? possiblyDeletedEndpoint() : anyEndpoint(), anyLane(), 0)),
+                BodyLocation.NOT_STORED,
                 true,
                 0,
                 false,
@@ -196,7 +196,7 @@ final class EntryGenerator {
     }
 
     /** Returns endpoint 1 if it has been deleted, and otherwise any existing endpoint. */
-    private long anyGoneEndpoint() {
+    private long possiblyDeletedEndpoint() {
         return vpn.endpoints.containsKey(1L) ? anyEndpoint() : 1;
     }
 
@@ -218,16 +218,16 @@ final class EntryGenerator {
     }
 
     private void configure() {
-        if (vpn.counted().size() < profile.endpoints() && chance(vpn.counted().isEmpty() ? 1 : 0.2)) {
+        if (vpn.quotaEndpoints().size() < profile.endpoints() && chance(vpn.quotaEndpoints().isEmpty() ? 1 : 0.2)) {
             effects.add(new EndpointCreated(vpn.nextEndpointId));
-        } else if (vpn.counted().size() > 1 && chance(0.02)) {
+        } else if (vpn.quotaEndpoints().size() > 1 && chance(0.02)) {
             effects.add(new EndpointDeleted(Math.max(1, anyEndpoint())));
         }
     }
 
     private void remove() {
         for (long endpoint : vpn.endpoints.keySet()) {
-            if (chance(profile.removing())) {
+            if (chance(profile.removeProbability())) {
                 remove(endpoint, toRemove(endpoint));
             }
         }
@@ -237,13 +237,13 @@ final class EntryGenerator {
     }
 
     /** Adds one removal effect for each backlog generation, some of which may no longer exist. */
-    private void remove(long endpoint, TreeMap<Long, NaiveVpn.Copy> copies) {
+    private void remove(long endpoint, TreeMap<Long, ReferenceVpnState.Copy> copies) {
         TreeMap<Integer, TreeMap<Long, Integer>> byGeneration = new TreeMap<>();
         copies.forEach((msgId, copy) -> byGeneration
                 .computeIfAbsent(copy.generation(), none -> new TreeMap<>())
                 .put(msgId, copy.sizeBytes()));
         if (byGeneration.isEmpty()) {
-            byGeneration.put(vpn.endpoint(endpoint).receiving, new TreeMap<>());
+            byGeneration.put(vpn.endpoint(endpoint).receivingGeneration, new TreeMap<>());
         }
         byGeneration.forEach((generation, sizes) -> remove(endpoint, generation, sizes));
     }
@@ -251,9 +251,9 @@ final class EntryGenerator {
     private void remove(long endpoint, int generation, TreeMap<Long, Integer> sizes) {
         long bytes = sizes.values().stream().mapToLong(Integer::longValue).sum();
         if (chance(0.05) && vpn.lastMsgId > 0) {
-            long gone = anyGivenId();
-            if (vpn.endpoint(endpoint).parts().stream().noneMatch(part -> part.copies.containsKey(gone))) {
-                sizes.put(gone, 0);
+            long absentId = anyAssignedId();
+            if (vpn.endpoint(endpoint).parts().stream().noneMatch(part -> part.copies.containsKey(absentId))) {
+                sizes.put(absentId, 0);
             }
         }
         long[] ids = sizes.keySet().stream().mapToLong(Long::longValue).toArray();
@@ -270,17 +270,17 @@ final class EntryGenerator {
         long last = messages.isEmpty() ? vpn.lastMsgId : firstId + messages.size() - 1;
         long through = ids.isEmpty() || chance(0.1) ? last : ids.get(random.nextInt(ids.size())) - 1;
         if (through > vpn.trimmedThroughMsgId) {
-            var gone = sizes.headMap(through, true).values();
+            var trimmedSizes = sizes.headMap(through, true).values();
             effects.add(new Trimmed(
                     through,
-                    vpn.trimmedCount + gone.size(),
+                    vpn.trimmedCount + trimmedSizes.size(),
                     vpn.trimmedBytes
-                            + gone.stream().mapToLong(Integer::longValue).sum()));
+                            + trimmedSizes.stream().mapToLong(Integer::longValue).sum()));
         }
     }
 
-    private TreeMap<Long, NaiveVpn.Copy> toRemove(long endpoint) {
-        TreeMap<Long, NaiveVpn.Copy> copies = new TreeMap<>();
+    private TreeMap<Long, ReferenceVpnState.Copy> toRemove(long endpoint) {
+        TreeMap<Long, ReferenceVpnState.Copy> copies = new TreeMap<>();
         // Includes the set-aside backlog (late acknowledgements) and the held-back one (replacement by a newer value).
         vpn.endpoint(endpoint).parts().forEach(part -> copies.putAll(part.copies));
         for (MessageSlot slot : messages) {
@@ -288,21 +288,21 @@ final class EntryGenerator {
                     .filter(placement -> placement.endpointId() == endpoint)
                     .forEach(placement -> copies.put(
                             slot.msgId(),
-                            new NaiveVpn.Copy(placement.lane(), slot.sizeBytes(), vpn.endpoint(endpoint).receiving)));
+                            new ReferenceVpnState.Copy(placement.lane(), slot.sizeBytes(), vpn.endpoint(endpoint).receivingGeneration)));
         }
-        TreeMap<Long, NaiveVpn.Copy> result = new TreeMap<>();
-        int most = chance(0.1) ? Integer.MAX_VALUE : profile.maxMessages() * 2;
+        TreeMap<Long, ReferenceVpnState.Copy> result = new TreeMap<>();
+        int limit = chance(0.1) ? Integer.MAX_VALUE : profile.maxMessages() * 2;
         boolean oldestFirst = chance(0.5);
         double share = chance(0.1) ? 1 : random.nextDouble();
-        for (Map.Entry<Long, NaiveVpn.Copy> copy : copies.entrySet()) {
-            if (result.size() < most && (oldestFirst || chance(share)) && taken.add(List.of(endpoint, copy.getKey()))) {
+        for (Map.Entry<Long, ReferenceVpnState.Copy> copy : copies.entrySet()) {
+            if (result.size() < limit && (oldestFirst || chance(share)) && usedCopies.add(List.of(endpoint, copy.getKey()))) {
                 result.put(copy.getKey(), copy.getValue());
             }
         }
         return result;
     }
 
-    private void accept() {
+    private void acceptPublisherSequence() {
         if (chance(0.3)) {
             effects.add(publisherSequence());
         }
@@ -325,14 +325,14 @@ final class EntryGenerator {
         List<AckRef> acks = new ArrayList<>();
         for (long endpoint : vpn.endpoints.keySet()) {
             vpn.endpoint(endpoint).copies.forEach((msgId, copy) -> {
-                if (acks.size() < 3 && chance(0.3) && taken.add(List.of(endpoint, msgId))) {
+                if (acks.size() < 3 && chance(0.3) && usedCopies.add(List.of(endpoint, msgId))) {
                     acks.add(new AckRef(endpoint, copy.generation(), msgId, copy.sizeBytes()));
                 }
             });
         }
-        List<MessageSlot> toCome = new ArrayList<>();
+        List<MessageSlot> preparedSlots = new ArrayList<>();
         for (int i = random.nextInt(3); i > 0; i--) {
-            toCome.add(slot(toCome.size(), 0));
+            preparedSlots.add(slot(preparedSlots.size(), 0));
         }
         PublisherAccepted publisher = publisherSequence();
         boolean held = vpn.branches.values().stream()
@@ -343,15 +343,15 @@ final class EntryGenerator {
                 .putLong(++branchesMade)
                 .array();
         BranchId branch = new BranchId(random.nextInt(), transaction, new byte[] {1});
-        effects.add(new BranchPrepared(branch, new PreparedWork(acks, toCome, publishers)));
+        effects.add(new BranchPrepared(branch, new PreparedWork(acks, preparedSlots, publishers)));
     }
 
     private void decide(long firstId, long time) {
-        List<Map.Entry<BranchId, NaiveVpn.Branch>> undecided = new ArrayList<>(vpn.branches.entrySet());
+        List<Map.Entry<BranchId, ReferenceVpnState.Branch>> undecided = new ArrayList<>(vpn.branches.entrySet());
         if (undecided.isEmpty()) {
             return;
         }
-        Map.Entry<BranchId, NaiveVpn.Branch> branch = undecided.get(random.nextInt(undecided.size()));
+        Map.Entry<BranchId, ReferenceVpnState.Branch> branch = undecided.get(random.nextInt(undecided.size()));
         boolean committed = chance(0.7);
         if (committed) {
             commit(branch.getValue().work(), firstId, time);
@@ -361,9 +361,9 @@ final class EntryGenerator {
 
     private void commit(PreparedWork work, long firstId, long time) {
         for (MessageSlot slot : work.messages()) {
-            MessageSlot now = slot(firstId + messages.size(), time);
+            MessageSlot committedSlot = slot(firstId + messages.size(), time);
             messages.add(TestSlots.published(
-                    now.msgId(),
+                    committedSlot.msgId(),
                     slot.topic(),
                     slot.sizeBytes(),
                     slot.priority(),
@@ -372,7 +372,7 @@ final class EntryGenerator {
                     time,
                     0,
                     slot.placements(),
-                    now.body()));
+                    committedSlot.body()));
         }
         for (AckRef ack : work.acknowledgements()) {
             effects.add(new Removed(
@@ -385,7 +385,7 @@ final class EntryGenerator {
         effects.addAll(work.publishers());
     }
 
-    private long anyGivenId() {
+    private long anyAssignedId() {
         return 1 + (long) (random.nextDouble() * vpn.lastMsgId);
     }
 

@@ -19,20 +19,20 @@ class EntryIndexScalingTest {
         EntryIndex index = new EntryIndex();
         for (int entry = 1; entry <= entries; entry++) {
             index.append(entry, entry, 1, 1_100, 1, 0, LoggedPart.NONE);
-            index.estimated(entry, new EntryUsage(1_100, 1_170, 1_160, 1, 8, false), 0);
+            index.setEstimate(entry, new EntryUsage(1_100, 1_170, 1_160, 1, 8, false), 0);
         }
         double bytes = (double) (heapBytes() - empty) / entries;
         long scanNanos = Long.MAX_VALUE;
         for (int round = 0; round < 10; round++) {
             long start = System.nanoTime();
-            List<Long> found = index.due(0, entries, 50);
+            List<Long> found = index.dueForCompaction(0, entries, 50);
             scanNanos = Math.min(scanNanos, System.nanoTime() - start);
             assertThat(found).isEmpty();
         }
         long start = System.nanoTime();
-        index.forgetReferences(new LogTotals());
-        LongStream.rangeClosed(1, entries).forEach(index::refer);
-        index.buryUnreferenced();
+        index.beginRecount(new LogTotals());
+        LongStream.rangeClosed(1, entries).forEach(index::retain);
+        index.endRecount();
         double recountSeconds = (System.nanoTime() - start) / 1e9;
 
         System.out.printf(

@@ -13,7 +13,7 @@ class EntryIndexTest {
     private final EntryIndex index = new EntryIndex();
 
     @Test
-    void findsNothingOutsideOfWhatItHolds() {
+    void findsOnlyTheIdsOfItsEntries() {
         index.append(1, 5, 3, BODY_BYTES, 3, 0, LoggedPart.NONE);
         index.append(2, 0, 0, 0, 0, 0, LoggedPart.NONE);
         index.append(3, 20, 1, BODY_BYTES, 1, 0, LoggedPart.NONE);
@@ -25,58 +25,58 @@ class EntryIndexTest {
     }
 
     @Test
-    void anOpeningEntryIsNeverDead() {
+    void openingEntryIsNeverReclaimable() {
         index.append(1, 0, 0, 0, 0, IndexBlock.OPENING, LoggedPart.NONE);
         index.append(2, 0, 0, 0, 0, 0, LoggedPart.NONE);
 
-        assertThat(index.dead(Long.MAX_VALUE, 10)).containsExactly(2L);
-        index.forgetReferences(new LogTotals());
-        index.buryUnreferenced();
-        assertThat(index.dead(Long.MAX_VALUE, 10)).containsExactly(2L);
+        assertThat(index.unreferenced(Long.MAX_VALUE, 10)).containsExactly(2L);
+        index.beginRecount(new LogTotals());
+        index.endRecount();
+        assertThat(index.unreferenced(Long.MAX_VALUE, 10)).containsExactly(2L);
     }
 
     @Test
-    void anEntryIsDeadOnceAndOnlyBelowTheTail() {
+    void unreferencedEntryIsReclaimableOnceAndOnlyBelowTheTail() {
         index.append(1, 1, 2, BODY_BYTES, 2, 0, LoggedPart.NONE);
         index.release(1);
-        assertThat(index.dead(Long.MAX_VALUE, 10)).isEmpty();
+        assertThat(index.unreferenced(Long.MAX_VALUE, 10)).isEmpty();
 
         index.release(2);
 
-        assertThat(index.dead(1, 10)).isEmpty();
-        assertThat(index.dead(2, 10)).containsExactly(1L);
-        index.forget(List.of(1L));
+        assertThat(index.unreferenced(1, 10)).isEmpty();
+        assertThat(index.unreferenced(2, 10)).containsExactly(1L);
+        index.removeEntries(List.of(1L));
         index.release(1);
-        assertThat(index.dead(2, 10)).isEmpty();
+        assertThat(index.unreferenced(2, 10)).isEmpty();
         assertThat(index.find(1).exists()).isFalse();
     }
 
     @Test
-    void anEntryIsDueWhenTheReleasedMessagesMayBeAThirdOfIt() {
+    void entryIsDueForCompactionWhenAThirdMayBeReleased() {
         append(1, 1, 100, 1_000);
 
         release(1, 33);
-        assertThat(index.due(0, 2, 50)).isEmpty();
-        assertThat(index.changed(2, 50)).containsExactly(1L);
+        assertThat(index.dueForCompaction(0, 2, 50)).isEmpty();
+        assertThat(index.changedSinceMeasured(2, 50)).containsExactly(1L);
         release(34, 34);
-        assertThat(index.due(0, 2, 50)).containsExactly(1L);
+        assertThat(index.dueForCompaction(0, 2, 50)).containsExactly(1L);
 
-        index.measured(1, new EntryUsage(BODY_BYTES, BODY_BYTES, 66_000, 66, 1_000, false), index.releases(1));
-        assertThat(index.storage()).isEqualTo(new StorageFigures(BODY_BYTES, 66_000, BODY_BYTES));
-        assertThat(index.due(0, 2, 50)).containsExactly(1L);
+        index.recordMeasurement(1, new EntryUsage(BODY_BYTES, BODY_BYTES, 66_000, 66, 1_000, false), index.releases(1));
+        assertThat(index.storage()).isEqualTo(new StorageUsage(BODY_BYTES, 66_000, BODY_BYTES));
+        assertThat(index.dueForCompaction(0, 2, 50)).containsExactly(1L);
 
-        index.rewritten(1, new EntryUsage(66_000, 66_000, 66_000, 66, 1_000, false), false);
+        index.recordRewrite(1, new EntryUsage(66_000, 66_000, 66_000, 66, 1_000, false), false);
         assertThat(index.find(90).bodyBytes()).isEqualTo(66_000);
-        assertThat(index.due(0, 2, 50)).isEmpty();
+        assertThat(index.dueForCompaction(0, 2, 50)).isEmpty();
     }
 
     @Test
-    void oneReleaseMakesAnEntryDueIfOneMessageIsMostOfIt() {
+    void oneReleaseMakesCompactionDueIfOneMessageDominatesTheEntry() {
         append(1, 1, 100, 90_000);
 
         index.release(7);
 
-        assertThat(index.due(0, 2, 50)).containsExactly(1L);
+        assertThat(index.dueForCompaction(0, 2, 50)).containsExactly(1L);
     }
 
     @Test
@@ -84,11 +84,11 @@ class EntryIndexTest {
         append(1, 1, 2, 90_000);
         append(2, 3, 2, 90_000);
 
-        index.forgetReferences(new LogTotals());
-        List.of(1L, 2L, 3L, 3L).forEach(index::refer);
-        index.buryUnreferenced();
+        index.beginRecount(new LogTotals());
+        List.of(1L, 2L, 3L, 3L).forEach(index::retain);
+        index.endRecount();
 
-        assertThat(index.due(0, 3, 50)).containsExactly(2L);
+        assertThat(index.dueForCompaction(0, 3, 50)).containsExactly(2L);
     }
 
     @Test
@@ -100,12 +100,12 @@ class EntryIndexTest {
 
         index.release(50_000);
         assertThat(index.candidateBlocks()).isOne();
-        assertThat(index.due(0, 5_000, 50)).isEmpty();
-        assertThat(index.due(5_001, 6_000, 50)).isEmpty();
-        assertThat(index.due(0, 5_001, 50)).containsExactly(5_000L);
+        assertThat(index.dueForCompaction(0, 5_000, 50)).isEmpty();
+        assertThat(index.dueForCompaction(5_001, 6_000, 50)).isEmpty();
+        assertThat(index.dueForCompaction(0, 5_001, 50)).containsExactly(5_000L);
 
-        index.measured(5_000, new EntryUsage(BODY_BYTES, BODY_BYTES, BODY_BYTES - 10, 9, BODY_BYTES, false), 1);
-        assertThat(index.due(0, 5_001, 50)).isEmpty();
+        index.recordMeasurement(5_000, new EntryUsage(BODY_BYTES, BODY_BYTES, BODY_BYTES - 10, 9, BODY_BYTES, false), 1);
+        assertThat(index.dueForCompaction(0, 5_001, 50)).isEmpty();
         assertThat(index.candidateBlocks()).isZero();
     }
 
@@ -115,14 +115,14 @@ class EntryIndexTest {
             append(entry, entry, 1, BODY_BYTES);
         }
 
-        index.forget(LongStream.range(1, 511).boxed().toList());
+        index.removeEntries(LongStream.range(1, 511).boxed().toList());
 
         assertThat(index.serialize(0)).hasSizeLessThan(32);
     }
 
     private void append(long commitNo, long firstMsgId, int messages, int largestBytes) {
         index.append(commitNo, firstMsgId, messages, BODY_BYTES, messages, 0, LoggedPart.NONE);
-        index.estimated(commitNo, new EntryUsage(BODY_BYTES, BODY_BYTES, BODY_BYTES, messages, largestBytes, false), 0);
+        index.setEstimate(commitNo, new EntryUsage(BODY_BYTES, BODY_BYTES, BODY_BYTES, messages, largestBytes, false), 0);
     }
 
     @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that queries on the replay log are answered from memory, in few steps regardless of its size [LOG.md L17]. */
 class L17LoggedIndexTest {
     private static final int ENTRIES = 2_000_000;
-    private static final int MESSAGES_AN_ENTRY = 5;
+    private static final int MESSAGES_PER_ENTRY = 5;
     private static final long DAY_MILLIS = 86_400_000;
 
     private long comparisons;
@@ -22,36 +22,36 @@ class L17LoggedIndexTest {
     private final LoggedIndex log = index.logged();
 
     /** Appends 10 million messages of 100 bytes each. Every third entry is logged, at two logged entries per second. */
-    private void tenMillionMessages() {
+    private void appendTenMillionMessages() {
         for (int i = 0; i < ENTRIES; i++) {
             index.append(3L * i + 1, 0, 0, 0, 0, 0, LoggedPart.NONE);
-            index.append(3L * i + 2, firstIdOf(i), MESSAGES_AN_ENTRY, 500, 5, IndexBlock.LOGGED, part(i));
+            index.append(3L * i + 2, firstIdOf(i), MESSAGES_PER_ENTRY, 500, 5, IndexBlock.LOGGED, part(i));
             index.append(3L * i + 3, 0, 0, 0, 0, 0, LoggedPart.NONE);
         }
     }
 
     private static LoggedPart part(int entry) {
-        return new LoggedPart(MESSAGES_AN_ENTRY, 500, timeOf(entry), firstIdOf(entry));
+        return new LoggedPart(MESSAGES_PER_ENTRY, 500, timeOf(entry), firstIdOf(entry));
     }
 
     private static long firstIdOf(int entry) {
-        return 1 + (long) entry * MESSAGES_AN_ENTRY;
+        return 1 + (long) entry * MESSAGES_PER_ENTRY;
     }
 
     private static long timeOf(int entry) {
         return 1_700_000_000_000L + 500L * entry;
     }
 
-    private <T> T inFewSteps(Supplier<T> asked) {
+    private <T> T inFewSteps(Supplier<T> query) {
         comparisons = 0;
-        T answer = asked.get();
+        T answer = query.get();
         assertThat(comparisons).as("comparisons for %s", answer).isLessThan(1_000);
         return answer;
     }
 
     @Test
-    void l17_findsAnyOfTenMillionMessagesByTimeAndByIdInFewStepsUntilItIsTrimmed() {
-        tenMillionMessages();
+    void l17_findsAnyOfTenMillionMessagesInFewStepsUntilTrimmed() {
+        appendTenMillionMessages();
 
         assertAllAreFound();
         assertTrimmedOnesAreNotFound();
@@ -71,7 +71,7 @@ class L17LoggedIndexTest {
                     .containsExactly(3L * entry + 2);
         }
         assertThat(log.firstMsgIdAtOrAfter(timeOf(ENTRIES - 1) + 1)).isZero();
-        assertThat(log.count(firstIdOf(1_000) - 1, firstIdOf(1_999_000) - 1)).isEqualTo(1_998_000L * MESSAGES_AN_ENTRY);
+        assertThat(log.count(firstIdOf(1_000) - 1, firstIdOf(1_999_000) - 1)).isEqualTo(1_998_000L * MESSAGES_PER_ENTRY);
     }
 
     private void assertTrimmedOnesAreNotFound() {
@@ -88,7 +88,7 @@ class L17LoggedIndexTest {
 
     /** Covers a broker that is idle for months, and a clock that stands still. */
     @Test
-    void l17_findsTimesExactlyHoweverFarApartOrClose() {
+    void l17_findsEqualAndWidelySpacedTimesExactly() {
         long[] times = {5, 5, 5, 6, 40 * DAY_MILLIS, 41 * DAY_MILLIS, 41 * DAY_MILLIS, 4_000 * DAY_MILLIS};
         for (int i = 0; i < times.length; i++) {
             index.append(i + 1, i + 1, 1, 1, 1, IndexBlock.LOGGED, new LoggedPart(1, 1L << 33, times[i], i + 1));
@@ -105,15 +105,15 @@ class L17LoggedIndexTest {
 
     /** Otherwise logged messages that every endpoint has consumed would be rewritten repeatedly. */
     @Test
-    void l16_anEntryFullOfLoggedMessagesIsNotMostlyDead() {
+    void l16_entryOfLoggedMessagesIsNotCompactedUntilTrimmed() {
         index.append(1, 1, 100, 100_000, 100, IndexBlock.LOGGED, new LoggedPart(100, 100_000, 1, 1));
 
-        assertThat(index.due(0, 2, 10)).isEmpty();
+        assertThat(index.dueForCompaction(0, 2, 10)).isEmpty();
         index.trim(80, 80, 80_000);
-        assertThat(index.due(0, 2, 10)).containsExactly(1L);
+        assertThat(index.dueForCompaction(0, 2, 10)).containsExactly(1L);
         assertThat(index.references(1)).isEqualTo(20);
         index.trim(100, 20, 20_000);
-        assertThat(index.dead(2, 10)).containsExactly(1L);
+        assertThat(index.unreferenced(2, 10)).containsExactly(1L);
         assertThat(log.oldestMsgId()).isZero();
     }
 }

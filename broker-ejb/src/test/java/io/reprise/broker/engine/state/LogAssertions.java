@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.LoggedIndex.LoggedEntry;
-import io.reprise.broker.engine.state.NaiveVpn.Logged;
+import io.reprise.broker.engine.state.ReferenceVpnState.Logged;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /** Compares the index of the replay log with the reference model, using every query of the index. */
 final class LogAssertions {
-    private final NaiveVpn expected;
+    private final ReferenceVpnState expected;
     private final LoggedIndex actual;
     /** The expected logged part of each entry. */
     private final List<LoggedEntry> entries = new ArrayList<>();
@@ -23,7 +23,7 @@ final class LogAssertions {
     private final TreeMap<Long, Long> bytesOfEntries = new TreeMap<>();
     private final TreeMap<Long, Long> timesOfEntries = new TreeMap<>();
 
-    LogAssertions(NaiveVpn expected, VpnState actual) {
+    LogAssertions(ReferenceVpnState expected, VpnState actual) {
         this.expected = expected;
         this.actual = actual.entries().logged();
         TreeMap<Long, Integer> messages = new TreeMap<>();
@@ -33,7 +33,7 @@ final class LogAssertions {
             timesOfEntries.put(logged.commitNo(), logged.timeMillis());
         });
         messages.forEach((commitNo, count) -> {
-            NaiveVpn.Ids ids = expected.idsOf(commitNo);
+            ReferenceVpnState.Ids ids = expected.idsOf(commitNo);
             entries.add(new LoggedEntry(commitNo, ids.first(), ids.last(), count));
         });
     }
@@ -57,11 +57,11 @@ final class LogAssertions {
                 .isEqualTo(log.isEmpty() ? 0 : log.lastEntry().getValue().timeMillis());
         List<Long> ids = new ArrayList<>(log.keySet());
         for (int i = 0; i < ids.size(); i += 1 + ids.size() / 3) {
-            around(ids.get(i), ids.get(ids.size() - 1 - i));
+            checkQueriesAround(ids.get(i), ids.get(ids.size() - 1 - i));
         }
     }
 
-    private void around(long msgId, long other) {
+    private void checkQueriesAround(long msgId, long other) {
         List<LoggedEntry> after = entries.stream()
                 .filter(entry -> entry.lastMsgId() > msgId)
                 .limit(2)
@@ -84,12 +84,12 @@ final class LogAssertions {
                         .mapToLong(LoggedEntry::messages)
                         .sum());
         long time = requireNonNull(expected.replayLog.get(msgId)).timeMillis();
-        atTime(time);
-        atTime(time + 1);
-        cuts(msgId, time);
+        checkLookupByTime(time);
+        checkLookupByTime(time + 1);
+        checkTrimPoints(msgId, time);
     }
 
-    private void atTime(long timeMillis) {
+    private void checkLookupByTime(long timeMillis) {
         assertThat(actual.firstMsgIdAtOrAfter(timeMillis))
                 .as("first at %d or later", timeMillis)
                 .isEqualTo(expected.replayLog.entrySet().stream()
@@ -99,25 +99,25 @@ final class LogAssertions {
                         .orElse(0));
     }
 
-    private void cuts(long msgId, long timeMillis) {
+    private void checkTrimPoints(long msgId, long timeMillis) {
         assertThat(actual.olderThan(timeMillis))
                 .as("older than %d", timeMillis)
-                .isEqualTo(cut(entry -> requireNonNull(timesOfEntries.get(entry.commitNo())) < timeMillis));
-        assertThat(actual.wholeBelow(msgId))
+                .isEqualTo(expectedCut(entry -> requireNonNull(timesOfEntries.get(entry.commitNo())) < timeMillis));
+        assertThat(actual.entirelyBelow(msgId))
                 .as("entries wholly below %d", msgId)
-                .isEqualTo(cut(entry -> entry.lastMsgId() < msgId));
+                .isEqualTo(expectedCut(entry -> entry.lastMsgId() < msgId));
         long[] before = {0};
-        assertThat(actual.oldest(150)).as("the oldest with 150 bytes").isEqualTo(cut(entry -> {
-            boolean goes = before[0] < 150;
+        assertThat(actual.oldest(150)).as("the oldest with 150 bytes").isEqualTo(expectedCut(entry -> {
+            boolean isTrimmed = before[0] < 150;
             before[0] += requireNonNull(bytesOfEntries.get(entry.commitNo()));
-            return goes;
+            return isTrimmed;
         }));
     }
 
-    private Cut cut(Predicate<LoggedEntry> goes) {
+    private Cut expectedCut(Predicate<LoggedEntry> isTrimmed) {
         Cut cut = Cut.NOTHING;
         for (LoggedEntry entry : entries) {
-            if (!goes.test(entry)) {
+            if (!isTrimmed.test(entry)) {
                 break;
             }
             cut = new Cut(

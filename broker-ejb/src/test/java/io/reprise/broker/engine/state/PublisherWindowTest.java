@@ -3,7 +3,7 @@ package io.reprise.broker.engine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.state.PublisherWindow.Known;
+import io.reprise.broker.engine.state.PublisherWindow.SequenceStatus;
 import io.reprise.broker.model.message.MalformedWireException;
 import java.time.Duration;
 import java.util.TreeSet;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the duplicate detection window: a publisher's highest sequence number and the 1,024 below it. */
 class PublisherWindowTest {
     @Test
-    void knowsNothingOfAPublisherWithoutMessages() {
-        assertThat(new PublisherWindow().known(0)).isEqualTo(Known.NEW);
+    void emptyWindowReportsASequenceAsNew() {
+        assertThat(new PublisherWindow().statusOf(0)).isEqualTo(SequenceStatus.NEW);
     }
 
     @Test
@@ -30,29 +30,29 @@ class PublisherWindowTest {
 
         window.accept(1_025);
 
-        assertThat(window.known(1_025)).isEqualTo(Known.ACCEPTED);
-        assertThat(window.known(1)).as("1,024 below the highest").isEqualTo(Known.ACCEPTED);
-        assertThat(window.known(2)).isEqualTo(Known.ACCEPTED);
-        assertThat(window.known(3)).isEqualTo(Known.NEW);
-        assertThat(window.known(0)).as("1,025 below the highest").isEqualTo(Known.BELOW_WINDOW);
+        assertThat(window.statusOf(1_025)).isEqualTo(SequenceStatus.ACCEPTED);
+        assertThat(window.statusOf(1)).as("1,024 below the highest").isEqualTo(SequenceStatus.ACCEPTED);
+        assertThat(window.statusOf(2)).isEqualTo(SequenceStatus.ACCEPTED);
+        assertThat(window.statusOf(3)).isEqualTo(SequenceStatus.NEW);
+        assertThat(window.statusOf(0)).as("1,025 below the highest").isEqualTo(SequenceStatus.BELOW_WINDOW);
     }
 
     /** Advancing the window one number at a time would block the committer indefinitely. */
     @Test
-    void takesTheLargestSequenceThereIs() {
+    void jumpsToTheLargestSequenceQuickly() {
         PublisherWindow window = new PublisherWindow();
         window.accept(3);
 
         Assertions.assertTimeoutPreemptively(Duration.ofSeconds(20), () -> window.accept(Long.MAX_VALUE));
 
-        assertThat(window.known(Long.MAX_VALUE)).isEqualTo(Known.ACCEPTED);
-        assertThat(window.known(Long.MAX_VALUE - 1)).isEqualTo(Known.NEW);
-        assertThat(window.known(3)).isEqualTo(Known.BELOW_WINDOW);
-        assertThat(reloaded(window).known(Long.MAX_VALUE)).isEqualTo(Known.ACCEPTED);
+        assertThat(window.statusOf(Long.MAX_VALUE)).isEqualTo(SequenceStatus.ACCEPTED);
+        assertThat(window.statusOf(Long.MAX_VALUE - 1)).isEqualTo(SequenceStatus.NEW);
+        assertThat(window.statusOf(3)).isEqualTo(SequenceStatus.BELOW_WINDOW);
+        assertThat(reloaded(window).statusOf(Long.MAX_VALUE)).isEqualTo(SequenceStatus.ACCEPTED);
     }
 
     @Property
-    void isASetThatForgetsWhatLiesFarBelow(@ForAll("steps") int[] steps) {
+    void behavesLikeASetThatDropsSequencesBelowTheWindow(@ForAll("steps") int[] steps) {
         PublisherWindow window = new PublisherWindow();
         TreeSet<Long> accepted = new TreeSet<>();
         for (int step : steps) {
@@ -65,11 +65,11 @@ class PublisherWindowTest {
 
         long highest = accepted.last();
         for (long sequence = Math.max(0, highest - 1_030); sequence < highest + 3; sequence++) {
-            Known expected = sequence < highest - 1_024
-                    ? Known.BELOW_WINDOW
-                    : accepted.contains(sequence) ? Known.ACCEPTED : Known.NEW;
-            assertThat(window.known(sequence)).isEqualTo(expected);
-            assertThat(reloaded.known(sequence)).isEqualTo(expected);
+            SequenceStatus expected = sequence < highest - 1_024
+                    ? SequenceStatus.BELOW_WINDOW
+                    : accepted.contains(sequence) ? SequenceStatus.ACCEPTED : SequenceStatus.NEW;
+            assertThat(window.statusOf(sequence)).isEqualTo(expected);
+            assertThat(reloaded.statusOf(sequence)).isEqualTo(expected);
         }
     }
 
@@ -85,7 +85,7 @@ class PublisherWindowTest {
     }
 
     @Test
-    void refusesARowThatIsTooLong() {
+    void rejectsARowThatIsTooLong() {
         assertThatThrownBy(() -> PublisherWindow.load(1, new byte[129], 1)).isInstanceOf(MalformedWireException.class);
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class SessionTableTest {
     /** A checkpoint row may be newer than the entry at which recovery starts. */
     @Test
-    void foldingAnyTailOverALaterRowGivesTheSameRecords() {
+    void applyingAnyTailOverALaterRowGivesTheSameRecords() {
         List<SessionChange> log = List.of(
                 set("a", 1),
                 set("b", 2),

@@ -7,7 +7,7 @@ import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
-import io.reprise.broker.engine.state.PublisherWindow.Known;
+import io.reprise.broker.engine.state.PublisherWindow.SequenceStatus;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.replay.ReplayState;
 import java.util.BitSet;
@@ -23,16 +23,16 @@ import java.util.stream.Collectors;
 
 /** Compares a {@link VpnState} with its reference model, using the queries that the engine uses. */
 final class StateAssertions {
-    private final NaiveVpn expected;
+    private final ReferenceVpnState expected;
     private final VpnState actual;
 
-    private StateAssertions(NaiveVpn expected, VpnState actual) {
+    private StateAssertions(ReferenceVpnState expected, VpnState actual) {
         this.expected = expected;
         this.actual = actual;
     }
 
     /** Checks a state that applied the whole log itself, or that no longer lists any deleted entry. */
-    static void assertSame(NaiveVpn expected, VpnState actual) {
+    static void assertSame(ReferenceVpnState expected, VpnState actual) {
         new StateAssertions(expected, actual).check(Set.of());
     }
 
@@ -40,25 +40,25 @@ final class StateAssertions {
      * Checks a state that was just recovered. Recently deleted entries may still be listed as reclaimable. Deleting
      * them again is harmless.
      */
-    static void assertRecovered(NaiveVpn expected, VpnState actual) {
+    static void assertRecovered(ReferenceVpnState expected, VpnState actual) {
         new StateAssertions(expected, actual).check(expected.deletedEntries);
     }
 
     private void check(Set<Long> deletedEntries) {
-        totals();
+        checkTotals();
         assertThat(actual.endpoints().stream().map(EndpointState::id))
                 .as("endpoints")
                 .containsExactlyInAnyOrderElementsOf(
                         expected.endpoints.tailMap(VpnState.SNAPSHOTS, false).keySet());
-        expected.endpoints.forEach(this::endpoint);
-        sums();
-        publishers();
-        branches();
-        entries(deletedEntries);
+        expected.endpoints.forEach(this::checkEndpoint);
+        checkSums();
+        checkPublishers();
+        checkBranches();
+        checkEntries(deletedEntries);
         new LogAssertions(expected, actual).check();
     }
 
-    private void totals() {
+    private void checkTotals() {
         assertThat(actual.lastCommitNo()).as("lastCommitNo").isEqualTo(expected.lastCommitNo);
         assertThat(actual.lastMsgId()).as("lastMsgId").isEqualTo(expected.lastMsgId);
         assertThat(actual.lastTimeMillis()).as("lastTimeMillis").isEqualTo(expected.lastTimeMillis);
@@ -72,15 +72,15 @@ final class StateAssertions {
         assertThat(actual.nextEndpointId()).as("nextEndpointId").isEqualTo(expected.nextEndpointId);
     }
 
-    private void sums() {
+    private void checkSums() {
         assertThat(actual.spooledMessages())
                 .as("messages on all endpoints")
-                .isEqualTo(expected.counted().stream()
+                .isEqualTo(expected.quotaEndpoints().stream()
                         .mapToLong(endpoint -> endpoint.copies.size() + endpoint.heldBack.copies.size())
                         .sum());
         assertThat(actual.spooledBytes())
                 .as("bytes on all endpoints")
-                .isEqualTo(expected.counted().stream()
+                .isEqualTo(expected.quotaEndpoints().stream()
                         .mapToLong(endpoint -> endpoint.sizeBytes() + endpoint.heldBack.sizeBytes())
                         .sum());
         assertThat(actual.reservedBytes())
@@ -90,13 +90,13 @@ final class StateAssertions {
                         .sum());
         assertThat(actual.replays())
                 .as("replays in each state")
-                .isEqualTo(expected.counted().stream()
+                .isEqualTo(expected.quotaEndpoints().stream()
                         .map(endpoint -> endpoint.replay.state())
                         .filter(state -> state != ReplayState.NONE)
                         .collect(Collectors.toMap(state -> state, state -> 1, Integer::sum)));
     }
 
-    private void endpoint(long id, NaiveVpn.Endpoint wanted) {
+    private void checkEndpoint(long id, ReferenceVpnState.Endpoint wanted) {
         EndpointState endpoint = Objects.requireNonNull(actual.endpoint(id));
         TreeMap<Long, Integer> lanes = new TreeMap<>();
         wanted.copies.forEach((msgId, copy) -> lanes.put(msgId, copy.lane()));
@@ -112,9 +112,9 @@ final class StateAssertions {
                 .as("last on endpoint %d", id)
                 .isEqualTo(wanted.copies.isEmpty() ? 0 : wanted.copies.lastKey());
         for (int lane : endpoint.laneNumbers()) {
-            walkFromTheMiddle(endpoint, lane, wanted);
+            checkIterationFromTheMiddle(endpoint, lane, wanted);
         }
-        replay(id, endpoint, wanted);
+        checkReplay(id, endpoint, wanted);
         for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
             assertThat(endpoint.horizon(priority))
                     .as("horizon of priority %d on endpoint %d", priority, id)
@@ -123,10 +123,10 @@ final class StateAssertions {
                     .as("suspects of priority %d on endpoint %d", priority, id)
                     .isEqualTo(wanted.suspects[priority]);
         }
-        reserved(id, endpoint);
+        checkReservations(id, endpoint);
     }
 
-    private static void replay(long id, EndpointState endpoint, NaiveVpn.Endpoint wanted) {
+    private static void checkReplay(long id, EndpointState endpoint, ReferenceVpnState.Endpoint wanted) {
         assertThat(endpoint.replay()).as("replay of endpoint %d", id).isEqualTo(wanted.replay);
         assertThat(endpoint.setAsideMessages())
                 .as("set aside on endpoint %d", id)
@@ -141,17 +141,17 @@ final class StateAssertions {
         Map<List<Long>, Integer> lanes = new HashMap<>();
         for (Backlog backlog : endpoint.backlogs()) {
             backlog.notes()
-                    .forEach((msgId, note) -> notes.put(List.of((long) backlog.number, msgId), asIfNeverLoaded(note)));
+                    .forEach((msgId, note) -> notes.put(List.of((long) backlog.number, msgId), withoutCheckpointCommit(note)));
             backlog.forEach((lane, msgId) -> lanes.put(List.of((long) backlog.number, msgId), lane));
         }
         Map<List<Long>, Note> wantedNotes = new HashMap<>();
         Map<List<Long>, Integer> wantedLanes = new HashMap<>();
-        for (NaiveVpn.Part part : wanted.parts()) {
+        for (ReferenceVpnState.Part part : wanted.parts()) {
             part.copies.forEach((msgId, copy) -> {
-                List<Long> where = List.of((long) copy.generation(), msgId);
-                wantedLanes.put(where, copy.lane());
+                List<Long> key = List.of((long) copy.generation(), msgId);
+                wantedLanes.put(key, copy.lane());
                 if (part.notes.containsKey(msgId)) {
-                    wantedNotes.put(where, Objects.requireNonNull(part.notes.get(msgId)));
+                    wantedNotes.put(key, Objects.requireNonNull(part.notes.get(msgId)));
                 }
             });
         }
@@ -165,7 +165,7 @@ final class StateAssertions {
         });
     }
 
-    private static Note asIfNeverLoaded(Note note) {
+    private static Note withoutCheckpointCommit(Note note) {
         return new Note(
                 note.attempts(),
                 note.presented(),
@@ -180,8 +180,8 @@ final class StateAssertions {
         TreeMap<Long, Integer> result = new TreeMap<>();
         long[] previous = {0, -1};
         endpoint.forEach((lane, msgId) -> {
-            boolean rises = lane != previous[1] || msgId > previous[0];
-            if (!rises || result.put(msgId, lane) != null || !endpoint.contains(msgId)) {
+            boolean isAscending = lane != previous[1] || msgId > previous[0];
+            if (!isAscending || result.put(msgId, lane) != null || !endpoint.contains(msgId)) {
                 throw new AssertionError(
                         "message " + msgId + " in lane " + lane + " out of order, twice, or not there");
             }
@@ -191,7 +191,7 @@ final class StateAssertions {
         return result;
     }
 
-    private static void walkFromTheMiddle(EndpointState endpoint, int lane, NaiveVpn.Endpoint wanted) {
+    private static void checkIterationFromTheMiddle(EndpointState endpoint, int lane, ReferenceVpnState.Endpoint wanted) {
         long middle = wanted.copies.firstKey() + (wanted.copies.lastKey() - wanted.copies.firstKey()) / 2;
         int[] count = new int[1];
         endpoint.forEachInLane(lane, middle, msgId -> {
@@ -205,10 +205,10 @@ final class StateAssertions {
                         .count());
     }
 
-    private void reserved(long id, EndpointState endpoint) {
+    private void checkReservations(long id, EndpointState endpoint) {
         long messages = 0;
         long bytes = 0;
-        for (NaiveVpn.Branch branch : expected.branches.values()) {
+        for (ReferenceVpnState.Branch branch : expected.branches.values()) {
             for (MessageSlot slot : branch.work().messages()) {
                 for (Placement placement : slot.placements()) {
                     messages += placement.endpointId() == id ? 1 : 0;
@@ -224,7 +224,7 @@ final class StateAssertions {
                 .isEqualTo(bytes);
     }
 
-    private void publishers() {
+    private void checkPublishers() {
         for (String publisher : EntryGenerator.PUBLISHERS) {
             assertThat(actual.publisher(publisher) != null)
                     .as("publisher %s is known", publisher)
@@ -233,40 +233,40 @@ final class StateAssertions {
         expected.publishers.forEach((publisher, accepted) -> {
             PublisherWindow window = Objects.requireNonNull(actual.publisher(publisher));
             long highest = accepted.last();
-            accepted.tailSet(Math.max(0, highest - 1_024)).forEach(sequence -> known(window, sequence, Known.ACCEPTED));
+            accepted.tailSet(Math.max(0, highest - 1_024)).forEach(sequence -> checkSequenceStatus(window, sequence, SequenceStatus.ACCEPTED));
             for (long below = 1_023; below <= 1_026 && below <= highest; below++) {
-                known(window, highest - below, expectedOf(accepted, highest - below));
+                checkSequenceStatus(window, highest - below, expectedStatus(accepted, highest - below));
             }
-            known(window, highest + 1, Known.NEW);
+            checkSequenceStatus(window, highest + 1, SequenceStatus.NEW);
             assertThat(BitSet.valueOf(window.serialize()).cardinality())
                     .as("how many of the 1,024 below %d", highest)
                     .isEqualTo(accepted.subSet(highest - 1_024, highest).size());
         });
     }
 
-    private static Known expectedOf(TreeSet<Long> accepted, long sequence) {
+    private static SequenceStatus expectedStatus(TreeSet<Long> accepted, long sequence) {
         if (sequence < accepted.last() - 1_024) {
-            return Known.BELOW_WINDOW;
+            return SequenceStatus.BELOW_WINDOW;
         }
-        return accepted.contains(sequence) ? Known.ACCEPTED : Known.NEW;
+        return accepted.contains(sequence) ? SequenceStatus.ACCEPTED : SequenceStatus.NEW;
     }
 
-    private static void known(PublisherWindow window, long sequence, Known wanted) {
-        if (window.known(sequence) != wanted) {
-            throw new AssertionError("sequence " + sequence + " is " + window.known(sequence) + ", expected " + wanted
+    private static void checkSequenceStatus(PublisherWindow window, long sequence, SequenceStatus wanted) {
+        if (window.statusOf(sequence) != wanted) {
+            throw new AssertionError("sequence " + sequence + " is " + window.statusOf(sequence) + ", expected " + wanted
                     + " below " + window.highest());
         }
     }
 
-    private void branches() {
-        Map<BranchId, String> known = new HashMap<>();
+    private void checkBranches() {
+        Map<BranchId, String> actualBranches = new HashMap<>();
         actual.branches()
-                .forEach(branch -> known.put(
+                .forEach(branch -> actualBranches.put(
                         branch.branch(), branch.prepareCommitNo() + " " + hash(EntryCodec.encodeWork(branch.work()))));
         Map<BranchId, String> wanted = new HashMap<>();
         expected.branches.forEach((id, branch) ->
                 wanted.put(id, branch.prepareCommitNo() + " " + hash(EntryCodec.encodeWork(branch.work()))));
-        assertThat(known).as("branches").isEqualTo(wanted);
+        assertThat(actualBranches).as("branches").isEqualTo(wanted);
         Set<AckRef> inDoubt = expected.inDoubt();
         expected.endpoints.forEach((id, endpoint) -> endpoint.copies.forEach((msgId, copy) -> {
             AckRef ack = new AckRef(id, copy.generation(), msgId, copy.sizeBytes());
@@ -287,9 +287,9 @@ final class StateAssertions {
         return EntryCodec.crc32c(bytes, 0, bytes.length);
     }
 
-    private void entries(Set<Long> deletedEntries) {
+    private void checkEntries(Set<Long> deletedEntries) {
         EntryIndex index = actual.entries();
-        for (NaiveVpn.Endpoint endpoint : expected.endpoints.values()) {
+        for (ReferenceVpnState.Endpoint endpoint : expected.endpoints.values()) {
             for (long msgId : endpoint.copies.keySet()) {
                 long wanted = expected.commitOf(msgId);
                 if (index.find(msgId).commitNo() != wanted) {
@@ -298,7 +298,7 @@ final class StateAssertions {
                 }
             }
         }
-        roots(index);
+        checkRoots(index);
         Map<Long, Integer> references = expected.references();
         expected.entries.forEach((commitNo, entry) -> {
             if (index.references(commitNo) != references.getOrDefault(commitNo, 0)) {
@@ -306,17 +306,17 @@ final class StateAssertions {
                         + " references, counted " + references.getOrDefault(commitNo, 0));
             }
         });
-        Set<Long> dead = new HashSet<>(index.dead(Long.MAX_VALUE, Integer.MAX_VALUE));
+        Set<Long> dead = new HashSet<>(index.unreferenced(Long.MAX_VALUE, Integer.MAX_VALUE));
         long stale = dead.stream().filter(deletedEntries::contains).count();
         dead.removeAll(deletedEntries);
-        assertThat(dead).as("dead entries").isEqualTo(expected.dead(references));
+        assertThat(dead).as("dead entries").isEqualTo(expected.unreferencedEntries(references));
         assertThat(index.entries()).as("entries").isEqualTo(expected.entries.size() + stale);
     }
 
     /**
      * Checks that the body of each moved message is still in its original entry, and that the state knows it is needed.
      */
-    private void roots(EntryIndex index) {
+    private void checkRoots(EntryIndex index) {
         Set<Long> roots = expected.roots();
         for (long root : roots) {
             if (index.find(root).commitNo() != expected.commitOf(root) || !actual.isRoot(root)) {
@@ -324,7 +324,7 @@ final class StateAssertions {
                         + expected.commitOf(root) + "; known as one: " + actual.isRoot(root));
             }
         }
-        for (NaiveVpn.Endpoint endpoint : expected.endpoints.values()) {
+        for (ReferenceVpnState.Endpoint endpoint : expected.endpoints.values()) {
             for (long msgId : endpoint.copies.keySet()) {
                 if (actual.isRoot(msgId) != roots.contains(msgId)) {
                     throw new AssertionError("message " + msgId + " is a root: " + actual.isRoot(msgId));

@@ -61,7 +61,7 @@ class StoredRowsFormat1Test {
     }
 
     @Test
-    void refusesEveryBeginningOfHorizonsButNone() {
+    void rejectsEveryNonEmptyTruncationOfHorizons() {
         byte[] bytes = HEX.parseHex(HORIZONS);
         for (int length = 1; length < bytes.length; length++) {
             byte[] part = Arrays.copyOf(bytes, length);
@@ -83,11 +83,11 @@ class StoredRowsFormat1Test {
     void readsAPublishersWindow() {
         PublisherWindow window = PublisherWindow.load(1_029, HEX.parseHex(WINDOW), 7);
 
-        assertThat(window.known(4)).isEqualTo(PublisherWindow.Known.BELOW_WINDOW);
-        assertThat(window.known(5)).isEqualTo(PublisherWindow.Known.ACCEPTED);
-        assertThat(window.known(1_028)).isEqualTo(PublisherWindow.Known.ACCEPTED);
-        assertThat(window.known(1_029)).isEqualTo(PublisherWindow.Known.ACCEPTED);
-        assertThat(window.known(1_027)).isEqualTo(PublisherWindow.Known.NEW);
+        assertThat(window.statusOf(4)).isEqualTo(PublisherWindow.SequenceStatus.BELOW_WINDOW);
+        assertThat(window.statusOf(5)).isEqualTo(PublisherWindow.SequenceStatus.ACCEPTED);
+        assertThat(window.statusOf(1_028)).isEqualTo(PublisherWindow.SequenceStatus.ACCEPTED);
+        assertThat(window.statusOf(1_029)).isEqualTo(PublisherWindow.SequenceStatus.ACCEPTED);
+        assertThat(window.statusOf(1_027)).isEqualTo(PublisherWindow.SequenceStatus.NEW);
         assertThat(HEX.formatHex(window.serialize())).isEqualTo(WINDOW);
     }
 
@@ -100,23 +100,23 @@ class StoredRowsFormat1Test {
         assertThat(index.find(12)).isEqualTo(new EntryIndex.Location(513, 300));
         assertThat(index.find(13).exists()).isFalse();
         assertThat(index.entries()).isEqualTo(511);
-        index.forgetReferences(new LogTotals());
-        index.refer(10);
-        index.buryUnreferenced();
-        assertThat(index.due(0, 1_024, 10)).as("entries to measure").containsExactly(512L, 513L);
+        index.beginRecount(new LogTotals());
+        index.retain(10);
+        index.endRecount();
+        assertThat(index.dueForCompaction(0, 1_024, 10)).as("entries to measure").containsExactly(512L, 513L);
     }
 
     @Test
     void readsAPartlyFilledBlockWithUsage() {
         EntryIndex index = new EntryIndex();
         index.load(IndexBlockCodec.decode(512, HEX.parseHex(OPEN_BLOCK)));
-        index.forgetReferences(new LogTotals());
-        index.buryUnreferenced();
+        index.beginRecount(new LogTotals());
+        index.endRecount();
 
         assertThat(index.find(11)).isEqualTo(new EntryIndex.Location(514, 300));
         assertThat(index.find(13).exists()).isFalse();
         assertThat(index.logged().sizeBytes()).isEqualTo(300);
-        assertThat(index.storage()).isEqualTo(new StorageFigures(1_300, 1_100, 0));
+        assertThat(index.storage()).isEqualTo(new StorageUsage(1_300, 1_100, 0));
         assertThat(index.firstUnsavedCommitNo(515)).isEqualTo(516);
         assertThat(HEX.formatHex(index.serialize(512))).isEqualTo(OPEN_BLOCK);
     }
@@ -125,7 +125,7 @@ class StoredRowsFormat1Test {
     void readsABlockWithLoggedEntries() {
         EntryIndex index = new EntryIndex();
         index.load(IndexBlockCodec.decode(512, HEX.parseHex(LOGGED_BLOCK)));
-        index.forgetReferences(new LogTotals());
+        index.beginRecount(new LogTotals());
 
         assertThat(index.logged().entries(0, Long.MAX_VALUE, 10))
                 .containsExactly(
@@ -137,14 +137,14 @@ class StoredRowsFormat1Test {
 
         EntryIndex upgraded = new EntryIndex();
         upgraded.load(IndexBlockCodec.decode(512, index.serialize(512)));
-        upgraded.forgetReferences(new LogTotals());
+        upgraded.beginRecount(new LogTotals());
         assertThat(upgraded.logged().entries(0, Long.MAX_VALUE, 10))
                 .isEqualTo(index.logged().entries(0, Long.MAX_VALUE, 10));
     }
 
     /** Format 1 does not record how many messages are logged, so trimming could not be exact. */
     @Test
-    void refusesABlockOfFormat1WithLoggedEntries() {
+    void rejectsAFormat1BlockWithLoggedEntries() {
         byte[] block = HEX.parseHex("01" + "09010101" + "00000000".repeat(511));
 
         assertThatThrownBy(() -> IndexBlockCodec.decode(512, block))
@@ -153,7 +153,7 @@ class StoredRowsFormat1Test {
     }
 
     @Test
-    void refusesEveryBeginningOfARow() {
+    void rejectsEveryTruncationOfARow() {
         for (String row : List.of(CHUNK, BLOCK, LOGGED_BLOCK, OPEN_BLOCK)) {
             byte[] bytes = HEX.parseHex(row);
             for (int length = 0; length < bytes.length; length++) {
@@ -168,7 +168,7 @@ class StoredRowsFormat1Test {
     }
 
     @Test
-    void aDamagedChunkIsAnotherOfTheSameSizeOrMalformed() {
+    void corruptChunkKeepsItsCardinalityOrIsRejected() {
         byte[] bytes = HEX.parseHex(CHUNK);
         for (int bit = 0; bit < bytes.length * 8; bit++) {
             byte[] damaged = bytes.clone();

@@ -14,36 +14,36 @@ import org.junit.jupiter.params.provider.ValueSource;
 class VpnStateModelTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void foldsSmallEntriesAsTheModelDoes(long seed) {
+    void matchesTheModelWithSmallEntries(long seed) {
         compare(Profile.SMALL, seed, 1_500);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void foldsIdsFarApartAsTheModelDoes(long seed) {
+    void matchesTheModelWithIdsFarApart(long seed) {
         compare(Profile.FAR_APART, seed, 1_500);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void foldsFullChunksAsTheModelDoes(long seed) {
+    void matchesTheModelWithFullChunks(long seed) {
         compare(Profile.DENSE, seed, 300);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void foldsEntriesWithoutMessagesAsTheModelDoes(long seed) {
+    void matchesTheModelWithEntriesWithoutMessages(long seed) {
         compare(Profile.IDLE, seed, 3_000);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void foldsTheReplayLogAsTheModelDoes(long seed) {
+    void matchesTheModelWithAReplayLog(long seed) {
         compare(Profile.LOGGED, seed, 1_500);
     }
 
     private static void compare(Profile profile, long seed, int entries) {
-        NaiveVpn model = new NaiveVpn();
+        ReferenceVpnState model = new ReferenceVpnState();
         VpnState state = new VpnState();
         EntryGenerator generator = new EntryGenerator(new Random(seed), profile, model);
         for (int commitNo = 1; commitNo <= entries; commitNo++) {

@@ -22,30 +22,30 @@ import java.util.concurrent.TimeUnit;
  * {@code END kind commitNo}.
  */
 final class AppendingProcess {
-    private static final Duration SILENCE = Duration.ofSeconds(1);
-    private static final long SIGN_OF_LIFE_MILLIS = 200;
+    private static final Duration OWNER_SILENCE = Duration.ofSeconds(1);
+    private static final long OWNERSHIP_CHECK_MILLIS = 200;
 
     private AppendingProcess() {}
 
     /** Arguments: URL, user, password. */
     public static void main(String[] args) throws IOException {
         try (Database database = Database.connect(
-                        args[0], args[1], args[2], DatabaseOptions.defaults().withOwnerSilence(SILENCE));
-                BufferedReader asked = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-            for (String vpn = asked.readLine(); vpn != null; vpn = asked.readLine()) {
-                own(database, vpn);
+                        args[0], args[1], args[2], DatabaseOptions.defaults().withOwnerSilence(OWNER_SILENCE));
+                BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
+            for (String vpn = input.readLine(); vpn != null; vpn = input.readLine()) {
+                runAsOwner(database, vpn);
             }
         }
     }
 
-    private static void own(Database database, String vpn) {
+    private static void runAsOwner(Database database, String vpn) {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         try (VpnStore store = database.openVpn(vpn, "child")) {
-            say("OPEN", store.epoch(), store.openingCommitNo());
-            ScheduledFuture<?> signs =
-                    timer.scheduleAtFixedRate(store::verifyOwnership, 0, SIGN_OF_LIFE_MILLIS, TimeUnit.MILLISECONDS);
+            printLine("OPEN", store.epoch(), store.openingCommitNo());
+            ScheduledFuture<?> ownershipChecks =
+                    timer.scheduleAtFixedRate(store::verifyOwnership, 0, OWNERSHIP_CHECK_MILLIS, TimeUnit.MILLISECONDS);
             appendUntilFenced(store);
-            signs.cancel(false);
+            ownershipChecks.cancel(false);
         } finally {
             timer.shutdownNow();
         }
@@ -57,18 +57,18 @@ final class AppendingProcess {
         for (long commitNo = store.openingCommitNo() + 1; kind == Kind.COMMITTED; commitNo++) {
             LogEntry entry = entry(store, commitNo, random.nextLong());
             kind = store.append(entry).kind();
-            say(kind == Kind.COMMITTED ? "ACK" : "END " + kind, commitNo, entry.nonce());
+            printLine(kind == Kind.COMMITTED ? "ACK" : "END " + kind, commitNo, entry.nonce());
         }
     }
 
     private static LogEntry entry(VpnStore store, long commitNo, long nonce) {
-        LogEntry made = EntryMaker.entry(store.vpn(), store.epoch(), commitNo);
+        LogEntry template = TestEntries.entry(store.vpn(), store.epoch(), commitNo);
         return new LogEntry(
-                made.vpn(), commitNo, made.epoch(), nonce, 0, 0, 1, 1, made.bodyBytes(), made.head(), made.body());
+                template.vpn(), commitNo, template.epoch(), nonce, 0, 0, 1, 1, template.bodyBytes(), template.head(), template.body());
     }
 
-    private static void say(String what, long first, long second) {
-        System.out.println(what + " " + first + " " + second);
+    private static void printLine(String label, long first, long second) {
+        System.out.println(label + " " + first + " " + second);
         System.out.flush();
     }
 }

@@ -13,7 +13,7 @@ public final class DatabaseSwitch {
         cut = value;
     }
 
-    public VpnCatalog before(VpnCatalog catalog) {
+    public VpnCatalog wrap(VpnCatalog catalog) {
         return guard(VpnCatalog.class, catalog);
     }
 

@@ -43,7 +43,7 @@ public record DiskBound(long storedBytes, long neededBytes) {
             stored += entry.head().length + entry.bodyBytes();
             EntryCodec.decode(entry.head()).messages().forEach(slot -> slots.put(slot.msgId(), slot));
         }
-        for (EntryBlock block : rows.derived(EntryBlock.class)) {
+        for (EntryBlock block : rows.checkpointRows(EntryBlock.class)) {
             stored += block.content().length;
         }
         VpnState state = Recovery.recover(rows).state();

@@ -47,12 +47,12 @@ public final class FaultyProxy implements Closeable {
     private final int serverPort;
     private final byte[] marker;
     private final Deque<Fault> armed = new ArrayDeque<>();
-    private final Deque<Runnable> late = new ArrayDeque<>();
+    private final Deque<Runnable> delayedRequests = new ArrayDeque<>();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger marked = new AtomicInteger();
+    private final AtomicInteger markedCount = new AtomicInteger();
     private volatile boolean blackHole;
     private CountDownLatch held = new CountDownLatch(1);
-    private CountDownLatch letGo = new CountDownLatch(1);
+    private CountDownLatch resumed = new CountDownLatch(1);
 
     public FaultyProxy(int serverPort, String marker) throws IOException {
         this.serverPort = serverPort;
@@ -66,8 +66,8 @@ public final class FaultyProxy implements Closeable {
     }
 
     /** Returns the number of marked requests seen so far. */
-    public int marked() {
-        return marked.get();
+    public int markedCount() {
+        return markedCount.get();
     }
 
     public synchronized void arm(Fault... faults) {
@@ -78,7 +78,7 @@ public final class FaultyProxy implements Closeable {
     public boolean deliverLate() {
         Runnable oldest;
         synchronized (this) {
-            oldest = late.poll();
+            oldest = delayedRequests.poll();
         }
         if (oldest == null) {
             return false;
@@ -88,8 +88,8 @@ public final class FaultyProxy implements Closeable {
     }
 
     /** Returns the number of requests that wait for {@link #deliverLate()}. */
-    synchronized int keptBack() {
-        return late.size();
+    synchronized int delayedCount() {
+        return delayedRequests.size();
     }
 
     /** Waits until a request or an answer is held. */
@@ -98,10 +98,10 @@ public final class FaultyProxy implements Closeable {
     }
 
     /** Forwards the held request or answer. Nothing more is held until another fault is armed. */
-    public synchronized void letGo() {
-        letGo.countDown();
+    public synchronized void resume() {
+        resumed.countDown();
         held = new CountDownLatch(1);
-        letGo = new CountDownLatch(1);
+        resumed = new CountDownLatch(1);
     }
 
     /** Drops all traffic and hides the end of connections from both sides, until {@link #cutAll()}. */
@@ -118,7 +118,7 @@ public final class FaultyProxy implements Closeable {
     @Override
     public void close() throws IOException {
         listener.close();
-        letGo();
+        resume();
         sockets.forEach(FaultyProxy::closeQuietly);
     }
 
@@ -126,13 +126,13 @@ public final class FaultyProxy implements Closeable {
         return held;
     }
 
-    private synchronized CountDownLatch letGoLatch() {
+    private synchronized CountDownLatch signalHeldAndGetResumeLatch() {
         held.countDown();
-        return letGo;
+        return resumed;
     }
 
-    private synchronized Fault next() {
-        marked.incrementAndGet();
+    private synchronized Fault nextFault() {
+        markedCount.incrementAndGet();
         Fault fault = armed.poll();
         return fault == null ? Fault.NONE : fault;
     }
@@ -147,8 +147,8 @@ public final class FaultyProxy implements Closeable {
                 sockets.add(client);
                 sockets.add(server);
                 Link link = new Link(client, server);
-                start("requests", link::requests);
-                start("answers", link::answers);
+                start("requests", link::forwardRequests);
+                start("answers", link::forwardAnswers);
             }
         } catch (IOException closed) {
             // Either the proxy was closed, or the server is down. In the second case, keep accepting connections.
@@ -203,24 +203,24 @@ public final class FaultyProxy implements Closeable {
             this.server = server;
         }
 
-        void requests() {
+        void forwardRequests() {
             byte[] bytes = new byte[1 << 16];
             try {
                 InputStream in = client.getInputStream();
                 for (int length = in.read(bytes); length >= 0; length = in.read(bytes)) {
-                    if (!pass(bytes, length)) {
+                    if (!handleRequest(bytes, length)) {
                         return;
                     }
                 }
                 end();
-            } catch (IOException | InterruptedException gone) {
+            } catch (IOException | InterruptedException e) {
                 end();
             }
         }
 
         /** Returns whether the connection stays in use. */
-        private boolean pass(byte[] bytes, int length) throws IOException, InterruptedException {
-            Fault fault = isMarked(bytes, length) ? next() : Fault.NONE;
+        private boolean handleRequest(byte[] bytes, int length) throws IOException, InterruptedException {
+            Fault fault = isMarked(bytes, length) ? nextFault() : Fault.NONE;
             switch (fault) {
                 case NONE -> forward(bytes, length);
                 case CUT_BEFORE -> end();
@@ -234,9 +234,9 @@ public final class FaultyProxy implements Closeable {
                     closeQuietly(client);
                 }
                 case CUT_DELIVER_LATE -> {
-                    byte[] kept = Arrays.copyOf(bytes, length);
+                    byte[] delayed = Arrays.copyOf(bytes, length);
                     synchronized (FaultyProxy.this) {
-                        late.add(() -> deliver(kept));
+                        delayedRequests.add(() -> deliver(delayed));
                     }
                     dropAnswers = true;
                     closeQuietly(client);
@@ -246,7 +246,7 @@ public final class FaultyProxy implements Closeable {
                     forward(bytes, length);
                 }
                 case HOLD_REQUEST -> {
-                    letGoLatch().await();
+                    signalHeldAndGetResumeLatch().await();
                     forward(bytes, length);
                 }
             }
@@ -256,7 +256,7 @@ public final class FaultyProxy implements Closeable {
         private void deliver(byte[] request) {
             try {
                 forwardAndAwait(request, request.length);
-            } catch (IOException | InterruptedException gone) {
+            } catch (IOException | InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
             end();
@@ -276,14 +276,14 @@ public final class FaultyProxy implements Closeable {
             latch.await();
         }
 
-        void answers() {
+        void forwardAnswers() {
             byte[] bytes = new byte[1 << 16];
             try {
                 InputStream in = server.getInputStream();
                 OutputStream out = client.getOutputStream();
                 for (int length = in.read(bytes); length >= 0; length = in.read(bytes)) {
                     if (holdAnswers) {
-                        letGoLatch().await();
+                        signalHeldAndGetResumeLatch().await();
                         holdAnswers = false;
                     }
                     if (!dropAnswers && !blackHole) {
@@ -291,7 +291,7 @@ public final class FaultyProxy implements Closeable {
                     }
                     signalAnswered();
                 }
-            } catch (IOException | InterruptedException gone) {
+            } catch (IOException | InterruptedException e) {
                 // The connection is closed below.
             }
             signalAnswered();

@@ -88,7 +88,7 @@ class GaleraStoreTest {
         try (Database a = connect(member(0));
                 Database b = connect(member(1));
                 VpnStore old = takeOver(a)) {
-            AtomicLong confirmed = new AtomicLong(TestDatabase.appendSome(old, 2, 10));
+            AtomicLong confirmed = new AtomicLong(TestDatabase.appendEntries(old, 2, 10));
             CompletableFuture<Void> appending = CompletableFuture.runAsync(
                     () -> {
                         while (confirmed.get() < 1_000
@@ -114,14 +114,14 @@ class GaleraStoreTest {
     void keepsItsEpochWhenTheMemberInUseFails(String fault) {
         try (Database database = connect(GALERA.jdbcUrl(schema));
                 VpnStore store = takeOver(database)) {
-            TestDatabase.appendSome(store, 2, 9);
+            TestDatabase.appendEntries(store, 2, 9);
 
             switch (fault) {
                 case "freeze" -> member(0).freeze();
                 case "cut off" -> member(0).cutOff();
                 default -> member(0).kill();
             }
-            TestDatabase.appendSome(store, 11, 10);
+            TestDatabase.appendEntries(store, 11, 10);
             if (fault.equals("full transfer")) {
                 member(0).rejoinWithFullTransfer();
             } else {
@@ -178,7 +178,7 @@ class GaleraStoreTest {
     }
 
     private static AppendResult.Kind append(VpnStore store, long commitNo) {
-        return store.append(EntryMaker.entry(VPN, store.epoch(), commitNo)).kind();
+        return store.append(TestEntries.entry(VPN, store.epoch(), commitNo)).kind();
     }
 
     private static Optional<VpnStore> contend(Database node, OwnerRow observed) {

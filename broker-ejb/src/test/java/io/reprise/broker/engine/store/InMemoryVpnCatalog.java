@@ -85,7 +85,7 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
     }
 
     @Override
-    public synchronized void clearRemains(String vpn) {
+    public synchronized void cleanUpDeletedVpn(String vpn) {
         if (vpn(vpn).isEmpty()) {
             stores.remove(vpn);
         }

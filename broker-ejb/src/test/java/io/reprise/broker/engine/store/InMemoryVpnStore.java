@@ -39,8 +39,8 @@ public final class InMemoryVpnStore implements VpnStore {
     private final long epoch;
     private final long openingCommitNo;
     private final Map<Call, Fault> faults = new EnumMap<>(Call.class);
-    private @Nullable String refusal;
-    private boolean away;
+    private @Nullable String nextRejectionReason;
+    private boolean unavailable;
     private boolean interrupted;
     private final AtomicLong heartbeats = new AtomicLong();
     private volatile boolean closed;
@@ -117,21 +117,21 @@ public final class InMemoryVpnStore implements VpnStore {
     /** Makes the next append return {@code REFUSED}. */
     public void refuseNextAppend(String reason) {
         synchronized (rows) {
-            refusal = reason;
+            nextRejectionReason = reason;
         }
     }
 
     /** Simulates a database outage: appends wait, and all other calls fail. */
-    public void goAway() {
+    public void beginOutage() {
         synchronized (rows) {
-            away = true;
+            unavailable = true;
         }
     }
 
     /** Ends the simulated outage. */
-    public void comeBack() {
+    public void endOutage() {
         synchronized (rows) {
-            away = false;
+            unavailable = false;
             rows.notifyAll();
         }
     }
@@ -158,16 +158,16 @@ public final class InMemoryVpnStore implements VpnStore {
     }
 
     /** Returns the rows of one checkpoint table, in no particular order. */
-    public <T> List<T> derived(Class<T> table) {
+    public <T> List<T> checkpointRows(Class<T> table) {
         synchronized (rows) {
-            return only(table, rows.derivedInAnyOrder());
+            return filterByType(table, rows.shuffledCheckpointRows());
         }
     }
 
     /** Returns the configuration rows of one table, in insertion order. */
     public <T> List<T> configuration(Class<T> table) {
         synchronized (rows) {
-            return only(table, rows.configuration.values());
+            return filterByType(table, rows.configuration.values());
         }
     }
 
@@ -178,7 +178,7 @@ public final class InMemoryVpnStore implements VpnStore {
         }
     }
 
-    private static <T> List<T> only(Class<T> table, Collection<Object> all) {
+    private static <T> List<T> filterByType(Class<T> table, Collection<Object> all) {
         return all.stream().filter(table::isInstance).map(table::cast).toList();
     }
 
@@ -198,8 +198,8 @@ public final class InMemoryVpnStore implements VpnStore {
     }
 
     @Override
-    public String nodeOf(long owned) {
-        return "node-" + owned;
+    public String nodeOf(long ownerEpoch) {
+        return "node-" + ownerEpoch;
     }
 
     @Override
@@ -222,7 +222,7 @@ public final class InMemoryVpnStore implements VpnStore {
         return append(entry, recorded::commit);
     }
 
-    private AppendResult append(LogEntry entry, Runnable withIt) {
+    private AppendResult append(LogEntry entry, Runnable inSameTransaction) {
         long rowBytes = entry.head().length + (long) entry.bodyBytes();
         if (rowBytes > MAX_ROW_BYTES) {
             throw new AssertionError("row of " + rowBytes + " bytes: to be refused at the intake [LOG.md L3]");
@@ -231,19 +231,19 @@ public final class InMemoryVpnStore implements VpnStore {
             if (!awaitDatabase()) {
                 return AppendResult.of(AppendResult.Kind.ABANDONED, "interrupted while the database was away");
             }
-            LogEntry there = rows.log.get(entry.commitNo());
-            if (there != null) {
-                return there.nonce() == entry.nonce() && there.epoch() == entry.epoch()
+            LogEntry existing = rows.log.get(entry.commitNo());
+            if (existing != null) {
+                return existing.nonce() == entry.nonce() && existing.epoch() == entry.epoch()
                         ? AppendResult.committed()
                         : AppendResult.of(AppendResult.Kind.FENCED, "slot " + entry.commitNo() + " is taken");
             }
-            if (refusal != null) {
-                String reason = refusal;
-                refusal = null;
+            if (nextRejectionReason != null) {
+                String reason = nextRejectionReason;
+                nextRejectionReason = null;
                 rows.closeSlot(entry);
                 return AppendResult.of(AppendResult.Kind.REFUSED, reason);
             }
-            withIt.run();
+            inSameTransaction.run();
             rows.log.put(entry.commitNo(), entry);
             return AppendResult.committed();
         }
@@ -251,22 +251,22 @@ public final class InMemoryVpnStore implements VpnStore {
 
     /** Waits until the database is available. Returns false if the append was interrupted first. */
     private boolean awaitDatabase() {
-        while (away && !interrupted) {
+        while (unavailable && !interrupted) {
             try {
                 rows.wait();
             } catch (InterruptedException e) {
                 throw new AssertionError("the committer's thread is never interrupted", e);
             }
         }
-        boolean there = !interrupted;
+        boolean available = !interrupted;
         interrupted = false;
-        return there;
+        return available;
     }
 
     @Override
     public void interruptAppend() {
         synchronized (rows) {
-            interrupted = away;
+            interrupted = unavailable;
             rows.notifyAll();
         }
     }
@@ -339,8 +339,8 @@ public final class InMemoryVpnStore implements VpnStore {
 
     @Override
     public long upload(byte[] content) {
-        return act(Call.UPLOAD, () -> {
-            long upload = ++rows.uploadsMade;
+        return runWithFaults(Call.UPLOAD, () -> {
+            long upload = ++rows.uploadCount;
             rows.uploads.put(new UploadRef(epoch, upload), new StoreRows.Upload(content.clone()));
             return upload;
         });
@@ -366,18 +366,18 @@ public final class InMemoryVpnStore implements VpnStore {
     @Override
     public void deleteUploads(List<UploadRef> uploads) {
         if (!uploads.isEmpty()) {
-            guarded(Call.DELETE_UPLOADS, () -> uploads.forEach(rows.uploads::remove));
+            writeIfOwner(Call.DELETE_UPLOADS, () -> uploads.forEach(rows.uploads::remove));
         }
     }
 
     @Override
     public void deleteEntries(List<Long> commitNos) {
-        guarded(Call.DELETE_ENTRIES, () -> commitNos.forEach(rows.log::remove));
+        writeIfOwner(Call.DELETE_ENTRIES, () -> commitNos.forEach(rows.log::remove));
     }
 
     @Override
     public void rewriteEntries(List<LogEntry> entries) {
-        guarded(
+        writeIfOwner(
                 Call.REWRITE_ENTRY,
                 () -> entries.forEach(compacted -> {
                     LogEntry before = rows.log.get(compacted.commitNo());
@@ -389,18 +389,18 @@ public final class InMemoryVpnStore implements VpnStore {
 
     @Override
     public void writeCheckpoint(CheckpointBatch batch) {
-        guarded(Call.WRITE_CHECKPOINT, () -> rows.write(batch));
+        writeIfOwner(Call.WRITE_CHECKPOINT, () -> rows.write(batch));
     }
 
     /** Runs only the first of a checkpoint's transactions, as if the owner crashed before the others. */
     public void beginCheckpoint(CheckpointBatch batch) {
-        guarded(Call.WRITE_CHECKPOINT, () -> rows.drop(batch));
+        writeIfOwner(Call.WRITE_CHECKPOINT, () -> rows.drop(batch));
     }
 
     @Override
     public CheckpointHeader loadCheckpoint(Consumer<Object> sink) {
         return read(() -> {
-            rows.derivedInAnyOrder().forEach(sink);
+            rows.shuffledCheckpointRows().forEach(sink);
             return new CheckpointHeader(rows.originBits, rows.checkpoint, rows.tailCommitNo());
         });
     }
@@ -408,11 +408,11 @@ public final class InMemoryVpnStore implements VpnStore {
     @Override
     public List<Object> loadConfiguration() {
         return read(() -> {
-            List<Object> result = new ArrayList<>(only(EndpointEntity.class, rows.configuration.values()));
-            result.addAll(only(SubscriptionEntity.class, rows.configuration.values()));
-            result.addAll(only(ReplayLogEntity.class, rows.configuration.values()));
-            result.addAll(only(ReplayLogFilterEntity.class, rows.configuration.values()));
-            result.addAll(only(VpnObjectEntity.class, rows.configuration.values()));
+            List<Object> result = new ArrayList<>(filterByType(EndpointEntity.class, rows.configuration.values()));
+            result.addAll(filterByType(SubscriptionEntity.class, rows.configuration.values()));
+            result.addAll(filterByType(ReplayLogEntity.class, rows.configuration.values()));
+            result.addAll(filterByType(ReplayLogFilterEntity.class, rows.configuration.values()));
+            result.addAll(filterByType(VpnObjectEntity.class, rows.configuration.values()));
             result.add(rows.configuration.getOrDefault(Vpn.class, new Vpn(vpn, rows.originBits, 0, 0, "{}", 1)));
             return result;
         });
@@ -442,7 +442,7 @@ public final class InMemoryVpnStore implements VpnStore {
     public int sweepUploads(Set<UploadRef> referenced) {
         synchronized (rows) {
             int before = rows.uploads.size();
-            guarded(
+            writeIfOwner(
                     Call.DELETE_UPLOADS,
                     () -> rows.uploads
                             .entrySet()
@@ -459,11 +459,11 @@ public final class InMemoryVpnStore implements VpnStore {
     }
 
     private <T> T read(Supplier<T> reading) {
-        return act(Call.READ, reading);
+        return runWithFaults(Call.READ, reading);
     }
 
-    private void guarded(Call call, Runnable writing) {
-        act(call, () -> {
+    private void writeIfOwner(Call call, Runnable writing) {
+        runWithFaults(call, () -> {
             if (rows.epoch != epoch) {
                 throw new FencedException("epoch " + rows.epoch + " owns VPN '" + vpn + "', not " + epoch);
             }
@@ -472,9 +472,9 @@ public final class InMemoryVpnStore implements VpnStore {
         });
     }
 
-    private <T> T act(Call call, Supplier<T> action) {
+    private <T> T runWithFaults(Call call, Supplier<T> action) {
         synchronized (rows) {
-            Fault fault = away ? Fault.NOT_DONE : faults.remove(call);
+            Fault fault = unavailable ? Fault.NOT_DONE : faults.remove(call);
             if (fault == Fault.NOT_DONE) {
                 throw new StoreUnavailableException(call + " was told to fail", new java.io.IOException("away"));
             }

@@ -34,8 +34,8 @@ class InterruptedMigrationTest {
     private final Set<Connection> borrowed = new HashSet<>();
 
     @Test
-    void resumesAfterACutBehindEachStatementOfEveryMigration() throws SQLException {
-        DataSource cutting = proxy(DataSource.class, (self, method, args) -> cutting(server.connect(schema)));
+    void resumesAfterAConnectionLossAfterEachMigrationStatement() throws SQLException {
+        DataSource cutting = proxy(DataSource.class, (self, method, args) -> withInjectedCuts(server.connect(schema)));
 
         int cuts = 0;
         while (!migrates(cutting)) {
@@ -48,7 +48,7 @@ class InterruptedMigrationTest {
     }
 
     @Test
-    void resumesWhenAMissingRightIsGranted() throws SQLException {
+    void resumesWhenAMissingPrivilegeIsGranted() throws SQLException {
         server.execute("GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX ON " + schema
                 + ".* TO limited@'%' IDENTIFIED BY 'limited'");
         DataSource limited = new MariaDbDataSource(server.url(schema) + "?user=limited&password=limited");
@@ -90,8 +90,8 @@ class InterruptedMigrationTest {
         assertThat(definition(schema)).isEqualTo(definition(reference));
     }
 
-    private List<String> definition(String of) throws SQLException {
-        try (Connection connection = server.connect(of)) {
+    private List<String> definition(String schemaName) throws SQLException {
+        try (Connection connection = server.connect(schemaName)) {
             List<String> lines = column(
                     connection,
                     "SELECT CONCAT_WS(' ', script, checksum, success) FROM reprise_schema_history WHERE type = 'SQL' ORDER BY installed_rank",
@@ -115,18 +115,18 @@ class InterruptedMigrationTest {
         return values;
     }
 
-    private Connection cutting(Connection connection) {
+    private Connection withInjectedCuts(Connection connection) {
         borrowed.add(connection);
         return proxy(Connection.class, (self, method, args) -> {
             if (method.getName().equals("close")) {
                 borrowed.remove(connection);
             }
             Object result = method.invoke(connection, args);
-            return method.getName().equals("createStatement") ? cutting((Statement) result, connection) : result;
+            return method.getName().equals("createStatement") ? withInjectedCuts((Statement) result, connection) : result;
         });
     }
 
-    private Statement cutting(Statement statement, Connection connection) {
+    private Statement withInjectedCuts(Statement statement, Connection connection) {
         return proxy(Statement.class, (self, method, args) -> {
             Object result = method.invoke(statement, args);
             if (method.getName().equals("execute")

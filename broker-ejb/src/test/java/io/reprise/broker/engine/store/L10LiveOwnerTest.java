@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Timeout;
 /** Tests that opening a VPN fails while its owner is alive, and waits for an owner that is stopping [LOG.md L10]. */
 @Timeout(60)
 class L10LiveOwnerTest {
-    private static Database patient;
+    private static Database waitingDatabase;
 
     private final String vpn = TestDatabase.newVpn();
 
     @BeforeAll
     static void connect() {
-        patient = TestDatabase.connect(
+        waitingDatabase = TestDatabase.connect(
                 MariaDbServer.shared().port(),
                 DatabaseOptions.defaults()
                         .withOwnerSilence(Duration.ofSeconds(1))
@@ -32,11 +32,11 @@ class L10LiveOwnerTest {
 
     @AfterAll
     static void disconnect() {
-        patient.close();
+        waitingDatabase.close();
     }
 
     @Test
-    void refusesWhileAnOwnerLivesAndNamesIt() {
+    void openFailsWhileAnOwnerIsAliveAndNamesIt() {
         try (VpnStore owner = TestDatabase.shared().openVpn(vpn, "host-a:8080")) {
             assertThatThrownBy(() -> TestDatabase.shared().openVpn(vpn, "host-b"))
                     .isInstanceOfSatisfying(
@@ -46,7 +46,7 @@ class L10LiveOwnerTest {
                     .hasMessageContaining("host-a:8080")
                     .hasMessageContaining(LocalDate.now(ZoneOffset.UTC).toString());
             assertThat(owner.verifyOwnership()).isTrue();
-            TestDatabase.appendSome(owner, owner.openingCommitNo() + 1, 1);
+            TestDatabase.appendEntries(owner, owner.openingCommitNo() + 1, 1);
         }
     }
 
@@ -63,7 +63,7 @@ class L10LiveOwnerTest {
      * An ownership check can run once more while the VPN stops. If it took the lock again, nothing would release it.
      */
     @Test
-    void holdsNothingAgainOnceItHasClosed() {
+    void closedStoreDoesNotReacquireTheLock() {
         VpnStore first = TestDatabase.shared().openVpn(vpn, "first");
         first.close();
 
@@ -75,28 +75,28 @@ class L10LiveOwnerTest {
     }
 
     @Test
-    void waitsForAnOwnerThatIsGoing() {
-        VpnStore going = patient.openVpn(vpn, "going");
-        CompletableFuture<VpnStore> coming = CompletableFuture.supplyAsync(() -> patient.openVpn(vpn, "coming"));
+    void openWaitsForAnOwnerThatIsStopping() {
+        VpnStore stopping = waitingDatabase.openVpn(vpn, "going");
+        CompletableFuture<VpnStore> starting = CompletableFuture.supplyAsync(() -> waitingDatabase.openVpn(vpn, "coming"));
 
-        going.close();
+        stopping.close();
 
-        try (VpnStore next = coming.join()) {
+        try (VpnStore next = starting.join()) {
             assertThat(next.verifyOwnership()).isTrue();
         }
     }
 
     @Test
-    void takesOverFromAnOwnerThatGivesNoSignOfLife() {
-        try (VpnStore silent = patient.openVpn(vpn, "silent");
-                VpnStore next = patient.openVpn(vpn, "next")) {
+    void takesOverFromASilentOwner() {
+        try (VpnStore silent = waitingDatabase.openVpn(vpn, "silent");
+                VpnStore next = waitingDatabase.openVpn(vpn, "next")) {
             assertThat(silent.verifyOwnership()).isFalse();
             assertThat(next.verifyOwnership()).isTrue();
         }
     }
 
     @Test
-    void showsItsLifeAgainAfterItsConnectionWasLost() {
+    void ownerReacquiresTheLockAfterLosingItsConnection() {
         try (VpnStore owner = TestDatabase.shared().openVpn(vpn, "owner")) {
             TestDatabase.loseLivenessLock(vpn);
 

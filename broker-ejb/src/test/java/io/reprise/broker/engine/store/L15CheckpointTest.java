@@ -38,7 +38,7 @@ class L15CheckpointTest {
     }
 
     @Test
-    void beginsAtTheFirstEntryWhenThereWasNone() {
+    void newVpnHasNoCheckpointAndEndsAtItsOpeningEntry() {
         List<Object> rows = new ArrayList<>();
 
         CheckpointHeader header = store.loadCheckpoint(rows::add);
@@ -49,7 +49,7 @@ class L15CheckpointTest {
     }
 
     @Test
-    void keepsTheOriginOverTakeovers() {
+    void keepsTheOriginAcrossTakeovers() {
         long origin = store.loadCheckpoint(row -> {}).originBits();
         store.close();
         store = TestDatabase.shared().openVpn(vpn, "node");
@@ -94,21 +94,21 @@ class L15CheckpointTest {
     }
 
     @Test
-    void tellsBranchesApartByTheirBytes() {
+    void distinguishesBranchIdsThatDifferInATrailingZero() {
         byte[] withZero = {1, 0};
-        byte[] without = {1};
+        byte[] withoutZero = {1};
 
         store.writeCheckpoint(Rows.batch(
                 Rows.checkpoint(vpn, 1),
-                new PreparedBranch(vpn, 1, withZero, without, 1, 1, BYTES),
-                new PreparedBranch(vpn, 1, without, withZero, 1, 1, BYTES),
-                new PreparedBranch(vpn, 1, without, without, 1, 1, BYTES)));
+                new PreparedBranch(vpn, 1, withZero, withoutZero, 1, 1, BYTES),
+                new PreparedBranch(vpn, 1, withoutZero, withZero, 1, 1, BYTES),
+                new PreparedBranch(vpn, 1, withoutZero, withoutZero, 1, 1, BYTES)));
 
         assertThat(load(PreparedBranch.class)).hasSize(3);
     }
 
     @Test
-    void deletesRowsByKeyAndPassesOverMissingOnes() {
+    void deletesRowsByKeyAndIgnoresMissingOnes() {
         store.writeCheckpoint(Rows.batch(Rows.checkpoint(vpn, 1), Rows.note(vpn, 1, 5, 1), Rows.note(vpn, 1, 6, 1)));
 
         store.writeCheckpoint(new CheckpointBatch(
@@ -122,7 +122,7 @@ class L15CheckpointTest {
     }
 
     @Test
-    void deletesWhateverADroppedBacklogHad() {
+    void deletesAllRowsOfADroppedBacklog() {
         List<Object> notes = LongStream.rangeClosed(1, 1_200)
                 .<Object>mapToObj(msgId -> new DeliveryNote(vpn, 1, 2, msgId, 5, 1, 0, 0, 0, 0))
                 .toList();
@@ -137,9 +137,9 @@ class L15CheckpointTest {
         store.writeCheckpoint(new CheckpointBatch(
                 Rows.checkpoint(vpn, 1), List.of(), List.of(), List.of(), List.of(new DroppedBacklog(1, 2))));
 
-        List<Object> left = new ArrayList<>();
-        store.loadCheckpoint(left::add);
-        assertThat(left)
+        List<Object> remaining = new ArrayList<>();
+        store.loadCheckpoint(remaining::add);
+        assertThat(remaining)
                 .usingRecursiveComparison()
                 .isEqualTo(List.of(
                         Rows.total(vpn, 1, 1),
@@ -148,7 +148,7 @@ class L15CheckpointTest {
     }
 
     @Test
-    void deletesWhateverADeletedEndpointHad() {
+    void deletesAllRowsOfADeletedEndpoint() {
         List<Object> notes = LongStream.rangeClosed(1, 2_500)
                 .<Object>mapToObj(msgId -> Rows.note(vpn, 1, msgId, 1))
                 .toList();
@@ -164,9 +164,9 @@ class L15CheckpointTest {
         store.writeCheckpoint(
                 new CheckpointBatch(Rows.checkpoint(vpn, 1), List.of(), List.of(), List.of(1L), List.of()));
 
-        List<Object> left = new ArrayList<>();
-        store.loadCheckpoint(left::add);
-        assertThat(left)
+        List<Object> remaining = new ArrayList<>();
+        store.loadCheckpoint(remaining::add);
+        assertThat(remaining)
                 .usingRecursiveComparison()
                 .isEqualTo(List.of(Rows.total(vpn, 2, 1), Rows.backlog(vpn, 2, 1, BYTES), Rows.note(vpn, 2, 1, 1)));
     }

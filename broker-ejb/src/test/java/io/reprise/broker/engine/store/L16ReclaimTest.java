@@ -33,7 +33,7 @@ class L16ReclaimTest {
 
     @Test
     void readsHeadsInOrderWithoutBodies() {
-        TestDatabase.appendSome(store, first, 5);
+        TestDatabase.appendEntries(store, first, 5);
 
         List<LogEntry> heads = store.readHeads(first + 1, first + 3);
 
@@ -46,8 +46,8 @@ class L16ReclaimTest {
     }
 
     @Test
-    void readsTheHeadsThatAreWantedInTheOrderWanted() {
-        TestDatabase.appendSome(store, first, 9);
+    void readsTheRequestedHeadsInTheRequestedOrder() {
+        TestDatabase.appendEntries(store, first, 9);
 
         assertThat(store.readHeads(List.of(first + 7, first + 100, first + 2), 1_000_000))
                 .extracting(LogEntry::commitNo, LogEntry::body)
@@ -69,7 +69,7 @@ class L16ReclaimTest {
     }
 
     @Test
-    void readsNoFurtherEntryOnceTheBytesArePassed() {
+    void stopsReadingOnceTheByteLimitIsExceeded() {
         for (int i = 0; i < 10; i++) {
             store.append(TestDatabase.entry(store, first + i, new byte[1_000]));
         }
@@ -81,8 +81,8 @@ class L16ReclaimTest {
     }
 
     @Test
-    void deletesDeadEntriesBelowTheCheckpointOnly() {
-        long last = TestDatabase.appendSome(store, first, 250);
+    void deletesOnlyEntriesBelowTheCheckpoint() {
+        long last = TestDatabase.appendEntries(store, first, 250);
         store.writeCheckpoint(Rows.batch(Rows.checkpoint(vpn, last - 9)));
 
         store.deleteEntries(LongStream.rangeClosed(1, last).boxed().toList());
@@ -97,7 +97,7 @@ class L16ReclaimTest {
 
     @Test
     void keepsTheLastEntrySoThatNumbersAreNeverUsedAgain() {
-        long last = TestDatabase.appendSome(store, first, 5);
+        long last = TestDatabase.appendEntries(store, first, 5);
         store.writeCheckpoint(Rows.batch(Rows.checkpoint(vpn, last + 1)));
 
         store.deleteEntries(LongStream.rangeClosed(1, last).boxed().toList());
@@ -109,7 +109,7 @@ class L16ReclaimTest {
 
     @Test
     void deletesNothingWithoutACheckpoint() {
-        long last = TestDatabase.appendSome(store, first, 5);
+        long last = TestDatabase.appendEntries(store, first, 5);
 
         store.deleteEntries(List.of(first, first + 1));
 
@@ -135,7 +135,7 @@ class L16ReclaimTest {
     }
 
     @Test
-    void leavesAnEntryAloneThatIsAnotherThanTheOneMeant() {
+    void rewriteIgnoresAnEntryWithADifferentNonce() {
         LogEntry written = TestDatabase.entry(store, first, new byte[1_000]);
         store.append(written);
 

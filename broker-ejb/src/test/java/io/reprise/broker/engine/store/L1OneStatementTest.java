@@ -17,15 +17,15 @@ class L1OneStatementTest {
     private static final long ENTRIES = 50;
 
     @Test
-    void sendsNothingButTheInsertForAnEntry() throws SQLException {
+    void appendSendsOnlyOneInsert() throws SQLException {
         try (VpnStore store = TestDatabase.shared().openVpn(TestDatabase.newVpn(), "node");
                 Connection observer = MariaDbServer.shared().connect("")) {
-            long last = TestDatabase.appendSome(store, store.openingCommitNo() + 1, 1);
-            Map<String, Long> before = statements(observer);
+            long last = TestDatabase.appendEntries(store, store.openingCommitNo() + 1, 1);
+            Map<String, Long> before = statementCounts(observer);
 
-            TestDatabase.appendSome(store, last + 1, (int) ENTRIES);
+            TestDatabase.appendEntries(store, last + 1, (int) ENTRIES);
 
-            Map<String, Long> after = statements(observer);
+            Map<String, Long> after = statementCounts(observer);
             after.replaceAll((name, count) -> count - before.getOrDefault(name, 0L));
             assertThat(after).containsEntry("Com_insert", ENTRIES).containsEntry("Com_stmt_execute", ENTRIES);
             assertThat(after)
@@ -35,7 +35,7 @@ class L1OneStatementTest {
         }
     }
 
-    private static Map<String, Long> statements(Connection observer) throws SQLException {
+    private static Map<String, Long> statementCounts(Connection observer) throws SQLException {
         Map<String, Long> counts = new HashMap<>();
         try (Statement statement = observer.createStatement();
                 ResultSet rows = statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Com\\_%'")) {

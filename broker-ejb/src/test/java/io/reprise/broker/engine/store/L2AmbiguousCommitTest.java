@@ -34,7 +34,7 @@ class L2AmbiguousCommitTest {
     private long opening;
 
     @BeforeAll
-    static void connectByWayOfTheProxy() throws IOException {
+    static void connectThroughTheProxy() throws IOException {
         proxy = new FaultyProxy(MariaDbServer.shared().port(), TestDatabase.MARKER);
         database = TestDatabase.connect(proxy.port(), TestDatabase.OPTIONS.withAnswerTimeout(Duration.ofSeconds(2)));
     }
@@ -61,7 +61,7 @@ class L2AmbiguousCommitTest {
             value = Fault.class,
             names = {"CUT_BEFORE", "CUT_AFTER", "CUT_WHILE", "CUT_DELIVER_LATE", "HOLD_ANSWER"})
     void storesAnEntryOnceWhenItsConnectionBreaks(Fault fault) {
-        TestDatabase.appendSome(store, opening + 1, 2);
+        TestDatabase.appendEntries(store, opening + 1, 2);
         LogEntry entry = TestDatabase.entry(store, opening + 3);
         proxy.arm(fault);
 
@@ -72,7 +72,7 @@ class L2AmbiguousCommitTest {
     }
 
     @Test
-    void isNotHurriedByAnInterruptWhichIsThereAfterwards() {
+    void appendIgnoresAThreadInterruptAndRestoresIt() {
         proxy.arm(Fault.CUT_AFTER);
         Thread.currentThread().interrupt();
 
@@ -83,7 +83,7 @@ class L2AmbiguousCommitTest {
     }
 
     @Test
-    void givesUpWhenToldToAndWritesNothingMore() throws InterruptedException {
+    void interruptAppendAbandonsThisAndLaterAppends() throws InterruptedException {
         proxy.arm(Fault.HOLD_REQUEST);
         CompletableFuture<AppendResult> appending =
                 CompletableFuture.supplyAsync(() -> store.append(TestDatabase.entry(store, opening + 1)));
@@ -93,11 +93,11 @@ class L2AmbiguousCommitTest {
 
         assertThat(appending.join().kind()).isEqualTo(Kind.ABANDONED);
         assertThat(store.append(TestDatabase.entry(store, opening + 1)).kind()).isEqualTo(Kind.ABANDONED);
-        proxy.letGo();
+        proxy.resume();
     }
 
     @Test
-    void countsARowThatComesAfterTheClientGaveUpAsItsOwn() {
+    void lateDuplicatesOfARetriedInsertAreHarmless() {
         LogEntry entry = TestDatabase.entry(store, opening + 1);
         proxy.arm(Fault.CUT_DELIVER_LATE, Fault.CUT_DELIVER_LATE, Fault.CUT_BEFORE);
 
@@ -132,20 +132,20 @@ class L2AmbiguousCommitTest {
                     .isEqualTo(Kind.COMMITTED);
             written.add(entry.nonce());
             // Each delayed request holds a server connection, so limit their number.
-            while (proxy.keptBack() > random.nextInt(20)) {
+            while (proxy.delayedCount() > random.nextInt(20)) {
                 proxy.deliverLate();
             }
         }
         while (proxy.deliverLate()) {
-            assertThat(proxy.marked()).isPositive();
+            assertThat(proxy.markedCount()).isPositive();
         }
 
         assertThat(nonces(opening + 1)).as("seed %s", seed).isEqualTo(written);
-        assertThat(proxy.marked()).isGreaterThan(ENTRIES + ENTRIES / 2);
+        assertThat(proxy.markedCount()).isGreaterThan(ENTRIES + ENTRIES / 2);
     }
 
     private List<Long> nonces(long fromCommitNo) {
-        return TestDatabase.numbers("SELECT nonce FROM log_entry WHERE vpn = '" + store.vpn() + "' AND commit_no >= "
+        return TestDatabase.queryLongs("SELECT nonce FROM log_entry WHERE vpn = '" + store.vpn() + "' AND commit_no >= "
                 + fromCommitNo + " ORDER BY commit_no");
     }
 }

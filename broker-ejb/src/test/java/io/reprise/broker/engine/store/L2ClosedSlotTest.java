@@ -29,7 +29,7 @@ class L2ClosedSlotTest {
     private long slot;
 
     @BeforeAll
-    static void makeTheServerRefuseSomeEntries() throws IOException {
+    static void createRejectingTrigger() throws IOException {
         TestDatabase.shared();
         TestDatabase.execute("CREATE TRIGGER refuse_some BEFORE INSERT ON log_entry FOR EACH ROW BEGIN"
                 + " IF NEW.body LIKE '%refuse me%' THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'no such entries';"
@@ -39,7 +39,7 @@ class L2ClosedSlotTest {
     }
 
     @AfterAll
-    static void stopRefusing() throws IOException {
+    static void dropRejectingTrigger() throws IOException {
         TestDatabase.execute("DROP TRIGGER refuse_some");
         database.close();
         proxy.close();
@@ -57,8 +57,8 @@ class L2ClosedSlotTest {
     }
 
     @Test
-    void closesTheSlotWithAnEmptyEntryAndGoesOnAboveIt() {
-        AppendResult result = store.append(refused());
+    void rejectedEntryIsReplacedByAnEmptyOneAndAppendsContinue() {
+        AppendResult result = store.append(entryToReject());
 
         assertThat(result.kind()).isEqualTo(Kind.REFUSED);
         assertThat(result.reason()).contains("no such entries");
@@ -67,8 +67,8 @@ class L2ClosedSlotTest {
     }
 
     @Test
-    void knowsTheClosedSlotAgainAfterAReconnect() {
-        store.append(refused());
+    void emptyEntryIsRecognisedAsTheOwnersAfterAReconnect() {
+        store.append(entryToReject());
         proxy.arm(Fault.CUT_BEFORE);
 
         AppendResult next = store.append(TestDatabase.entry(store, slot + 1));
@@ -77,9 +77,9 @@ class L2ClosedSlotTest {
     }
 
     @Test
-    void keepsARefusedEntryOutThatArrivesLate() {
+    void rejectedEntryThatArrivesLateIsNotStored() {
         proxy.arm(Fault.CUT_DELIVER_LATE);
-        LogEntry entry = refused();
+        LogEntry entry = entryToReject();
 
         AppendResult result = store.append(entry);
         TestDatabase.execute("DROP TRIGGER refuse_some");
@@ -94,8 +94,8 @@ class L2ClosedSlotTest {
     }
 
     @Test
-    void refusesAnEntryLargerThanAPacketWithoutSendingIt() {
-        int marked = proxy.marked();
+    void rejectsAnEntryLargerThanAPacketWithoutSendingIt() {
+        int marked = proxy.markedCount();
         byte[] tooLarge = new byte[Math.toIntExact(store.maxRowBytes())];
         System.arraycopy(TestDatabase.MARKER.getBytes(US_ASCII), 0, tooLarge, 0, TestDatabase.MARKER.length());
 
@@ -103,12 +103,12 @@ class L2ClosedSlotTest {
 
         assertThat(result.kind()).isEqualTo(Kind.REFUSED);
         assertThat(result.reason()).contains("max_allowed_packet");
-        assertThat(proxy.marked()).isEqualTo(marked);
+        assertThat(proxy.markedCount()).isEqualTo(marked);
         assertThat(slotHoldsAnEmptyEntry()).isTrue();
     }
 
     @Test
-    void storesAnEntryOfTheLargestSizeItNames() {
+    void storesAnEntryCloseToMaxRowBytes() {
         byte[] largest = new byte[Math.toIntExact(store.maxRowBytes()) - 100];
 
         AppendResult result = store.append(TestDatabase.entry(store, slot, largest));
@@ -116,7 +116,7 @@ class L2ClosedSlotTest {
         assertThat(result.kind()).isEqualTo(Kind.COMMITTED);
     }
 
-    private LogEntry refused() {
+    private LogEntry entryToReject() {
         return TestDatabase.entry(store, slot, (TestDatabase.MARKER + " refuse me").getBytes(US_ASCII));
     }
 

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class L2DatabaseKilledTest {
     private static final int ROUNDS = 4;
-    private static final int ENTRIES_A_ROUND = 30;
+    private static final int ENTRIES_PER_ROUND = 30;
 
     @Test
     void waitsForTheDatabaseAndLosesNothing() {
-        try (MariaDbServer server = MariaDbServer.own();
+        try (MariaDbServer server = MariaDbServer.startDedicated();
                 Database database = Database.connect(
                         server.url(server.newDatabase()),
                         server.user(),
@@ -30,11 +30,11 @@ class L2DatabaseKilledTest {
                 VpnStore store = database.openVpn("default", "node")) {
             List<Long> written = new ArrayList<>();
             AtomicInteger appended = new AtomicInteger();
-            AtomicBoolean enough = new AtomicBoolean();
+            AtomicBoolean stop = new AtomicBoolean();
             long first = store.openingCommitNo() + 1;
             CompletableFuture<Void> appending = CompletableFuture.runAsync(() -> {
-                for (int i = 0; !enough.get(); i++) {
-                    LogEntry entry = EntryMaker.entry("default", store.epoch(), first + i, new byte[20_000]);
+                for (int i = 0; !stop.get(); i++) {
+                    LogEntry entry = TestEntries.entry("default", store.epoch(), first + i, new byte[20_000]);
                     assertThat(store.append(entry).kind()).isEqualTo(Kind.COMMITTED);
                     written.add(entry.nonce());
                     appended.incrementAndGet();
@@ -42,12 +42,12 @@ class L2DatabaseKilledTest {
             });
 
             for (int round = 1; round <= ROUNDS; round++) {
-                awaitARound(appended, appending);
+                awaitMoreEntries(appended, appending);
                 server.kill();
                 server.start();
             }
-            awaitARound(appended, appending);
-            enough.set(true);
+            awaitMoreEntries(appended, appending);
+            stop.set(true);
             appending.join();
 
             assertThat(store.readHeads(first, Long.MAX_VALUE))
@@ -61,8 +61,8 @@ class L2DatabaseKilledTest {
      * Waits for a round of further entries. Counting starts now, because entries from before the restart do not show
      * that appends have resumed.
      */
-    private static void awaitARound(AtomicInteger appended, CompletableFuture<Void> appending) {
-        int until = appended.get() + ENTRIES_A_ROUND;
-        Awaitility.await().forever().until(() -> appended.get() >= until || appending.isDone());
+    private static void awaitMoreEntries(AtomicInteger appended, CompletableFuture<Void> appending) {
+        int targetCount = appended.get() + ENTRIES_PER_ROUND;
+        Awaitility.await().forever().until(() -> appended.get() >= targetCount || appending.isDone());
     }
 }

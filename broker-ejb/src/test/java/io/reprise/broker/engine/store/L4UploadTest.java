@@ -35,7 +35,7 @@ class L4UploadTest {
     }
 
     @Test
-    void readsBackAnyPartOfWhatWasUploaded() {
+    void readsAnyRangeOfAnUpload() {
         Random random = new Random(4);
         byte[] content = new byte[3 * MIB + 77];
         random.nextBytes(content);
@@ -59,7 +59,7 @@ class L4UploadTest {
     }
 
     @Test
-    void keepsContentOfExactlyOneChunkAndEmptyContent() {
+    void storesExactlyOneChunkAndEmptyContent() {
         byte[] oneChunk = new byte[MIB];
 
         assertThat(store.readUpload(upload(oneChunk), 0, MIB)).isEqualTo(oneChunk);
@@ -67,7 +67,7 @@ class L4UploadTest {
     }
 
     @Test
-    void readsWhatThereIsOfAnUploadAndSaysSoWhenItIsGone() {
+    void readIsTruncatedAtTheEndAndNullAfterDeletion() {
         UploadRef upload = upload(new byte[10]);
 
         assertThat(store.readUpload(upload, 5, 10)).hasSize(5);
@@ -77,23 +77,23 @@ class L4UploadTest {
     }
 
     @Test
-    void sweepsWhatOfFormerOwnersNothingRefersTo() {
+    void sweepsOnlyUnreferencedUploadsOfFormerOwners() {
         UploadRef referenced = upload(new byte[10]);
-        UploadRef forgotten = upload(new byte[2 * MIB]);
+        UploadRef unreferenced = upload(new byte[2 * MIB]);
         store.close();
         store = TestDatabase.shared().openVpn(vpn, "node");
-        UploadRef underWay = upload(new byte[10]);
+        UploadRef inProgress = upload(new byte[10]);
 
         int swept = store.sweepUploads(Set.of(referenced));
 
         assertThat(swept).isEqualTo(1);
         assertThat(store.readUpload(referenced, 0, 10)).hasSize(10);
-        assertThat(store.readUpload(forgotten, 0, 10)).isNull();
-        assertThat(store.readUpload(underWay, 0, 10)).hasSize(10);
+        assertThat(store.readUpload(unreferenced, 0, 10)).isNull();
+        assertThat(store.readUpload(inProgress, 0, 10)).hasSize(10);
     }
 
     @Test
-    void theRemainsOfAFailedUploadGoWithTheNextDeletion() {
+    void chunksOfAFailedUploadAreRemovedWithTheNextDeletion() {
         UploadRef stored = upload(new byte[10]);
         UploadRef failing = new UploadRef(stored.epoch(), stored.upload() + 1);
         TestDatabase.execute("INSERT INTO body_chunk (vpn, epoch, upload, chunk_no, data) VALUES ('" + vpn + "', "
@@ -108,7 +108,7 @@ class L4UploadTest {
     }
 
     @Test
-    void measuresAnUploadOfAnyNumberOfChunks() {
+    void reportsTheLengthOfAnUploadOfAnyNumberOfChunks() {
         assertThat(store.uploadLength(upload(new byte[10]))).isEqualTo(10);
         assertThat(store.uploadLength(upload(new byte[2 * MIB + 3]))).isEqualTo(2 * MIB + 3);
         assertThat(store.uploadLength(new UploadRef(store.epoch(), 99))).isZero();

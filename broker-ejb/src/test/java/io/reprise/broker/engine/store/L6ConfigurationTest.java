@@ -30,7 +30,7 @@ class L6ConfigurationTest {
     private long slot;
 
     @BeforeAll
-    static void breakCommits() throws IOException {
+    static void connectThroughTheProxy() throws IOException {
         proxy = new FaultyProxy(MariaDbServer.shared().port(), "COMMIT");
         database = TestDatabase.connect(proxy.port());
     }
@@ -84,7 +84,7 @@ class L6ConfigurationTest {
     }
 
     @Test
-    void takesADuplicateNameForAFailedChangeAndNotForATakenSlot() {
+    void duplicateNameRejectsTheChangeAndIsNotMistakenForFencing() {
         store.appendWithConfiguration(
                 TestDatabase.entry(store, slot), session -> session.insert(Rows.queue(vpn, 1, "q")));
 
@@ -100,18 +100,18 @@ class L6ConfigurationTest {
     @EnumSource(
             value = Fault.class,
             names = {"CUT_BEFORE", "CUT_AFTER", "CUT_WHILE", "CUT_DELIVER_LATE"})
-    void makesTheChangeOnceWhenItsCommitIsCutOff(Fault fault) {
+    void appliesTheChangeOnceWhenTheConnectionBreaksDuringCommit(Fault fault) {
         proxy.arm(fault);
         LogEntry entry = TestDatabase.entry(store, slot);
 
         // A delayed commit holds the lock on the entry's row. This thread delivers it while the retry waits for that
         // lock, or after the retry has failed.
-        Thread late = new Thread(() -> {
+        Thread lateDelivery = new Thread(() -> {
             while (fault == Fault.CUT_DELIVER_LATE && !proxy.deliverLate()) {
                 Thread.onSpinWait();
             }
         });
-        late.start();
+        lateDelivery.start();
         AppendResult result = store.appendWithConfiguration(entry, session -> session.insert(Rows.queue(vpn, 1, "q")));
 
         assertThat(result.kind()).isEqualTo(Kind.COMMITTED);
@@ -120,7 +120,7 @@ class L6ConfigurationTest {
     }
 
     @Test
-    void tellsNamesApartThatDifferInCaseOrTrailingSpaces() {
+    void distinguishesNamesThatDifferInCaseOrTrailingSpaces() {
         AppendResult result = store.appendWithConfiguration(TestDatabase.entry(store, slot), session -> {
             session.insert(Rows.queue(vpn, 1, "q"));
             session.insert(Rows.queue(vpn, 2, "Q"));
@@ -134,7 +134,7 @@ class L6ConfigurationTest {
     }
 
     @Test
-    void storesTheReplayLogOnceForAVpnAndLoadsItWithItsFilters() {
+    void storesOneReplayLogPerVpnAndLoadsItWithItsFilters() {
         store.appendWithConfiguration(TestDatabase.entry(store, slot), session -> {
             session.insert(new ReplayLogEntity(vpn, "all", "{\"maxSpoolUsage\":5}", 1, 17));
             session.insert(new ReplayLogFilterEntity(vpn, "a/>"));

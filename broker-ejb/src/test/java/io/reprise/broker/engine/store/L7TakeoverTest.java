@@ -47,7 +47,7 @@ class L7TakeoverTest {
     @BeforeEach
     void openFormer() {
         former = database.openVpn(vpn, "former");
-        slot = TestDatabase.appendSome(former, former.openingCommitNo() + 1, 3) + 1;
+        slot = TestDatabase.appendEntries(former, former.openingCommitNo() + 1, 3) + 1;
     }
 
     @AfterEach
@@ -56,7 +56,7 @@ class L7TakeoverTest {
     }
 
     @Test
-    void beginsWithAnOpeningEntryAboveTheTail() {
+    void takeoverWritesAnOpeningEntryAfterTheLastEntry() {
         try (VpnStore next = takeOver()) {
             LogEntry opening = next.readHeads(slot, slot).get(0);
 
@@ -79,7 +79,7 @@ class L7TakeoverTest {
     }
 
     @Test
-    void fencesTheFormerOwnersConfigurationAndKeepsNothingOfIt() {
+    void fencesAndRollsBackTheFormerOwnersConfigurationChange() {
         try (VpnStore next = takeOver()) {
             AppendResult result = former.appendWithConfiguration(
                     TestDatabase.entry(former, slot), session -> session.insert(Rows.queue(vpn, 1, "left behind")));
@@ -97,7 +97,7 @@ class L7TakeoverTest {
         proxy.awaitHeld();
 
         try (VpnStore next = takeOver()) {
-            proxy.letGo();
+            proxy.resume();
 
             assertThat(appending.join().kind()).isEqualTo(Kind.FENCED);
             assertThat(next.openingCommitNo()).isEqualTo(slot);
@@ -105,14 +105,14 @@ class L7TakeoverTest {
     }
 
     @Test
-    void putsTheOpeningAboveAnEntryThatTheFormerOwnerDoesNotKnowYetIsStored() throws InterruptedException {
+    void openingEntryFollowsAStoredButUnconfirmedEntry() throws InterruptedException {
         proxy.arm(Fault.HOLD_ANSWER);
         LogEntry entry = TestDatabase.entry(former, slot);
         CompletableFuture<AppendResult> appending = CompletableFuture.supplyAsync(() -> former.append(entry));
         proxy.awaitHeld();
 
         try (VpnStore next = takeOver()) {
-            proxy.letGo();
+            proxy.resume();
 
             assertThat(appending.join().kind()).isEqualTo(Kind.COMMITTED);
             assertThat(next.openingCommitNo()).isEqualTo(slot + 1);
@@ -126,7 +126,7 @@ class L7TakeoverTest {
     }
 
     @Test
-    void keepsTheOpeningSlotTakenWhenEverythingAroundItIsReclaimed() throws InterruptedException {
+    void openingEntryStillFencesAfterItsNeighboursAreReclaimed() throws InterruptedException {
         proxy.arm(Fault.HOLD_REQUEST);
         CompletableFuture<AppendResult> appending =
                 CompletableFuture.supplyAsync(() -> former.append(TestDatabase.entry(former, slot)));
@@ -134,10 +134,10 @@ class L7TakeoverTest {
 
         try (VpnStore next = takeOver()) {
             proxy.arm(Fault.NONE);
-            long last = TestDatabase.appendSome(next, slot + 1, 5);
+            long last = TestDatabase.appendEntries(next, slot + 1, 5);
             next.writeCheckpoint(Rows.batch(Rows.checkpoint(vpn, last + 1)));
             next.deleteEntries(LongStream.rangeClosed(1, last).boxed().toList());
-            proxy.letGo();
+            proxy.resume();
 
             assertThat(appending.join().kind()).isEqualTo(Kind.FENCED);
             assertThat(next.readHeads(1, last)).extracting(LogEntry::commitNo).containsExactly(1L, slot, last);
@@ -145,7 +145,7 @@ class L7TakeoverTest {
     }
 
     @Test
-    void guardsEveryOtherWritingTransaction() {
+    void fencesEveryOtherWriteTransaction() {
         UploadRef upload = new UploadRef(former.epoch(), former.upload(new byte[10]));
         try (VpnStore next = takeOver()) {
             LogEntry rewritten = next.readHeads(slot - 1, slot - 1).get(0);
@@ -162,14 +162,14 @@ class L7TakeoverTest {
     }
 
     @Test
-    void rollsAGuardedTransactionBackWhole() {
+    void failedCheckpointTransactionIsRolledBackCompletely() {
         List<Object> rows = List.of(Rows.backlog(vpn, 7, 1, new byte[8]), Rows.backlog(vpn, 8, 1, new byte[1 << 17]));
 
         assertThatThrownBy(() -> former.writeCheckpoint(
                         new CheckpointBatch(Rows.checkpoint(vpn, slot), rows, List.of(), List.of(), List.of())))
                 .isInstanceOf(StoreUnavailableException.class);
 
-        assertThat(TestDatabase.numbers("SELECT COUNT(*) FROM backlog WHERE vpn = '" + vpn + "'"))
+        assertThat(TestDatabase.queryLongs("SELECT COUNT(*) FROM backlog WHERE vpn = '" + vpn + "'"))
                 .containsExactly(0L);
     }
 

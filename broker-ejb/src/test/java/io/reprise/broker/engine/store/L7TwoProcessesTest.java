@@ -26,12 +26,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(120)
 @Tag("system")
 class L7TwoProcessesTest {
-    private static final int ENTRIES_BEFORE = 30;
+    private static final int ENTRIES_BEFORE_PAUSE = 30;
 
     private static FaultyProxy proxy;
     private static Database database;
     private static Process owner;
-    private static BufferedReader said;
+    private static BufferedReader ownerOutput;
 
     private final String vpn = TestDatabase.newVpn();
 
@@ -46,7 +46,7 @@ class L7TwoProcessesTest {
                 server.url(TestDatabase.schema(), proxy.port()),
                 server.user(),
                 server.password());
-        said = owner.inputReader(StandardCharsets.UTF_8);
+        ownerOutput = owner.inputReader(StandardCharsets.UTF_8);
     }
 
     @AfterAll
@@ -60,28 +60,28 @@ class L7TwoProcessesTest {
     @EnumSource(
             value = Fault.class,
             names = {"NONE", "HOLD_REQUEST", "HOLD_ANSWER"})
-    void fencesAnOwnerStoppedInTheMiddleOfACommit(Fault middle) throws IOException, InterruptedException {
+    void fencesAnOwnerStoppedInTheMiddleOfACommit(Fault fault) throws IOException, InterruptedException {
         List<long[]> acknowledged = new ArrayList<>();
         owner.outputWriter(StandardCharsets.UTF_8).append(vpn).append('\n').flush();
-        assertThat(said.readLine()).startsWith("OPEN 1 1");
-        readAcknowledged(acknowledged, ENTRIES_BEFORE);
-        if (middle != Fault.NONE) {
-            proxy.arm(middle);
+        assertThat(ownerOutput.readLine()).startsWith("OPEN 1 1");
+        readAcknowledged(acknowledged, ENTRIES_BEFORE_PAUSE);
+        if (fault != Fault.NONE) {
+            proxy.arm(fault);
             proxy.awaitHeld();
         }
 
         signal("-STOP");
         try (VpnStore next = database.openVpn(vpn, "parent")) {
-            long last = TestDatabase.appendSome(next, next.openingCommitNo() + 1, 5);
+            long last = TestDatabase.appendEntries(next, next.openingCommitNo() + 1, 5);
             signal("-CONT");
-            proxy.letGo();
+            proxy.resume();
             String end = readAcknowledged(acknowledged, Integer.MAX_VALUE);
 
             assertThat(end).startsWith("END " + Kind.FENCED);
             assertThat(noncesOf(1, next.openingCommitNo() - 1))
                     .containsAll(acknowledged.stream().map(entry -> entry[1]).toList());
             assertThat(acknowledged).extracting(entry -> entry[0]).allMatch(slot -> slot < next.openingCommitNo());
-            assertThat(TestDatabase.numbers("SELECT epoch FROM log_entry WHERE vpn = '" + vpn + "' AND commit_no >= "
+            assertThat(TestDatabase.queryLongs("SELECT epoch FROM log_entry WHERE vpn = '" + vpn + "' AND commit_no >= "
                             + next.openingCommitNo()))
                     .hasSize(6)
                     .containsOnly(next.epoch());
@@ -93,10 +93,10 @@ class L7TwoProcessesTest {
      * Reads ACK lines until {@code count} entries are acknowledged, or until the owner prints another line. Returns the
      * last line read.
      */
-    private String readAcknowledged(List<long[]> acknowledged, int until) throws IOException {
+    private String readAcknowledged(List<long[]> acknowledged, int count) throws IOException {
         String line = "";
-        while (acknowledged.size() < until) {
-            line = said.readLine();
+        while (acknowledged.size() < count) {
+            line = ownerOutput.readLine();
             if (line == null || !line.startsWith("ACK ")) {
                 return String.valueOf(line);
             }
@@ -107,7 +107,7 @@ class L7TwoProcessesTest {
     }
 
     private List<Long> noncesOf(long fromCommitNo, long toCommitNo) {
-        return TestDatabase.numbers("SELECT nonce FROM log_entry WHERE vpn = '" + vpn
+        return TestDatabase.queryLongs("SELECT nonce FROM log_entry WHERE vpn = '" + vpn
                 + "' AND epoch = 1 AND commit_no BETWEEN " + fromCommitNo + " AND " + toCommitNo);
     }
 

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class L9RollbackTest {
     private final String vpn = TestDatabase.newVpn();
-    private final String ofVpn = " WHERE vpn = '" + vpn + "'";
+    private final String whereVpn = " WHERE vpn = '" + vpn + "'";
     private final VpnStore store = open();
     private final long origin = origin(store);
-    private final long last = TestDatabase.appendSome(store, store.openingCommitNo() + 1, 5);
+    private final long last = TestDatabase.appendEntries(store, store.openingCommitNo() + 1, 5);
 
     @AfterEach
     void close() {
@@ -37,7 +37,7 @@ class L9RollbackTest {
     @Test
     void aLostCheckpointIsNoticedAlthoughTheLogIsComplete() {
         checkpoint();
-        TestDatabase.execute("UPDATE vpn_owner SET touch = touch - 1" + ofVpn);
+        TestDatabase.execute("UPDATE vpn_owner SET touch = touch - 1" + whereVpn);
 
         assertThatThrownBy(this::checkpoint).isInstanceOf(FencedException.class);
         assertStepsDownForANewOrigin(store);
@@ -50,8 +50,8 @@ class L9RollbackTest {
                 Database database = TestDatabase.connect(proxy.port());
                 VpnStore uploader = database.openVpn(vpn, "node")) {
             uploader.upload(new byte[1]);
-            TestDatabase.execute("DELETE FROM body_chunk" + ofVpn);
-            TestDatabase.execute("UPDATE vpn_owner SET touch = 0" + ofVpn);
+            TestDatabase.execute("DELETE FROM body_chunk" + whereVpn);
+            TestDatabase.execute("UPDATE vpn_owner SET touch = 0" + whereVpn);
             proxy.cutAll();
 
             AppendResult result = uploader.append(TestDatabase.entry(uploader, uploader.openingCommitNo() + 1));
@@ -88,7 +88,7 @@ class L9RollbackTest {
     void aCheckpointBeyondTheTailIsRejectedAtEveryAttempt() {
         checkpoint();
         store.close();
-        TestDatabase.execute("UPDATE checkpoint SET as_of = " + (last + 1) + ofVpn);
+        TestDatabase.execute("UPDATE checkpoint SET as_of = " + (last + 1) + whereVpn);
 
         for (int attempt = 0; attempt < 3; attempt++) {
             try (VpnStore next = open()) {
@@ -109,7 +109,7 @@ class L9RollbackTest {
     }
 
     private void loseLastEntry() {
-        TestDatabase.execute("DELETE FROM log_entry" + ofVpn + " AND commit_no = " + last);
+        TestDatabase.execute("DELETE FROM log_entry" + whereVpn + " AND commit_no = " + last);
     }
 
     private void checkpoint() {
@@ -120,7 +120,7 @@ class L9RollbackTest {
         return TestDatabase.shared().openVpn(vpn, "node");
     }
 
-    private static long origin(VpnStore of) {
-        return of.loadCheckpoint(row -> {}).originBits();
+    private static long origin(VpnStore vpnStore) {
+        return vpnStore.loadCheckpoint(row -> {}).originBits();
     }
 }

@@ -41,7 +41,7 @@ class L9SameDatabaseTest {
     @Test
     void stepsDownAfterAReconnectToADatabaseWithoutItsLastEntry() {
         try (VpnStore store = database.openVpn(vpn, "node")) {
-            long last = TestDatabase.appendSome(store, store.openingCommitNo() + 1, 5);
+            long last = TestDatabase.appendEntries(store, store.openingCommitNo() + 1, 5);
             TestDatabase.execute("DELETE FROM log_entry WHERE vpn = '" + vpn + "' AND commit_no = " + last);
             proxy.arm(Fault.CUT_BEFORE);
 
@@ -55,7 +55,7 @@ class L9SameDatabaseTest {
     @Test
     void stepsDownAfterAReconnectToADatabaseWithAnotherLastEntry() {
         try (VpnStore store = database.openVpn(vpn, "node")) {
-            long last = TestDatabase.appendSome(store, store.openingCommitNo() + 1, 5);
+            long last = TestDatabase.appendEntries(store, store.openingCommitNo() + 1, 5);
             TestDatabase.execute(
                     "UPDATE log_entry SET nonce = nonce + 1 WHERE vpn = '" + vpn + "' AND commit_no = " + last);
             proxy.arm(Fault.CUT_BEFORE);
@@ -109,7 +109,7 @@ class L9SameDatabaseTest {
 
     private long writeSomeAndClose() {
         try (VpnStore store = database.openVpn(vpn, "node")) {
-            return TestDatabase.appendSome(store, store.openingCommitNo() + 1, 5);
+            return TestDatabase.appendEntries(store, store.openingCommitNo() + 1, 5);
         }
     }
 }

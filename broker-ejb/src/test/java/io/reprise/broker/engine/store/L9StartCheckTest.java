@@ -38,7 +38,7 @@ class L9StartCheckTest {
 
     @BeforeAll
     static void startAServerWithBadSettings() {
-        server = MariaDbServer.own(
+        server = MariaDbServer.startDedicated(
                 "--innodb-flush-log-at-trx-commit=2",
                 "--log-bin=binlog",
                 "--sync-binlog=0",
@@ -53,8 +53,8 @@ class L9StartCheckTest {
     }
 
     @Test
-    void namesAllBadSettingsTogetherWithTheirValues() {
-        assertRefused(ErrorCode.BAD_DATABASE_SETTINGS, () -> open(server.url(schema), server.password()))
+    void reportsAllBadSettingsTogetherWithTheirValues() {
+        assertRejected(ErrorCode.BAD_DATABASE_SETTINGS, () -> open(server.url(schema), server.password()))
                 .hasMessageContaining("innodb_flush_log_at_trx_commit = 2, allowed: 1")
                 .hasMessageContaining("sync_binlog = 0, allowed: 1")
                 .hasMessageContaining("binlog_format = STATEMENT, allowed: ROW or MIXED")
@@ -62,7 +62,7 @@ class L9StartCheckTest {
     }
 
     @Test
-    void leavesABadDatabaseAsItWas() throws SQLException {
+    void createsNoTablesInARejectedDatabase() throws SQLException {
         assertThatThrownBy(() -> open(server.url(schema), server.password())).isInstanceOf(BrokerException.class);
 
         try (Connection connection = server.connect(schema)) {
@@ -71,22 +71,22 @@ class L9StartCheckTest {
     }
 
     @Test
-    void refusesTheDriversOwnFailoverAndReplay() throws SQLException {
+    void rejectsDriverFailoverAndTransactionReplay() throws SQLException {
         String url = "jdbc:mariadb:sequential://127.0.0.1:" + server.port() + "/" + schema
                 + "?transactionReplay=true&user=" + server.user() + "&password=" + server.password();
         try (Connection connection = DriverManager.getConnection(url)) {
-            assertRefused(ErrorCode.BAD_DATABASE_SETTINGS, () -> ServerCheck.run(connection))
+            assertRejected(ErrorCode.BAD_DATABASE_SETTINGS, () -> ServerCheck.run(connection))
                     .hasMessageContaining("JDBC URL")
                     .hasMessageContaining("transactionReplay = true");
         }
     }
 
     @Test
-    void saysThatAPoolHandsOutDeadConnections() throws SQLException {
+    void reportsAPoolThatReturnsDeadConnections() throws SQLException {
         try (Connection dead = MariaDbServer.shared().connect("")) {
             dead.abort(Runnable::run);
-            PreparedDataSource pool = new PreparedDataSource(
-                    new OneConnection(dead), new SessionSettings(DatabaseOptions.defaults(), false));
+            ConfiguredDataSource pool = new ConfiguredDataSource(
+                    new NonValidatingPool(dead), new SessionSettings(DatabaseOptions.defaults(), false));
 
             assertThatThrownBy(pool::getConnection)
                     .isInstanceOf(SQLException.class)
@@ -95,7 +95,7 @@ class L9StartCheckTest {
     }
 
     @Test
-    void warnsOfWhatIsOnlySlow() throws SQLException {
+    void onlyWarnsAboutSettingsThatAreSlowButSafe() throws SQLException {
         MariaDbServer good = MariaDbServer.shared();
         try (Connection connection = good.connect("")) {
             List<String> warnings = ServerCheck.run(connection);
@@ -107,8 +107,8 @@ class L9StartCheckTest {
     }
 
     @Test
-    void saysThatThePasswordIsWrong() {
-        assertRefused(ErrorCode.DATABASE_ACCESS_REFUSED, () -> open(server.url(schema), "wrong"))
+    void reportsAWrongPassword() {
+        assertRejected(ErrorCode.DATABASE_ACCESS_REFUSED, () -> open(server.url(schema), "wrong"))
                 .hasMessageContaining("Access denied for user 'reprise'");
     }
 
@@ -124,26 +124,26 @@ class L9StartCheckTest {
     }
 
     @Test
-    void saysThatTheSchemaIsUnknown() {
-        assertRefused(ErrorCode.DATABASE_ACCESS_REFUSED, () -> open(server.url("nowhere"), server.password()))
+    void reportsAnUnknownSchema() {
+        assertRejected(ErrorCode.DATABASE_ACCESS_REFUSED, () -> open(server.url("nowhere"), server.password()))
                 .hasMessageContaining("no such schema")
                 .hasMessageContaining("nowhere");
     }
 
     @Test
-    void saysThatNobodyAnswers() throws IOException {
-        int free;
+    void reportsAnUnreachableServer() throws IOException {
+        int unusedPort;
         try (ServerSocket socket = new ServerSocket(0)) {
-            free = socket.getLocalPort();
+            unusedPort = socket.getLocalPort();
         }
 
-        assertRefused(ErrorCode.DATABASE_UNAVAILABLE, () -> open(server.url(schema, free), server.password()))
+        assertRejected(ErrorCode.DATABASE_UNAVAILABLE, () -> open(server.url(schema, unusedPort), server.password()))
                 .hasMessageContaining("cannot be reached")
-                .hasMessageContaining(String.valueOf(free));
+                .hasMessageContaining(String.valueOf(unusedPort));
     }
 
     @Test
-    void bringsTheSchemaToItsFormOnceAndBesideOtherTables() throws SQLException {
+    void migrationIsIdempotentAndKeepsOtherTables() throws SQLException {
         MariaDbServer good = MariaDbServer.shared();
         String shared = good.newDatabase();
         MariaDbDataSource dataSource = new MariaDbDataSource(good.url(shared));
@@ -164,18 +164,18 @@ class L9StartCheckTest {
      * schema change is needed.
      */
     @Test
-    void runsEveryMigrationThereIs() throws Exception {
+    void runsEveryMigrationScript() throws Exception {
         Path folder = Path.of(Objects.requireNonNull(
                         SchemaMigration.class.getResource("/db/migration/reprise/V1__the_log_and_its_checkpoints.sql"))
                 .toURI());
-        List<String> there;
+        List<String> scripts;
         try (Stream<Path> files = Files.list(folder.getParent())) {
-            there = files.map(file -> file.getFileName().toString()).toList();
+            scripts = files.map(file -> file.getFileName().toString()).toList();
         }
 
         try (Connection connection = MariaDbServer.shared().connect(TestDatabase.schema())) {
             assertThat(names(connection, "SELECT script FROM reprise_schema_history WHERE type = 'SQL'"))
-                    .containsExactlyInAnyOrderElementsOf(there);
+                    .containsExactlyInAnyOrderElementsOf(scripts);
         }
     }
 
@@ -194,22 +194,22 @@ class L9StartCheckTest {
     }
 
     /** A pool that returns the same connection without validating it. */
-    private static final class OneConnection extends MariaDbDataSource {
-        private final Connection only;
+    private static final class NonValidatingPool extends MariaDbDataSource {
+        private final Connection connection;
 
-        OneConnection(Connection only) throws SQLException {
+        NonValidatingPool(Connection connection) throws SQLException {
             super("jdbc:mariadb://localhost/");
-            this.only = only;
+            this.connection = connection;
         }
 
         @Override
         public Connection getConnection() {
             return (Connection) Proxy.newProxyInstance(
-                    OneConnection.class.getClassLoader(),
+                    NonValidatingPool.class.getClassLoader(),
                     new Class<?>[] {Connection.class},
                     (proxy, method, arguments) -> {
                         try {
-                            return method.getName().equals("close") ? null : method.invoke(only, arguments);
+                            return method.getName().equals("close") ? null : method.invoke(connection, arguments);
                         } catch (InvocationTargetException failure) {
                             throw failure.getCause();
                         }
@@ -221,7 +221,7 @@ class L9StartCheckTest {
         return Database.connect(url, server.user(), password, DatabaseOptions.defaults());
     }
 
-    private static AbstractThrowableAssert<?, ?> assertRefused(ErrorCode code, ThrowingCallable action) {
+    private static AbstractThrowableAssert<?, ?> assertRejected(ErrorCode code, ThrowingCallable action) {
         return assertThatThrownBy(action)
                 .isInstanceOfSatisfying(
                         BrokerException.class,

@@ -50,13 +50,13 @@ public final class MariaDbServer implements AutoCloseable {
     public static synchronized MariaDbServer shared() {
         if (shared == null) {
             // This server is never restarted, so it need not wait for the disk.
-            shared = own("--debug-no-sync");
+            shared = startDedicated("--debug-no-sync");
         }
         return shared;
     }
 
     /** Starts a dedicated server with an empty data directory. */
-    public static MariaDbServer own(String... options) {
+    public static MariaDbServer startDedicated(String... options) {
         return new MariaDbServer(Arrays.asList(options));
     }
 

@@ -41,7 +41,7 @@ class OwnerLockTest {
         DatabaseOptions options = DatabaseOptions.defaults()
                 .withOwnerSilence(Duration.ofHours(1))
                 .withLiveOwnerWait(Duration.ofSeconds(20));
-        return OwnerLock.take(proxy(DataSource.class, (self, method, args) -> connection), "locks", vpn, options);
+        return OwnerLock.tryAcquire(proxy(DataSource.class, (self, method, args) -> connection), "locks", vpn, options);
     }
 
     private Connection wrapped(Connection physical) {

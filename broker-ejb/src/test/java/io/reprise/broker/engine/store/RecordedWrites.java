@@ -19,9 +19,9 @@ final class RecordedWrites implements ConfigurationWrites {
     @Override
     public void insert(Object row) {
         Object key = StoreRows.keyOf(row);
-        boolean there =
+        boolean exists =
                 written.getOrDefault(key, Optional.ofNullable(rows.get(key))).isPresent();
-        if (there) {
+        if (exists) {
             throw new IllegalStateException("duplicate key " + key);
         }
         written.put(key, Optional.of(row));

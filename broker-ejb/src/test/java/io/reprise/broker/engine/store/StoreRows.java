@@ -38,9 +38,9 @@ final class StoreRows {
     final TreeMap<Long, LogEntry> log = new TreeMap<>();
     final Map<UploadRef, Upload> uploads = new HashMap<>();
     final Map<Object, Object> configuration = new LinkedHashMap<>();
-    private final Map<Object, Object> derived = new LinkedHashMap<>();
+    private final Map<Object, Object> checkpointRows = new LinkedHashMap<>();
     /** Shuffles the checkpoint rows on each read, because the store guarantees no order. */
-    private final Random order = new Random(1);
+    private final Random shuffleRandom = new Random(1);
 
     final long originBits = 0x0123_4567_89AB_CDEFL;
 
@@ -48,7 +48,7 @@ final class StoreRows {
     Checkpoint checkpoint;
 
     long epoch;
-    long uploadsMade;
+    long uploadCount;
 
     /** Returns the primary key of a row of any table. */
     static Object keyOf(Object row) {
@@ -114,8 +114,8 @@ final class StoreRows {
 
     void write(CheckpointBatch batch) {
         drop(batch);
-        batch.deletes().forEach(row -> derived.remove(keyOf(row)));
-        batch.upserts().forEach(row -> derived.put(keyOf(row), row));
+        batch.deletes().forEach(row -> checkpointRows.remove(keyOf(row)));
+        batch.upserts().forEach(row -> checkpointRows.put(keyOf(row), row));
         checkpoint = batch.checkpoint();
     }
 
@@ -124,20 +124,20 @@ final class StoreRows {
      * transactions.
      */
     void drop(CheckpointBatch batch) {
-        derived.values().removeIf(row -> belongsToAny(row, batch.deletedEndpoints()));
-        derived.values()
+        checkpointRows.values().removeIf(row -> belongsToAny(row, batch.deletedEndpoints()));
+        checkpointRows.values()
                 .removeIf(row -> row instanceof BacklogRow backlog
                         && batch.droppedBacklogs()
                                 .contains(new DroppedBacklog(backlog.endpointId(), (int) backlog.generation())));
-        derived.values()
+        checkpointRows.values()
                 .removeIf(row -> row instanceof DeliveryNote note
                         && batch.droppedBacklogs()
                                 .contains(new DroppedBacklog(note.endpointId(), (int) note.generation())));
     }
 
-    List<Object> derivedInAnyOrder() {
-        List<Object> rows = new ArrayList<>(derived.values());
-        java.util.Collections.shuffle(rows, order);
+    List<Object> shuffledCheckpointRows() {
+        List<Object> rows = new ArrayList<>(checkpointRows.values());
+        java.util.Collections.shuffle(rows, shuffleRandom);
         return rows;
     }
 

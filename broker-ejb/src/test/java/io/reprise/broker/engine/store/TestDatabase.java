@@ -16,7 +16,7 @@ import org.awaitility.Awaitility;
 /** One schema on the shared server, opened once for all tests of the JVM. Each test creates its own VPN. */
 final class TestDatabase {
     /** Occurs in every entry that this class creates, so that a proxy can recognise the insert. */
-    static final String MARKER = EntryMaker.MARKER;
+    static final String MARKER = TestEntries.MARKER;
 
     static final DatabaseOptions OPTIONS = DatabaseOptions.defaults().withLiveOwnerWait(Duration.ofMillis(100));
 
@@ -53,15 +53,15 @@ final class TestDatabase {
 
     /** Returns an entry with one message that contains {@link #MARKER}. */
     static LogEntry entry(VpnStore store, long commitNo) {
-        return EntryMaker.entry(store.vpn(), store.epoch(), commitNo);
+        return TestEntries.entry(store.vpn(), store.epoch(), commitNo);
     }
 
     static LogEntry entry(VpnStore store, long commitNo, byte[] body) {
-        return EntryMaker.entry(store.vpn(), store.epoch(), commitNo, body);
+        return TestEntries.entry(store.vpn(), store.epoch(), commitNo, body);
     }
 
     /** Appends {@code count} entries and returns the commit number of the last. */
-    static long appendSome(VpnStore store, long firstCommitNo, int count) {
+    static long appendEntries(VpnStore store, long firstCommitNo, int count) {
         for (int i = 0; i < count; i++) {
             AppendResult result = store.append(entry(store, firstCommitNo + i));
             if (result.kind() != AppendResult.Kind.COMMITTED) {
@@ -80,7 +80,7 @@ final class TestDatabase {
         }
     }
 
-    static List<Long> numbers(String sql) {
+    static List<Long> queryLongs(String sql) {
         try (Connection connection = MariaDbServer.shared().connect(SCHEMA);
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
@@ -97,12 +97,12 @@ final class TestDatabase {
     /** A killed connection keeps its locks until its thread in the database has noticed. */
     private static void endConnection(long holder, String lock) {
         execute("KILL " + holder);
-        Awaitility.await().until(() -> !numbers(lock).contains(holder));
+        Awaitility.await().until(() -> !queryLongs(lock).contains(holder));
     }
 
     /** Kills the connection that holds the owner's liveness lock, as a network failure would. */
     static void loseLivenessLock(String vpn) {
         String lock = "SELECT IS_USED_LOCK('reprise:" + SCHEMA + ":" + vpn + "')";
-        numbers(lock).stream().filter(holder -> holder != 0).forEach(holder -> endConnection(holder, lock));
+        queryLongs(lock).stream().filter(holder -> holder != 0).forEach(holder -> endConnection(holder, lock));
     }
 }

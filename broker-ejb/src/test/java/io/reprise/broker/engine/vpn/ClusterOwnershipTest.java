@@ -71,13 +71,13 @@ class ClusterOwnershipTest {
         view.remove("a");
 
         awaitOwner(start("b"), VPN);
-        await().until(() -> !a.life(VPN).isReady() && announced.contains("b"));
+        await().until(() -> !a.supervisor(VPN).isReady() && announced.contains("b"));
     }
 
     private EngineBroker start(String node) {
         view.add(node);
         CompletableFuture<VpnCatalog> connection = new CompletableFuture<>();
-        EngineBroker broker = EngineBroker.openSoon(
+        EngineBroker broker = EngineBroker.openInBackground(
                 connection::join,
                 EngineThreads.start(pools),
                 TestSettings.defaults(node)
@@ -91,10 +91,10 @@ class ClusterOwnershipTest {
     }
 
     private static long standbyAlarms(EngineBroker broker) {
-        return broker.shared(Alarms.class, Alarms::new).holding(AlarmCode.VPN_STANDS_BY, VPN);
+        return broker.shared(Alarms.class, Alarms::new).activeCount(AlarmCode.VPN_STANDS_BY, VPN);
     }
 
     private static void awaitOwner(EngineBroker broker, String vpn) {
-        await().until(() -> broker.vpnNames().contains(vpn) && broker.life(vpn).isReady());
+        await().until(() -> broker.vpnNames().contains(vpn) && broker.supervisor(vpn).isReady());
     }
 }

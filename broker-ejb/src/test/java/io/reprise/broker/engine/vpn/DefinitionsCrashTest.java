@@ -38,14 +38,14 @@ class DefinitionsCrashTest {
     private Path directory;
 
     @Test
-    void killedBetweenTwoVpnsTheSameImportAgainDoesTheRest() throws IOException {
+    void repeatedImportCompletesAnImportKilledBetweenTwoVpns() throws IOException {
         Path document = Files.writeString(directory.resolve("definitions.json"), DOCUMENT);
         try (ImportingProcess importing =
                 ImportingProcess.start(url, server.user(), server.password(), document, "zz")) {
             assertThat(importing).isNotNull();
         }
 
-        try (TestBroker broker = TestBroker.on(url, server.user(), server.password())) {
+        try (TestBroker broker = TestBroker.onDatabase(url, server.user(), server.password())) {
             assertThat(broker.administration.endpoint(EndpointKind.QUEUE, "second"))
                     .isPresent();
             assertThat(broker.broker.vpnNames()).containsExactly("default", "zz");
@@ -54,22 +54,22 @@ class DefinitionsCrashTest {
             assertThat(broker.api.administration("zz").endpoint(EndpointKind.QUEUE, "third"))
                     .isEmpty();
 
-            ImportPlan rest = again(broker);
+            ImportPlan secondPlan = importAgain(broker);
 
-            assertThat(rest.problems()).isEmpty();
-            assertThat(rest.changes())
+            assertThat(secondPlan.problems()).isEmpty();
+            assertThat(secondPlan.changes())
                     .filteredOn(change -> change.vpn().equals("default"))
                     .allSatisfy(change -> assertThat(change.action().word()).isEqualTo("unchanged"));
-            assertThat(rest.changes())
+            assertThat(secondPlan.changes())
                     .filteredOn(change -> change.action().word().equals("create"))
                     .extracting(change -> change.name())
                     .containsExactlyInAnyOrder("third", "p", "u");
-            assertThat(again(broker).changes())
+            assertThat(importAgain(broker).changes())
                     .allSatisfy(change -> assertThat(change.action().word()).isEqualTo("unchanged"));
         }
     }
 
-    private static ImportPlan again(TestBroker broker) {
+    private static ImportPlan importAgain(TestBroker broker) {
         return broker.broker
                 .definitions()
                 .importDocument(

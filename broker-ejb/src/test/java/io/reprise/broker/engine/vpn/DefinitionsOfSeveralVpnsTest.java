@@ -47,7 +47,7 @@ class DefinitionsOfSeveralVpnsTest {
         broker.close();
     }
 
-    private ImportPlan put(String text) {
+    private ImportPlan importDocument(String text) {
         return broker.broker.definitions().importDocument(document(text), FAIL);
     }
 
@@ -56,8 +56,8 @@ class DefinitionsOfSeveralVpnsTest {
     }
 
     @Test
-    void thoseMissingAreMadeAndTheSameAgainChangesNothing() {
-        ImportPlan plan = put(TWO_VPNS);
+    void importCreatesMissingVpnsAndIsIdempotent() {
+        ImportPlan plan = importDocument(TWO_VPNS);
 
         assertThat(plan.problems()).isEmpty();
         assertThat(plan.applied()).isTrue();
@@ -74,10 +74,10 @@ class DefinitionsOfSeveralVpnsTest {
     }
 
     @Test
-    void aProblemInOneLeavesTheOthersAlone() {
+    void errorInOneVpnLeavesAllVpnsUnchanged() {
         String before = exported();
 
-        ImportPlan plan = put(TWO_VPNS.replace("'queueName':'d'", "'queueName':'d','deadMsgQueue':'none'"));
+        ImportPlan plan = importDocument(TWO_VPNS.replace("'queueName':'d'", "'queueName':'d','deadMsgQueue':'none'"));
 
         assertThat(plan.applied()).isFalse();
         assertThat(plan.problems())
@@ -88,7 +88,7 @@ class DefinitionsOfSeveralVpnsTest {
     }
 
     @Test
-    void tenThousandQueuesAreOneEntryOfBoundedSize() {
+    void tenThousandQueuesAreImportedInOneEntry() {
         List<EndpointDefinition> queues = IntStream.range(0, 10_000)
                 .mapToObj(i -> new EndpointDefinition(
                         EndpointKind.QUEUE,
@@ -110,7 +110,7 @@ class DefinitionsOfSeveralVpnsTest {
     }
 
     @Test
-    void moreThanOneEntryBearsIsRefused() {
+    void importAboveTheRowLimitIsRejected() {
         List<TopicFilter> filters = IntStream.range(0, 30_001)
                 .mapToObj(i -> TopicFilter.of("t/" + i))
                 .sorted()
@@ -138,23 +138,23 @@ class DefinitionsOfSeveralVpnsTest {
         return Files.writeString(directory.resolve("definitions.json"), text.replace('\'', '"'));
     }
 
-    private HealthCheck check() {
+    private HealthCheck bootHealthCheck() {
         return broker.broker.health().stream()
-                .filter(check -> check.name().equals(BootDefinitions.CHECK))
+                .filter(check -> check.name().equals(BootDefinitions.HEALTH_CHECK_NAME))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private void awaitHealth(boolean works, String detail) {
+    private void awaitHealth(boolean up, String detail) {
         Awaitility.await()
                 .atMost(SOON)
-                .untilAsserted(() -> assertThat(check())
-                        .satisfies(check -> assertThat(check.up()).isEqualTo(works))
+                .untilAsserted(() -> assertThat(bootHealthCheck())
+                        .satisfies(check -> assertThat(check.up()).isEqualTo(up))
                         .satisfies(check -> assertThat(check.detail()).contains(detail)));
     }
 
     @Test
-    void aFileIsAppliedAtBootAndAgainAtTheNext() throws IOException {
+    void definitionsFileIsAppliedAtEveryBoot() throws IOException {
         Path file = file(TWO_VPNS);
 
         broker.broker.applyAtBoot(file, OnConflict.FAIL);
@@ -172,7 +172,7 @@ class DefinitionsOfSeveralVpnsTest {
     }
 
     @Test
-    void aBrokenFileIsToldAndNothingOfItIsApplied() throws IOException {
+    void invalidFileFailsTheHealthCheckAndChangesNothing() throws IOException {
         String before = exported();
 
         broker.broker.applyAtBoot(file(TWO_VPNS.replace("'u'", "7")), OnConflict.REPLACE);
@@ -187,7 +187,7 @@ class DefinitionsOfSeveralVpnsTest {
     }
 
     @Test
-    void whoWinsAtBootIsSaid() throws IOException {
+    void conflictAtBootIsResolvedByTheConfiguredPolicy() throws IOException {
         broker.createQueue("d");
         Path file = file(TWO_VPNS.replace("'queueName':'d'", "'queueName':'d','maxBindCount':5"));
 

@@ -41,8 +41,8 @@ class DefinitionsRaceTest {
     private final EngineDefinitions definitions = new EngineDefinitions(
             new EngineDefinitions.Vpns() {
                 @Override
-                public @Nullable VpnLife find(String name) {
-                    return broker.life;
+                public @Nullable VpnSupervisor find(String name) {
+                    return broker.supervisor;
                 }
 
                 @Override
@@ -53,11 +53,11 @@ class DefinitionsRaceTest {
             broker.clock);
 
     private void importBoth(int value) {
-        String of =
+        String attributesJson =
                 "','ingressEnabled':true,'egressEnabled':true,'respectTtlEnabled':true,'maxBindCount':" + value + "}";
         try {
             ImportPlan plan = definitions.importDocument(
-                    DefinitionTexts.ofDefault(",'queues':[{'queueName':'a" + of + ",{'queueName':'b" + of + "]"),
+                    DefinitionTexts.ofDefault(",'queues':[{'queueName':'a" + attributesJson + ",{'queueName':'b" + attributesJson + "]"),
                     DefinitionTexts.REPLACE);
             assertThat(plan.applied()).isTrue();
             applied.incrementAndGet();
@@ -76,7 +76,7 @@ class DefinitionsRaceTest {
     }
 
     @Test
-    void twoImportsAreNeverMixed() throws Exception {
+    void concurrentImportsAreAppliedAtomically() throws Exception {
         importBoth(1);
         List<Future<?>> importers = new ArrayList<>();
         for (int thread = 0; thread < 3; thread++) {
@@ -115,9 +115,9 @@ class DefinitionsRaceTest {
         int changes = 0;
         while (!importer.isDone()) {
             EndpointView before = view();
-            EndpointSettings with = before.settings().with(EndpointAttributes.MAX_REDELIVERY, changes % 100 + 1L);
+            EndpointSettings changed = before.settings().with(EndpointAttributes.MAX_REDELIVERY, changes % 100 + 1L);
             try {
-                broker.administration.changeEndpoint(EndpointKind.QUEUE, "a", with, before.version());
+                broker.administration.changeEndpoint(EndpointKind.QUEUE, "a", changed, before.version());
                 changes++;
             } catch (BrokerException conflict) {
                 assertThat(conflict.code()).isEqualTo(ErrorCode.VERSION_CONFLICT);

@@ -50,7 +50,7 @@ class DefinitionsTest {
 
     private TestVpn broker = TestVpn.start();
     /** Each lookup of the VPN removes and runs the first of these actions. */
-    private final List<Runnable> whenSought = new ArrayList<>();
+    private final List<Runnable> lookupActions = new ArrayList<>();
 
     @AfterEach
     void close() {
@@ -59,11 +59,11 @@ class DefinitionsTest {
 
     private EngineDefinitions definitions() {
         return new EngineDefinitions(
-                new OneVpn(() -> {
-                    if (!whenSought.isEmpty()) {
-                        whenSought.remove(0).run();
+                new DefaultVpnOnly(() -> {
+                    if (!lookupActions.isEmpty()) {
+                        lookupActions.remove(0).run();
                     }
-                    return broker.life;
+                    return broker.supervisor;
                 }),
                 broker.clock);
     }
@@ -72,12 +72,12 @@ class DefinitionsTest {
         return definitions().export(List.of("default"));
     }
 
-    private ImportPlan put(DefinitionsDocument document, ImportOptions options) {
+    private ImportPlan importDocument(DefinitionsDocument document, ImportOptions options) {
         return definitions().importDocument(document, options);
     }
 
-    private ImportPlan put(String members, ImportOptions options) {
-        return put(ofDefault(members), options);
+    private ImportPlan importDocument(String members, ImportOptions options) {
+        return importDocument(ofDefault(members), options);
     }
 
     private static List<String> actions(ImportPlan plan, PlannedAction action) {
@@ -91,7 +91,7 @@ class DefinitionsTest {
         return plan.problems().stream().map(problem -> problem.text()).toList();
     }
 
-    private void configureSomeOfEverything() {
+    private void configureEveryKindOfObject() {
         broker.administration.changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.MAX_SPOOL_USAGE, 70L), -1);
         broker.createQueue("z", "z/>", "a/*/b");
         broker.createQueue(
@@ -131,12 +131,12 @@ class DefinitionsTest {
 
     @Test
     void anExportImportedElsewhereGivesTheSameExport() {
-        configureSomeOfEverything();
+        configureEveryKindOfObject();
         String export = text(exported());
         broker.close();
         broker = TestVpn.start();
 
-        ImportPlan plan = put(DefinitionsReader.read(export.getBytes(StandardCharsets.UTF_8), "the export"), FAIL);
+        ImportPlan plan = importDocument(DefinitionsReader.read(export.getBytes(StandardCharsets.UTF_8), "the export"), FAIL);
 
         assertThat(problems(plan)).isEmpty();
         assertThat(plan.applied()).isTrue();
@@ -149,46 +149,46 @@ class DefinitionsTest {
 
     @Test
     void anExportWipedAndImportedGivesTheSameExport() {
-        configureSomeOfEverything();
+        configureEveryKindOfObject();
         Definitions export = exported();
 
-        ImportPlan wiped = put("", PRUNE);
+        ImportPlan wiped = importDocument("", PRUNE);
         assertThat(problems(wiped)).isEmpty();
         assertThat(text(exported())).doesNotContain("'z'", "log", "sensors", "te\"");
-        ImportPlan again = put(new DefinitionsDocument(export, List.of()), REPLACE);
+        ImportPlan again = importDocument(new DefinitionsDocument(export, List.of()), REPLACE);
 
         assertThat(problems(again)).isEmpty();
         assertThat(exported()).isEqualTo(export);
-        assertThat(actions(put(new DefinitionsDocument(export, List.of()), FAIL), PlannedAction.UNCHANGED))
+        assertThat(actions(importDocument(new DefinitionsDocument(export, List.of()), FAIL), PlannedAction.UNCHANGED))
                 .hasSize(again.changes().size());
     }
 
     @Test
-    void allOfItIsOneEntry() {
-        configureSomeOfEverything();
+    void importWritesOneLogEntry() {
+        configureEveryKindOfObject();
         DefinitionsDocument document = new DefinitionsDocument(exported(), List.of());
         broker.close();
         broker = TestVpn.start();
         long before = broker.lastCommitNo();
 
-        put(document, FAIL);
+        importDocument(document, FAIL);
 
         List<EntryHead> entries = broker.entriesFrom(before + 1);
         assertThat(entries).hasSize(1);
         assertThat(entries.get(0).effects().stream().filter(EndpointCreated.class::isInstance))
                 .hasSize(3);
-        put(document, FAIL);
+        importDocument(document, FAIL);
         assertThat(broker.lastCommitNo()).as("nothing is left to do").isEqualTo(before + 1);
     }
 
     @Test
-    void withOneThingWrongNothingIsDoneAndAllThatIsWrongIsTold() {
+    void invalidDocumentChangesNothingAndReportsEveryProblem() {
         broker.createQueue("there");
         broker.createQueue("same");
         String before = text(exported());
         long commits = broker.lastCommitNo();
 
-        ImportPlan plan = put(
+        ImportPlan plan = importDocument(
                 document("{'definitionsVersion':1,'extra':2,'msgVpns':[{'msgVpnName':'a/b'},{'msgVpnName':'default',"
                         + "'queues':[{'queueName':'good'},{'queueName':'there','maxBindCount':3},"
                         + "{'queueName':'dangling','deadMsgQueue':'nowhere'},{'queueName':'me','deadMsgQueue':'me'},"
@@ -226,11 +226,11 @@ class DefinitionsTest {
     }
 
     @Test
-    void aDryRunTellsThePlanAndChangesNothing() {
+    void dryRunReturnsThePlanAndChangesNothing() {
         broker.createQueue("there");
         long commits = broker.lastCommitNo();
 
-        ImportPlan plan = put(",'queues':[{'queueName':'new','subscriptions':[{'subscriptionTopic':'t'}]}]", DRY_RUN);
+        ImportPlan plan = importDocument(",'queues':[{'queueName':'new','subscriptions':[{'subscriptionTopic':'t'}]}]", DRY_RUN);
 
         assertThat(plan.applied()).isFalse();
         assertThat(problems(plan)).isEmpty();
@@ -240,27 +240,27 @@ class DefinitionsTest {
     }
 
     @Test
-    void whatDiffersIsAConflictReplacedOrKept() {
+    void differingObjectIsRejectedKeptOrReplacedByTheConflictPolicy() {
         broker.createQueue("q", "old");
         String wanted =
                 ",'queues':[{'queueName':'q','ingressEnabled':true,'egressEnabled':true,'respectTtlEnabled':true,"
                         + "'maxBindCount':9,'subscriptions':[{'subscriptionTopic':'new'}]}]";
 
-        ImportPlan refused = put(wanted, FAIL);
+        ImportPlan refused = importDocument(wanted, FAIL);
         assertThat(refused.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.code()).isEqualTo(ErrorCode.ALREADY_EXISTS);
             assertThat(problem.text()).contains("maxBindCount = 1000, in the document 9");
         });
-        ImportPlan kept = put(wanted, KEEP);
+        ImportPlan kept = importDocument(wanted, KEEP);
         assertThat(actions(kept, PlannedAction.KEEP)).containsExactly("queues q");
         assertThat(queue("q").settings().maxBindCount()).isEqualTo(1_000);
         assertThat(queue("q").subscriptions()).hasSize(2);
-        ImportPlan replaced = put(wanted, REPLACE);
+        ImportPlan replaced = importDocument(wanted, REPLACE);
 
         assertThat(actions(replaced, PlannedAction.CHANGE)).containsExactly("queues q");
         assertThat(queue("q").settings().maxBindCount()).isEqualTo(9);
         assertThat(queue("q").subscriptions()).hasSize(2);
-        put(wanted, PRUNE);
+        importDocument(wanted, PRUNE);
         assertThat(queue("q").subscriptions()).containsExactly(TopicFilter.of("new"));
         assertThat(broker.publish("old", "x").orThrow().messages()).isEqualTo(1);
         broker.publish("new", "y");
@@ -272,13 +272,13 @@ class DefinitionsTest {
     }
 
     @Test
-    void aTopicEndpointGetsAnotherTopicOnlyIfToldSo() {
+    void topicEndpointSubscriptionChangesOnlyWithReplace() {
         broker.createTopicEndpoint("te", TestVpn.topicEndpoint(), "old");
         String wanted = ",'topicEndpoints':[{'topicEndpointName':'te','ingressEnabled':true,'egressEnabled':true,"
                 + "'respectTtlEnabled':true,'subscriptions':[{'subscriptionTopic':'new'}]}]";
 
-        assertThat(problems(put(wanted, FAIL))).singleElement().asString().contains("subscriptions = old");
-        put(wanted, REPLACE);
+        assertThat(problems(importDocument(wanted, FAIL))).singleElement().asString().contains("subscriptions = old");
+        importDocument(wanted, REPLACE);
 
         assertThat(broker.administration
                         .endpoint(EndpointKind.TOPIC_ENDPOINT, "te")
@@ -288,7 +288,7 @@ class DefinitionsTest {
     }
 
     @Test
-    void pruningTakesMessagesOnlyIfToldSoAndNeverWhatEachVpnHas() {
+    void pruneDeletesMessagesOnlyOnRequestAndKeepsBuiltInObjects() {
         broker.createQueue("full", "t");
         broker.createQueue("empty");
         broker.administration.createReplayLog(
@@ -299,13 +299,13 @@ class DefinitionsTest {
         broker.publish("t", "m");
         var temporary = broker.vpn.createTemporary(new TemporaryRequest.Queue());
 
-        ImportPlan refused = put(",'replayLogs':[{'replayLogName':'other'}]", PRUNE);
+        ImportPlan refused = importDocument(",'replayLogs':[{'replayLogName':'other'}]", PRUNE);
         assertThat(problems(refused))
                 .containsExactlyInAnyOrder(
                         "VPN 'default': deleting queue 'full': 1 messages on it; allowed: none, or pruneMessages",
                         "VPN 'default': deleting replay log 'log': 1 messages in it; allowed: none, or pruneMessages");
         assertThat(broker.spooled("empty")).isZero();
-        ImportPlan done = put(",'replayLogs':[{'replayLogName':'other'}]", PRUNE_MESSAGES);
+        ImportPlan done = importDocument(",'replayLogs':[{'replayLogName':'other'}]", PRUNE_MESSAGES);
 
         assertThat(actions(done, PlannedAction.DELETE))
                 .containsExactlyInAnyOrder("queues full", "queues empty", "replayLogs log");
@@ -320,19 +320,19 @@ class DefinitionsTest {
     }
 
     @Test
-    void objectsOfOneDocumentMayNameEachOther() {
-        ImportPlan plan = put(
+    void objectsInOneDocumentCanReferToEachOther() {
+        ImportPlan plan = importDocument(
                 ",'queues':[{'queueName':'a','deadMsgQueue':'b'},{'queueName':'b','deadMsgQueue':''}],"
                         + "'aclProfiles':[{'aclProfileName':'p','publishTopicExceptions':[{'publishTopicException':'x/>',"
                         + "'publishTopicExceptionSyntax':'smf'}]}],'clientUsernames':[{'clientUsername':'u','aclProfileName':'p'}]",
                 FAIL);
 
         assertThat(problems(plan)).isEmpty();
-        assertThat(problems(put(",'queues':[{'queueName':'b','deadMsgQueue':'a'}]", REPLACE)))
+        assertThat(problems(importDocument(",'queues':[{'queueName':'b','deadMsgQueue':'a'}]", REPLACE)))
                 .singleElement()
                 .asString()
                 .contains("b -> a -> b");
-        assertThat(problems(put(
+        assertThat(problems(importDocument(
                         ",'queues':[{'queueName':'a','deadMsgQueue':'b'},{'queueName':'b','deadMsgQueue':''}],"
                                 + "'clientUsernames':[{'clientUsername':'u','aclProfileName':'p'}]",
                         PRUNE)))
@@ -342,12 +342,12 @@ class DefinitionsTest {
     }
 
     @Test
-    void aRefusedWriteLeavesNothingOfIt() {
+    void failedWriteLeavesNoPartOfTheImport() {
         broker.createQueue("q");
         String before = text(exported());
         broker.rows().refuseNextAppend("disk full");
 
-        assertThatThrownBy(() -> put(",'maxMsgSpoolUsage':5,'queues':[{'queueName':'r'},{'queueName':'s'}]", FAIL))
+        assertThatThrownBy(() -> importDocument(",'maxMsgSpoolUsage':5,'queues':[{'queueName':'r'},{'queueName':'s'}]", FAIL))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_STORED));
 
@@ -357,21 +357,21 @@ class DefinitionsTest {
     }
 
     @Test
-    void whatComesBetweenPlanAndChangeIsNotPassedOver() {
+    void changeBetweenPlanningAndApplyingFailsTheImport() {
         broker.createQueue("q");
         String before = text(exported());
         // The import looks up the VPN three times: to check that it exists, to plan, and to apply the plan.
-        whenSought.addAll(List.of(() -> {}, () -> {}, () -> broker.createQueue("r")));
+        lookupActions.addAll(List.of(() -> {}, () -> {}, () -> broker.createQueue("r")));
 
-        assertThatThrownBy(() -> put(",'queues':[{'queueName':'r'},{'queueName':'s'}]", FAIL))
+        assertThatThrownBy(() -> importDocument(",'queues':[{'queueName':'r'},{'queueName':'s'}]", FAIL))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.ALREADY_EXISTS));
         assertThat(broker.administration.endpoint(EndpointKind.QUEUE, "s")).isEmpty();
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "r", -1);
-        whenSought.addAll(
+        lookupActions.addAll(
                 List.of(() -> {}, () -> {}, () -> broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q", -1)));
 
-        assertThatThrownBy(() -> put(",'queues':[{'queueName':'s'}]", PRUNE))
+        assertThatThrownBy(() -> importDocument(",'queues':[{'queueName':'s'}]", PRUNE))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.VERSION_CONFLICT));
         assertThat(broker.administration.endpoint(EndpointKind.QUEUE, "s")).isEmpty();
@@ -379,36 +379,36 @@ class DefinitionsTest {
     }
 
     @Test
-    void whatIsNotExpectedIsNotChanged() {
+    void conditionalImportFailsIfTheDefinitionsHaveChanged() {
         Definitions read = exported();
         ImportOptions expecting = new ImportOptions(false, false, false, OnConflict.FAIL, Optional.of(read));
         broker.createQueue("other");
 
-        assertThat(put(",'queues':[{'queueName':'r'}]", expecting).problems())
+        assertThat(importDocument(",'queues':[{'queueName':'r'}]", expecting).problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.code()).isEqualTo(ErrorCode.VERSION_CONFLICT));
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "other", -1);
 
-        assertThat(put(",'queues':[{'queueName':'r'}]", expecting).applied()).isTrue();
+        assertThat(importDocument(",'queues':[{'queueName':'r'}]", expecting).applied()).isTrue();
     }
 
     @Test
-    void secretsAreInNoExportAndStayWhereNoneIsGiven() {
+    void secretsAreNotExportedAndAreKeptIfTheImportOmitsThem() {
         String point =
                 ",'restDeliveryPoints':[{'restDeliveryPointName':'r','restConsumers':[{'restConsumerName':'c'%s}]}]";
-        assertThat(problems(put(
+        assertThat(problems(importDocument(
                         point.formatted(
                                 ",'authenticationScheme':'http-basic','authenticationHttpBasicPassword':'hush'"),
                         FAIL)))
                 .isEmpty();
         assertThat(text(exported())).contains("restConsumerName").doesNotContain("hush");
 
-        ImportPlan plan = put(point.formatted(",'remotePort':81"), REPLACE);
+        ImportPlan plan = importDocument(point.formatted(",'remotePort':81"), REPLACE);
 
         assertThat(problems(plan)).isEmpty();
         assertThat(plan.toString()).doesNotContain("hush");
         assertThat(secrets()).contains("hush");
-        ImportPlan other = put(point.formatted(",'remotePort':81,'authenticationHttpBasicPassword':'other'"), REPLACE);
+        ImportPlan other = importDocument(point.formatted(",'remotePort':81,'authenticationHttpBasicPassword':'other'"), REPLACE);
         assertThat(actions(other, PlannedAction.CHANGE)).containsExactly("restConsumers c");
         assertThat(other.toString()).doesNotContain("hush", "other");
         assertThat(secrets()).contains("other").doesNotContain("hush");

@@ -65,7 +65,7 @@ class EngineBrokerTest {
         assertThat(broker.vpn.commit(WorkUnit.acknowledging(delivery))).isInstanceOf(CommitOutcome.Stored.class);
     }
 
-    private EndpointStatistics figures(String queue) {
+    private EndpointStatistics statistics(String queue) {
         return broker.administration.endpointStatistics(EndpointKind.QUEUE, queue);
     }
 
@@ -73,26 +73,26 @@ class EngineBrokerTest {
      * The factory of the adapter's shared state requests another shared object, so {@code shared} must be reentrant.
      */
     @Test
-    void whatIsSharedMayAskForOtherSharedThings() {
-        String made = broker.broker.shared(String.class, () -> {
+    void factoryOfASharedObjectCanRequestOtherSharedObjects() {
+        String created = broker.broker.shared(String.class, () -> {
             for (int dimensions = 1; dimensions <= 200; dimensions++) {
                 share(Array.newInstance(int.class, new int[dimensions]));
             }
             return "made";
         });
 
-        assertThat(made).isEqualTo("made");
+        assertThat(created).isEqualTo("made");
         assertThat(broker.broker.shared(String.class, () -> "made again")).isEqualTo("made");
     }
 
-    private <T> void share(T thing) {
+    private <T> void share(T instance) {
         @SuppressWarnings("unchecked")
-        Class<T> type = (Class<T>) thing.getClass();
-        assertThat(broker.broker.shared(type, () -> thing)).isSameAs(thing);
+        Class<T> type = (Class<T>) instance.getClass();
+        assertThat(broker.broker.shared(type, () -> instance)).isSameAs(instance);
     }
 
     @Test
-    void deliversWhatIsPublishedInOrderAndForgetsWhatIsAcknowledged() {
+    void deliversMessagesInOrderAndRemovesAcknowledgedOnes() {
         broker.createQueue("orders", "orders/>");
         DeliverySession session = broker.consume("orders");
 
@@ -100,19 +100,19 @@ class EngineBrokerTest {
         publish("elsewhere", "no");
         publish("orders/2", "two");
 
-        Delivery one = next(session);
-        Delivery two = next(session);
-        assertThat(text(one)).isEqualTo("one");
-        assertThat(text(two)).isEqualTo("two");
-        assertThat(two.msgId()).isGreaterThan(one.msgId());
-        acknowledge(one);
-        acknowledge(two);
-        assertThat(figures("orders").spooledMsgCount()).isZero();
-        assertThat(figures("orders").spooledBytes()).isZero();
+        Delivery first = next(session);
+        Delivery second = next(session);
+        assertThat(text(first)).isEqualTo("one");
+        assertThat(text(second)).isEqualTo("two");
+        assertThat(second.msgId()).isGreaterThan(first.msgId());
+        acknowledge(first);
+        acknowledge(second);
+        assertThat(statistics("orders").spooledMsgCount()).isZero();
+        assertThat(statistics("orders").spooledBytes()).isZero();
     }
 
     @Test
-    void keepsWhatIsNotAcknowledgedThroughARestart() {
+    void unacknowledgedMessagesSurviveARestart() {
         broker.createQueue("orders", "orders/>");
         for (int i = 0; i < 20; i++) {
             publish("orders/x", "m" + i);
@@ -157,7 +157,7 @@ class EngineBrokerTest {
     }
 
     @Test
-    void countsAFailedAttemptDurablyAndOffersTheMessageAtItsOldPlace() {
+    void failedAttemptIsCountedDurablyAndTheMessageKeepsItsPosition() {
         broker.createQueue("orders", "orders/>");
         publish("orders/1", "one");
         publish("orders/2", "two");
@@ -176,7 +176,7 @@ class EngineBrokerTest {
     }
 
     @Test
-    void failedMessageIsBackInItsPlaceBeforeItsSessionGoesOn() {
+    void failedMessageIsRedeliveredBeforeItsSessionGetsLaterOnes() {
         broker.createQueue("orders", "orders/>");
         for (int i = 0; i < 5; i++) {
             publish("orders/x", "m" + i);
@@ -194,7 +194,7 @@ class EngineBrokerTest {
     }
 
     @Test
-    void successorOnAnExclusiveQueueWaitsForWhatItsPredecessorFailedAt() {
+    void nextConsumerOfAnExclusiveQueueGetsTheFailedMessagesFirst() {
         broker.createQueue("orders", "orders/>");
         for (int i = 0; i < 5; i++) {
             publish("orders/x", "m" + i);
@@ -209,10 +209,10 @@ class EngineBrokerTest {
     }
 
     @Test
-    void otherSessionsOfTheConsumerGoOnMeanwhile() {
+    void failuresInOneSessionDoNotBlockOtherSessionsOfTheFlow() {
         broker.createQueue("orders", "orders/>");
         Flow flow = broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, "orders", "test"));
-        DeliverySession one = flow.openSession();
+        DeliverySession failing = flow.openSession();
         DeliverySession other = flow.openSession();
         for (int i = 0; i < 200; i++) {
             publish("orders/x", "m" + i);
@@ -220,16 +220,16 @@ class EngineBrokerTest {
         Set<String> seen = new HashSet<>();
 
         while (seen.size() < 200) {
-            Delivery failed = one.receive(NOW);
+            Delivery failed = failing.receive(NOW);
             if (failed != null) {
-                one.release(failed);
+                failing.release(failed);
             }
             Delivery done = next(other);
             seen.add(text(done));
             acknowledge(done);
         }
 
-        assertThat(figures("orders").spooledMsgCount()).isZero();
+        assertThat(statistics("orders").spooledMsgCount()).isZero();
     }
 
     /**
@@ -247,7 +247,7 @@ class EngineBrokerTest {
     }
 
     @Test
-    void aRejectedMessageIsNowhere() {
+    void messageRejectedByOneQueueIsStoredOnNone() {
         broker.createQueue("small", settings().with(EndpointAttributes.MAX_MSG_SIZE, 10L), "t");
         broker.createQueue("large", "t");
 
@@ -257,8 +257,8 @@ class EngineBrokerTest {
             assertThat(rejected.code()).isEqualTo(ErrorCode.MESSAGE_TOO_BIG);
             assertThat(rejected.text()).contains("queue 'small'").contains("maxMsgSize=10");
         });
-        assertThat(figures("large").spooledMsgCount()).isZero();
-        assertThat(figures("small").rejectedMsgs()).isEqualTo(1);
+        assertThat(statistics("large").spooledMsgCount()).isZero();
+        assertThat(statistics("small").rejectedMsgs()).isEqualTo(1);
     }
 
     private static EndpointSettings settings() {
@@ -266,7 +266,7 @@ class EngineBrokerTest {
     }
 
     @Test
-    void aMissingQueueIsRefusedByName() {
+    void publishToAMissingQueueIsRejectedWithItsName() {
         CommitOutcome outcome = broker.vpn.commit(WorkUnit.publishing(
                 Message.to(TopicName.queueTopic("nope")).text("x").build()));
 
@@ -277,7 +277,7 @@ class EngineBrokerTest {
     }
 
     @Test
-    void anAcceptedSequenceSentAgainIsAcknowledgedAndDroppedAlsoAfterARestart() {
+    void duplicateSequenceIsAcknowledgedAndDroppedEvenAfterARestart() {
         broker.createQueue("orders", "orders");
         Message message = Message.to(TopicName.of("orders"))
                 .publisher(new PublisherStamp("p", 7))
@@ -289,11 +289,11 @@ class EngineBrokerTest {
         broker = broker.restarted();
         broker.vpn.commit(WorkUnit.publishing(message)).orThrow();
 
-        assertThat(figures("orders").spooledMsgCount()).isEqualTo(1);
+        assertThat(statistics("orders").spooledMsgCount()).isEqualTo(1);
     }
 
     @Test
-    void aTransactionIsWholeOrNotAtAll() {
+    void transactionIsAtomic() {
         broker.createQueue("in", "in");
         broker.createQueue("out", settings().with(EndpointAttributes.MAX_MSG_SIZE, 10L), "out");
         publish("in", "a");
@@ -305,18 +305,18 @@ class EngineBrokerTest {
                 .publish(Message.to(TopicName.of("out")).text("longer than ten").build()));
 
         assertThat(refused).isInstanceOf(CommitOutcome.Rejected.class);
-        assertThat(figures("in").spooledMsgCount()).isEqualTo(1);
+        assertThat(statistics("in").spooledMsgCount()).isEqualTo(1);
         broker.vpn
                 .commit(new WorkUnit()
                         .acknowledge(received)
                         .publish(Message.to(TopicName.of("out")).text("short").build()))
                 .orThrow();
-        assertThat(figures("in").spooledMsgCount()).isZero();
-        assertThat(figures("out").spooledMsgCount()).isEqualTo(1);
+        assertThat(statistics("in").spooledMsgCount()).isZero();
+        assertThat(statistics("out").spooledMsgCount()).isEqualTo(1);
     }
 
     @Test
-    void aPreparedBranchSurvivesARestartAndThenCommitsWhole() {
+    void preparedBranchSurvivesARestartAndCommitsAtomically() {
         broker.createQueue("in", "in");
         broker.createQueue("out", "out");
         publish("in", "a");
@@ -336,16 +336,16 @@ class EngineBrokerTest {
 
         assertThat(broker.vpn.preparedBranches()).hasSize(1);
         assertThat(broker.consume("in").receive(NOW)).isNull();
-        assertThat(figures("out").reservedMsgCount()).isEqualTo(1);
+        assertThat(statistics("out").reservedMsgCount()).isEqualTo(1);
         broker.vpn.commitPrepared(branch).orThrow();
         assertThat(text(next(broker.consume("out")))).isEqualTo("b");
-        assertThat(figures("in").spooledMsgCount()).isZero();
+        assertThat(statistics("in").spooledMsgCount()).isZero();
         assertThat(broker.vpn.preparedBranches()).isEmpty();
         assertThat(broker.vpn.commitPrepared(branch)).isInstanceOf(CommitOutcome.Rejected.class);
     }
 
     @Test
-    void aPreparedBranchRolledBackReturnsItsDeliveryCounted() {
+    void rollbackOfAPreparedBranchCountsTheDeliveryAttempt() {
         broker.createQueue("in", "in");
         publish("in", "a");
         DeliverySession session = broker.consume("in");
@@ -358,7 +358,7 @@ class EngineBrokerTest {
     }
 
     @Test
-    void aLargeMessageComesBackAsItWas() {
+    void largeMessageIsDeliveredUnchangedAfterARestart() {
         broker.createQueue("big", "big");
         byte[] content = new byte[5_000_000];
         new Random(1).nextBytes(content);
@@ -384,7 +384,7 @@ class EngineBrokerTest {
                         .publish(Message.to(TopicName.of("v")).text("3").build()))
                 .orThrow();
 
-        assertThat(figures("last").spooledMsgCount()).isEqualTo(1);
+        assertThat(statistics("last").spooledMsgCount()).isEqualTo(1);
         assertThat(text(next(broker.consume("last")))).isEqualTo("3");
     }
 
@@ -419,7 +419,7 @@ class EngineBrokerTest {
     }
 
     @Test
-    void purgeRemovesWhatIsNotInFlight() {
+    void purgeKeepsOnlyMessagesInFlight() {
         broker.createQueue("q", "q");
         for (int i = 0; i < 2_500; i++) {
             broker.vpn.submit(WorkUnit.publishing(
@@ -427,13 +427,13 @@ class EngineBrokerTest {
         }
         publish("q", "last");
         DeliverySession session = broker.consume("q");
-        Delivery held = next(session);
+        Delivery inFlight = next(session);
 
         long purged = broker.administration.purge(EndpointKind.QUEUE, "q");
 
         assertThat(purged).isEqualTo(2_500);
-        assertThat(figures("q").spooledMsgCount()).isEqualTo(1);
-        acknowledge(held);
-        assertThat(figures("q").spooledBytes()).isZero();
+        assertThat(statistics("q").spooledMsgCount()).isEqualTo(1);
+        acknowledge(inFlight);
+        assertThat(statistics("q").spooledBytes()).isZero();
     }
 }

@@ -16,23 +16,23 @@ public final class EngineInternals {
     }
 
     public static boolean isReady(EngineBroker engine, String vpn) {
-        return engine.vpnNames().contains(vpn) && engine.life(vpn).isReady();
+        return engine.vpnNames().contains(vpn) && engine.supervisor(vpn).isReady();
     }
 
     /** Makes one attempt to open the VPN. */
     public static void tryOpen(EngineBroker engine, String vpn) {
-        engine.life(vpn).tryOpen();
+        engine.supervisor(vpn).tryOpen();
     }
 
     /** Returns the core of the current ownership epoch, or null if the engine does not serve the VPN. */
     public static @Nullable VpnCore core(EngineBroker engine, String vpn) {
-        Tenure owned = engine.life(vpn).tenureOrNull();
+        OwnedVpn owned = engine.supervisor(vpn).epochOrNull();
         return owned == null ? null : owned.core();
     }
 
     /** Returns whether the engine serves the VPN from this store. */
     public static boolean servesFrom(EngineBroker engine, String vpn, Supplier<VpnStore> store) {
-        Tenure owned = engine.life(vpn).tenureOrNull();
+        OwnedVpn owned = engine.supervisor(vpn).epochOrNull();
         return owned != null && owned.store() == store.get();
     }
 }

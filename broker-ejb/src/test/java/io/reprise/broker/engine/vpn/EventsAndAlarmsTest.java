@@ -6,7 +6,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.engine.fixture.LogOf;
+import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -34,8 +34,8 @@ class EventsAndAlarmsTest {
     private final TestVpn broker = TestVpn.start();
     private final Alarms alarms = new Alarms();
     private String databaseFault = "";
-    private final AlarmWatch watch = new AlarmWatch(
-            broker.life, alarms, () -> databaseFault, broker.clock, AlarmWatch.Limits.USUAL, new OwnerDirectory());
+    private final VpnAlarmMonitor alarmMonitor = new VpnAlarmMonitor(
+            broker.supervisor, alarms, () -> databaseFault, broker.clock, VpnAlarmMonitor.Thresholds.DEFAULTS, new OwnerDirectory());
 
     @AfterEach
     void close() {
@@ -60,7 +60,7 @@ class EventsAndAlarmsTest {
     }
 
     @Test
-    void deathsAndRetriesAreCounted() {
+    void deadLetteringAndRetriesAreCountedAsEvents() {
         broker.createQueue("q", onceOnly(), "q");
         broker.publish("q", "a");
         broker.publish("q", "b");
@@ -76,7 +76,7 @@ class EventsAndAlarmsTest {
     }
 
     @Test
-    void aLimitLoweredBelowACountIsToldAtTheMessagesTurn() {
+    void limitLoweredBelowTheDeliveryCountIsReportedAtTheNextDelivery() {
         broker.createQueue("q", onceOnly().with(EndpointAttributes.MAX_REDELIVERY, 0L), "q");
         broker.publish("q", "a");
         failNext("q");
@@ -92,7 +92,7 @@ class EventsAndAlarmsTest {
     }
 
     @Test
-    void heldMessagesAreAnAlarmUntilTheyAreGone() {
+    void heldMessagesRaiseAnAlarmUntilTheyAreRemoved() {
         broker.createQueue("dead", onceOnly());
         broker.createQueue("q", onceOnly().with(EndpointAttributes.DEAD_MSG_QUEUE, "dead"), "q");
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "dead", -1);
@@ -101,11 +101,11 @@ class EventsAndAlarmsTest {
         broker.consume("q").receive(NOW);
         broker.awaitCommitter();
 
-        watch.runOnce();
+        alarmMonitor.runOnce();
         AlarmView alarm = alarms.list("default").get(0);
         broker.clock.advance(Duration.ofSeconds(5));
         broker.administration.purge(EndpointKind.QUEUE, "q");
-        watch.runOnce();
+        alarmMonitor.runOnce();
 
         assertThat(alarm.code()).isEqualTo(AlarmCode.MESSAGES_HELD);
         assertThat(alarm.subject()).contains("'q'");
@@ -115,39 +115,39 @@ class EventsAndAlarmsTest {
     }
 
     @Test
-    void aDeadMessageQueueThatFillsIsAnAlarm() {
+    void nearlyFullDeadMessageQueueRaisesAnAlarm() {
         broker.change(DMQ, EndpointAttributes.MAX_SPOOL_USAGE, 1L);
         broker.createQueue("q", onceOnly(), "q");
         broker.publish(Message.to(TopicName.of("q")).bytes(new byte[750_000]).build());
         failNext("q");
-        watch.runOnce();
-        assertThat(alarms.holding(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, "default"))
+        alarmMonitor.runOnce();
+        assertThat(alarms.activeCount(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, "default"))
                 .isZero();
         broker.publish(Message.to(TopicName.of("q")).bytes(new byte[100_000]).build());
         failNext("q");
 
-        watch.runOnce();
+        alarmMonitor.runOnce();
 
-        assertThat(alarms.holding(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, "default"))
+        assertThat(alarms.activeCount(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, "default"))
                 .isEqualTo(1);
     }
 
     @Test
-    void aDatabaseThatIsAwayIsAnAlarm() {
+    void unavailableDatabaseRaisesAnAlarm() {
         databaseFault = "connection refused";
-        watch.runOnce();
+        alarmMonitor.runOnce();
         assertThat(alarms.list("default"))
                 .extracting(AlarmView::code, AlarmView::detail)
                 .containsExactly(org.assertj.core.groups.Tuple.tuple(AlarmCode.DATABASE_AWAY, "connection refused"));
 
         databaseFault = "";
-        watch.runOnce();
+        alarmMonitor.runOnce();
 
-        assertThat(alarms.holding(AlarmCode.DATABASE_AWAY, "default")).isZero();
+        assertThat(alarms.activeCount(AlarmCode.DATABASE_AWAY, "default")).isZero();
     }
 
     @Test
-    void theVpnsFiguresAreThoseOfAllEndpointsTheDeletedOnesToo() {
+    void vpnCountersIncludeDeletedEndpoints() {
         broker.createQueue("q", onceOnly(), "q");
         broker.createQueue(
                 "p",
@@ -176,8 +176,8 @@ class EventsAndAlarmsTest {
     }
 
     @Test
-    void aTrimmedReplayLogIsToldOfAfterAMinuteWithoutTrimming() {
-        new LogOf(broker).create(1);
+    void trimEventIsRepeatedOnlyAfterAMinuteWithoutTrimming() {
+        new ReplayLogFixture(broker).create(1);
         for (int i = 0; i < 15; i++) {
             broker.publish("t", "x".repeat(100_000));
         }
@@ -193,7 +193,7 @@ class EventsAndAlarmsTest {
     }
 
     @Test
-    void theStartAndTheEndOfAReplayAreToldOnce() {
+    void replayStartAndCompletionAreEachReportedOnce() {
         ReplayLogs.enable(broker);
         broker.createQueue("q", "t");
         broker.publish("t", "a");
@@ -211,7 +211,7 @@ class EventsAndAlarmsTest {
     }
 
     @Test
-    void aStartThatCancelsARunningReplayIsAFailureOfThat() {
+    void replayCancelledByANewStartIsReportedAsFailed() {
         ReplayLogs.enable(broker);
         broker.createQueue("q", "t");
         broker.publish("t", "a");

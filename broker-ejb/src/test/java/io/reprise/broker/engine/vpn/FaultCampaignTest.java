@@ -52,7 +52,7 @@ class FaultCampaignTest {
     }
 
     private final Random random = new Random(Seeds.seed());
-    private final MariaDbServer server = MariaDbServer.own();
+    private final MariaDbServer server = MariaDbServer.startDedicated();
     private final String schema = BrokerNode.newSchema(server);
     private final FaultLedger ledger = new FaultLedger();
 
@@ -211,8 +211,8 @@ class FaultCampaignTest {
             });
             assertThat(node.vpn().preparedBranches()).isEmpty();
             long originChangedAt = node.broker
-                    .life(Broker.DEFAULT_VPN)
-                    .tenure()
+                    .supervisor(Broker.DEFAULT_VPN)
+                    .epoch()
                     .core()
                     .directory()
                     .vpn()

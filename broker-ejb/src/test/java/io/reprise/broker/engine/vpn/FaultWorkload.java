@@ -75,8 +75,8 @@ final class FaultWorkload {
     }
 
     private void publish(String key) {
-        note(Event.SENDING, key);
-        note(node.publish(body(key)), Event.STORED, Event.REJECTED, key);
+        recordEvent(Event.SENDING, key);
+        recordEvent(node.publish(body(key)), Event.STORED, Event.REJECTED, key);
     }
 
     /** One body in a hundred is large enough to be uploaded in chunks. */
@@ -106,9 +106,9 @@ final class FaultWorkload {
         drain(OUT, delivery -> {
             String text = TestVpn.text(delivery);
             String key = text.substring(0, text.indexOf(' '));
-            note(text.equals(body(key)) ? Event.RECEIVED : Event.DAMAGED, key + " " + delivery.msgId());
+            recordEvent(text.equals(body(key)) ? Event.RECEIVED : Event.DAMAGED, key + " " + delivery.msgId());
             CommitOutcome outcome = node.vpn().commit(WorkUnit.acknowledging(delivery));
-            note(outcome, Event.ACKNOWLEDGED, Event.ACK_REJECTED, key);
+            recordEvent(outcome, Event.ACKNOWLEDGED, Event.ACK_REJECTED, key);
             outcome.orThrow();
         });
     }
@@ -123,15 +123,15 @@ final class FaultWorkload {
     }
 
     /** Records an outcome. An unknown outcome is not recorded, just as if the process had been killed. */
-    private void note(CommitOutcome outcome, Event stored, Event rejected, String key) {
+    private void recordEvent(CommitOutcome outcome, Event stored, Event rejected, String key) {
         if (outcome instanceof CommitOutcome.Stored) {
-            note(stored, key);
+            recordEvent(stored, key);
         } else if (outcome instanceof CommitOutcome.Rejected) {
-            note(rejected, key);
+            recordEvent(rejected, key);
         }
     }
 
-    private void note(Event event, String fields) {
+    private void recordEvent(Event event, String fields) {
         ledger.accept(event + " " + fields);
     }
 }

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 class FirstConnectionTest {
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3);
     /** Counts clock reads, to wait for the alarm monitor. It reads the clock several times in each run. */
-    private final CountDownLatch looks = new CountDownLatch(20);
+    private final CountDownLatch clockReads = new CountDownLatch(20);
 
-    private final CompletableFuture<List<AlarmView>> meanwhile = new CompletableFuture<>();
+    private final CompletableFuture<List<AlarmView>> alarmsWhileConnecting = new CompletableFuture<>();
     private final CompletableFuture<EngineBroker> opened = new CompletableFuture<>();
 
     @AfterEach
@@ -35,34 +35,34 @@ class FirstConnectionTest {
     }
 
     @Test
-    void isNoAlarmBeforeItHasFailed() {
-        opened.complete(EngineBroker.openSoon(
-                this::refuse,
+    void alarmIsRaisedOnlyAfterTheFirstConnectionFails() {
+        opened.complete(EngineBroker.openInBackground(
+                this::failToConnect,
                 new EngineThreads(Executors.defaultThreadFactory(), threads, threads),
                 TestSettings.defaults("here")
                         .withDutyInterval(Duration.ofMillis(1))
                         .build(),
-                this::look));
+                this::readClock));
 
-        assertThat(meanwhile.join()).isEmpty();
+        assertThat(alarmsWhileConnecting.join()).isEmpty();
         await().untilAsserted(() -> assertThat(alarms(opened.join()))
                 .extracting(AlarmView::code, AlarmView::detail)
                 .hasSize(1)
                 .contains(tuple(AlarmCode.DATABASE_AWAY, "wrong password")));
     }
 
-    private Instant look() {
-        looks.countDown();
+    private Instant readClock() {
+        clockReads.countDown();
         return Instant.EPOCH;
     }
 
-    private Database refuse() {
+    private Database failToConnect() {
         try {
-            looks.await();
+            clockReads.await();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
-        meanwhile.complete(alarms(opened.join()));
+        alarmsWhileConnecting.complete(alarms(opened.join()));
         throw new IllegalStateException("wrong password");
     }
 

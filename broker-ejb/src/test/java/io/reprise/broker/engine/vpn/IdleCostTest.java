@@ -61,7 +61,7 @@ class IdleCostTest {
         assertThat(readsInThreeIdleMinutes()).isZero();
 
         broker.clock.advance(DAY);
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled("#DEAD_MSG_QUEUE")).isEqualTo(endpoints);
     }
 
@@ -94,7 +94,7 @@ class IdleCostTest {
         publish("t", Duration.ofSeconds(520), 1);
 
         broker.clock.advance(Duration.ofSeconds(520));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(broker.spooled("q")).isEqualTo(1);
     }
@@ -111,7 +111,7 @@ class IdleCostTest {
         assertThat(readsInThreeIdleMinutes()).isZero();
 
         broker.vpn.rollbackPrepared(BRANCH).orThrow();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled("q")).isZero();
     }
 
@@ -126,14 +126,14 @@ class IdleCostTest {
         broker.clock.advance(Duration.ofSeconds(1));
 
         assertThat(readsInThreeIdleMinutes()).isZero();
-        assertThat(broker.figures("q").heldMsgCount()).isEqualTo(1);
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isEqualTo(1);
         assertThat(Objects.requireNonNull(broker.core().dispatch().endpoint(broker.endpointId("q")))
                         .traffic()
                         .get(Statistic.MAX_TTL_EXPIRED_TO_DMQ_FAILED_MSG_COUNT))
                 .isEqualTo(1);
 
         broker.vpn.rollbackPrepared(BRANCH).orThrow();
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled("dead")).isEqualTo(1);
     }
 
@@ -150,12 +150,12 @@ class IdleCostTest {
         publish("t", Duration.ZERO, 600_000);
         publish("t", Duration.ZERO, 600_000);
         broker.awaitCommitter();
-        broker.duties.awaitIdle();
+        broker.backgroundTasks.awaitIdle();
 
         assertThat(readsInThreeIdleMinutes()).isZero();
 
         broker.administration.purge(EndpointKind.QUEUE, "dead");
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled("q")).isEqualTo(1);
     }
 
@@ -173,13 +173,13 @@ class IdleCostTest {
 
     /** The median of one round of all background tasks and alarms, without the committer's share. */
     private long idleCpuMicros() {
-        AlarmWatch watch = new AlarmWatch(
-                broker.life, new Alarms(), () -> "", broker.clock, AlarmWatch.Limits.USUAL, new OwnerDirectory());
+        VpnAlarmMonitor watch = new VpnAlarmMonitor(
+                broker.supervisor, new Alarms(), () -> "", broker.clock, VpnAlarmMonitor.Thresholds.DEFAULTS, new OwnerDirectory());
         long[] nanos = new long[51];
         for (int i = 0; i < nanos.length; i++) {
             broker.clock.advance(Duration.ofSeconds(1));
             long began = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-            broker.duties.runAll();
+            broker.backgroundTasks.runAll();
             watch.runOnce();
             nanos[i] = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - began;
         }
@@ -211,7 +211,7 @@ class IdleCostTest {
             if (halfMinute == 4) {
                 reads.set(0);
             }
-            broker.duties.runAll();
+            broker.backgroundTasks.runAll();
             broker.clock.advance(Duration.ofSeconds(30));
         }
         return reads.get();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * it has imported that VPN's objects.
  */
 final class ImportingProcess implements AutoCloseable {
-    private static final String BETWEEN = "between";
+    private static final String PAUSED_MARKER = "between";
 
     private final Process process;
 
@@ -29,13 +29,13 @@ final class ImportingProcess implements AutoCloseable {
     }
 
     /** Starts the process, and returns when it has created the given VPN and paused. */
-    static ImportingProcess start(String url, String user, String password, Path document, String made)
+    static ImportingProcess start(String url, String user, String password, Path document, String vpnName)
             throws IOException {
-        Process process = ChildJvm.start(ImportingProcess.class, url, user, password, document.toString(), made);
-        String said = process.inputReader(StandardCharsets.UTF_8).readLine();
-        if (!BETWEEN.equals(said)) {
+        Process process = ChildJvm.start(ImportingProcess.class, url, user, password, document.toString(), vpnName);
+        String line = process.inputReader(StandardCharsets.UTF_8).readLine();
+        if (!PAUSED_MARKER.equals(line)) {
             process.destroyForcibly();
-            throw new IOException("The process said " + said);
+            throw new IOException("The process said " + line);
         }
         return new ImportingProcess(process);
     }
@@ -48,9 +48,9 @@ final class ImportingProcess implements AutoCloseable {
 
     /** The arguments are the database's URL, user and password, the document's path, and the VPN to pause at. */
     public static void main(String[] args) throws IOException {
-        TestBroker broker = TestBroker.on(args[0], args[1], args[2]);
-        Logger log = Logger.getLogger(VpnLife.class.getName());
-        log.addHandler(new StopWhenServed(args[4]));
+        TestBroker broker = TestBroker.onDatabase(args[0], args[1], args[2]);
+        Logger log = Logger.getLogger(VpnSupervisor.class.getName());
+        log.addHandler(new PauseWhenActive(args[4]));
         byte[] text = Files.readAllBytes(Path.of(args[3]));
         broker.broker
                 .definitions()
@@ -60,26 +60,26 @@ final class ImportingProcess implements AutoCloseable {
     }
 
     /** Blocks forever the thread that logs that the VPN is active. */
-    private static final class StopWhenServed extends Handler {
+    private static final class PauseWhenActive extends Handler {
         private final String vpn;
 
-        StopWhenServed(String vpn) {
+        PauseWhenActive(String vpn) {
             this.vpn = vpn;
         }
 
         @Override
-        public void publish(@Nullable LogRecord said) {
-            Object[] words = said == null ? null : said.getParameters();
-            if (said != null
-                    && words != null
-                    && words.length > 0
-                    && words[0].equals(vpn)
-                    && said.getMessage().contains("is active")) {
-                System.out.println(BETWEEN);
+        public void publish(@Nullable LogRecord logRecord) {
+            Object[] parameters = logRecord == null ? null : logRecord.getParameters();
+            if (logRecord != null
+                    && parameters != null
+                    && parameters.length > 0
+                    && parameters[0].equals(vpn)
+                    && logRecord.getMessage().contains("is active")) {
+                System.out.println(PAUSED_MARKER);
                 System.out.flush();
                 try {
                     new CountDownLatch(1).await();
-                } catch (InterruptedException end) {
+                } catch (InterruptedException interrupted) {
                     Thread.currentThread().interrupt();
                 }
             }

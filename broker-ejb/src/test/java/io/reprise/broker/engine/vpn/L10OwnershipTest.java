@@ -88,7 +88,7 @@ class L10OwnershipTest {
                 awaitCheckOfDefaultVpn();
 
                 assertThat(owner.serves("default")).isFalse();
-                proxy.letGo();
+                proxy.resume();
                 owner.awaitReady();
             }
         }
@@ -105,7 +105,7 @@ class L10OwnershipTest {
 
             awaitCheckOfDefaultVpn();
 
-            proxy.letGo();
+            proxy.resume();
         }
     }
 
@@ -131,16 +131,16 @@ class L10OwnershipTest {
                     new BrokerNode(server.url(schema), BrokerNode.OPTIONS.withLiveOwnerWait(BrokerNode.TIMEOUT))) {
                 BrokerNode.await(
                         "the lock request",
-                        () -> number(
+                        () -> queryLong(
                                         "SELECT COUNT(*) FROM information_schema.processlist WHERE db = DATABASE() AND state = 'User lock'")
                                 > 0);
 
-                server.execute("KILL " + number("SELECT IS_USED_LOCK('reprise:" + schema + ":default')"));
+                server.execute("KILL " + queryLong("SELECT IS_USED_LOCK('reprise:" + schema + ":default')"));
 
                 assertThat(second.awaitReady().serves(ORDERS)).isTrue();
                 BrokerNode.await(
                         "the first broker to stand by",
-                        () -> first.broker.life(ORDERS).isServedElsewhere());
+                        () -> first.broker.supervisor(ORDERS).isServedElsewhere());
             }
         }
     }
@@ -148,11 +148,11 @@ class L10OwnershipTest {
     private void awaitCheckOfDefaultVpn() throws SQLException {
         String lastQuery = "SELECT query_id FROM information_schema.processlist WHERE id = IS_USED_LOCK('reprise:"
                 + schema + ":default')";
-        long before = number(lastQuery);
-        BrokerNode.await("a statement on the lock's connection", () -> number(lastQuery) > before);
+        long before = queryLong(lastQuery);
+        BrokerNode.await("a statement on the lock's connection", () -> queryLong(lastQuery) > before);
     }
 
-    private long number(String query) throws SQLException {
+    private long queryLong(String query) throws SQLException {
         try (Connection connection = server.connect(schema);
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(query)) {

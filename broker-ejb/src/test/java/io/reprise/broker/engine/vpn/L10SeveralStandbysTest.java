@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
-import io.reprise.broker.engine.fixture.HandDrivenDuties;
+import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -26,61 +26,61 @@ import org.junit.jupiter.api.Test;
 class L10SeveralStandbysTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 
-    private final HandDrivenDuties duties = new HandDrivenDuties();
-    private final Tenure.EngineParts parts = new Tenure.EngineParts(
-            new EngineThreads(Thread::new, duties, duties),
+    private final ManualScheduler scheduler = new ManualScheduler();
+    private final OwnedVpn.EngineContext context = new OwnedVpn.EngineContext(
+            new EngineThreads(Thread::new, scheduler, scheduler),
             EngineSettings.defaults("test"),
             InstantSource.system(),
             new FeatureHost(name -> {
-                throw VpnLife.missing(name);
+                throw VpnSupervisor.notFound(name);
             }));
-    private final CountDownLatch ownersGo = new CountDownLatch(1);
-    private final AtomicInteger looks = new AtomicInteger();
+    private final CountDownLatch ownersStopped = new CountDownLatch(1);
+    private final AtomicInteger openAttempts = new AtomicInteger();
     private final AtomicInteger waiting = new AtomicInteger();
-    private final AtomicInteger mostWaiting = new AtomicInteger();
+    private final AtomicInteger maxWaiting = new AtomicInteger();
 
     @AfterEach
-    void end() {
-        ownersGo.countDown();
-        duties.shutdownNow();
+    void tearDown() {
+        ownersStopped.countDown();
+        scheduler.shutdownNow();
     }
 
     @Test
-    void l10_oneLookAtATimeWaitsForAnOwnerToGo() throws Exception {
-        duties.holdRetries();
+    void l10_onlyOneTakeoverAttemptAtATimeWaitsForAnOwner() throws Exception {
+        scheduler.holdRetries();
         for (int i = 0; i < 3; i++) {
             standby("vpn" + i).tryOpen();
         }
-        FutureTask<Duration> first = new FutureTask<>(duties::retry);
-        duties.execute(first);
+        FutureTask<Duration> first = new FutureTask<>(scheduler::runNextRetry);
+        scheduler.execute(first);
         Awaitility.await().atMost(SOON).until(() -> waiting.get() == 1);
 
-        duties.retry();
-        duties.retry();
-        assertThat(looks).as("the other two are postponed").hasValue(4);
+        scheduler.runNextRetry();
+        scheduler.runNextRetry();
+        assertThat(openAttempts).as("the other two are postponed").hasValue(4);
 
-        ownersGo.countDown();
+        ownersStopped.countDown();
         first.get();
-        duties.retry();
-        duties.retry();
-        assertThat(looks).hasValue(6);
-        assertThat(mostWaiting).hasValue(1);
+        scheduler.runNextRetry();
+        scheduler.runNextRetry();
+        assertThat(openAttempts).hasValue(6);
+        assertThat(maxWaiting).hasValue(1);
     }
 
-    private VpnLife standby(String vpn) {
-        AtomicInteger ownLooks = new AtomicInteger();
-        return new VpnLife(
+    private VpnSupervisor standby(String vpn) {
+        AtomicInteger attemptsOfThisVpn = new AtomicInteger();
+        return new VpnSupervisor(
                 vpn,
-                () -> look(vpn, ownLooks.incrementAndGet()),
-                parts,
+                () -> attemptOpen(vpn, attemptsOfThisVpn.incrementAndGet()),
+                context,
                 new CommitCounters(),
                 (nanos, operations, messages, bytes) -> {});
     }
 
-    private VpnStore look(String vpn, int look) {
-        looks.incrementAndGet();
-        if (look > 1) {
-            mostWaiting.accumulateAndGet(waiting.incrementAndGet(), Math::max);
+    private VpnStore attemptOpen(String vpn, int attempt) {
+        openAttempts.incrementAndGet();
+        if (attempt > 1) {
+            maxWaiting.accumulateAndGet(waiting.incrementAndGet(), Math::max);
             awaitOwner();
             waiting.decrementAndGet();
         }
@@ -89,8 +89,8 @@ class L10SeveralStandbysTest {
 
     private void awaitOwner() {
         try {
-            ownersGo.await(SOON.toSeconds(), TimeUnit.SECONDS);
-        } catch (InterruptedException ended) {
+            ownersStopped.await(SOON.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

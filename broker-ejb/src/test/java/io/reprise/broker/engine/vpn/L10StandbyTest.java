@@ -30,80 +30,80 @@ class L10StandbyTest {
 
     private void fence() {
         broker.createQueue("q", "q");
-        broker.duties.holdRetries();
-        broker.takenOverByAnother();
+        broker.backgroundTasks.holdRetries();
+        broker.simulateTakeover();
         broker.publish("q", "finds out");
-        Awaitility.await().atMost(SOON).until(() -> broker.life.status() == VpnStatus.FENCED);
+        Awaitility.await().atMost(SOON).until(() -> broker.supervisor.status() == VpnStatus.FENCED);
     }
 
     @Test
     void l10_servesTheVpnAgainWhenTheOtherOwnerIsGone() throws Exception {
         fence();
-        broker.duties.retry();
-        assertThat(broker.life.status()).isEqualTo(VpnStatus.FENCED);
-        assertThat(broker.life.detail()).contains("owned by 'another'");
+        broker.backgroundTasks.runNextRetry();
+        assertThat(broker.supervisor.status()).isEqualTo(VpnStatus.FENCED);
+        assertThat(broker.supervisor.detail()).contains("owned by 'another'");
         assertThat(broker.publish("q", "x"))
                 .isInstanceOfSatisfying(
                         Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.STEPPED_DOWN));
 
-        broker.otherIsGone();
-        broker.duties.retry();
+        broker.stopOtherOwner();
+        broker.backgroundTasks.runNextRetry();
 
-        assertThat(broker.life.status()).isEqualTo(VpnStatus.ACTIVE);
+        assertThat(broker.supervisor.status()).isEqualTo(VpnStatus.ACTIVE);
         assertThat(broker.publish("q", "served")).isInstanceOf(Stored.class);
     }
 
     @Test
-    void l10_triesToTakeOverEverySecondWhileTheOtherLives() throws Exception {
+    void l10_retriesTheTakeoverEverySecondWhileTheOtherOwnerIsAlive() throws Exception {
         fence();
         List<Duration> delays = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
-            delays.add(broker.duties.retry());
+            delays.add(broker.backgroundTasks.runNextRetry());
         }
         assertThat(delays).extracting(Duration::toSeconds).containsOnly(1L);
-        broker.otherIsGone();
-        broker.duties.retry();
+        broker.stopOtherOwner();
+        broker.backgroundTasks.runNextRetry();
 
-        broker.takenOverByAnother();
+        broker.simulateTakeover();
         broker.publish("q", "finds out again");
 
-        assertThat(broker.duties.retry()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(broker.backgroundTasks.runNextRetry()).isEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
     void l10_aBrokerThatFindsAnotherOwnerWhenItRecoversStandsBy() throws Exception {
         broker.createQueue("q", "q");
-        broker.duties.holdRetries();
-        broker.takenOverByAnother();
-        broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+        broker.backgroundTasks.holdRetries();
+        broker.simulateTakeover();
+        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         broker.publish("q", "given up");
-        Awaitility.await().atMost(SOON).until(() -> broker.life.status() == VpnStatus.FENCED);
+        Awaitility.await().atMost(SOON).until(() -> broker.supervisor.status() == VpnStatus.FENCED);
 
-        broker.otherIsGone();
-        broker.duties.retry();
+        broker.stopOtherOwner();
+        broker.backgroundTasks.runNextRetry();
 
-        assertThat(broker.life.status()).isEqualTo(VpnStatus.ACTIVE);
+        assertThat(broker.supervisor.status()).isEqualTo(VpnStatus.ACTIVE);
     }
 
     @Test
-    void l10_aStopWhileStandingByEndsTheLooking() throws Exception {
+    void l10_stopWhileStandingByEndsTheTakeoverAttempts() throws Exception {
         fence();
-        broker.life.stop(SOON);
-        broker.otherIsGone();
+        broker.supervisor.stop(SOON);
+        broker.stopOtherOwner();
         long epoch = broker.rows().epoch();
 
-        broker.duties.retry();
+        broker.backgroundTasks.runNextRetry();
 
-        assertThat(broker.life.status()).isEqualTo(VpnStatus.STOPPED);
+        assertThat(broker.supervisor.status()).isEqualTo(VpnStatus.STOPPED);
         assertThat(broker.rows().epoch()).isEqualTo(epoch);
-        assertThat(broker.duties.hasRetry()).isFalse();
+        assertThat(broker.backgroundTasks.hasRetry()).isFalse();
     }
 
     @Test
-    void l10_ofTwoBrokersOnOneDatabaseTheOneTakenOverComesBackWhenTheOtherEnds() {
-        try (TestBroker paused = TestBroker.withoutSignsOfLife()) {
+    void l10_fencedBrokerServesAgainAfterTheNewOwnerStops() {
+        try (TestBroker paused = TestBroker.withoutLivenessChecks()) {
             paused.createQueue("q", "q");
-            try (TestBroker other = paused.another()) {
+            try (TestBroker other = paused.startSecondBroker()) {
                 assertThat(publish(other)).isInstanceOf(Stored.class);
                 assertThat(publish(paused)).isNotInstanceOf(Stored.class);
                 Awaitility.await()

@@ -13,34 +13,34 @@ class L20ConfirmedClockTest {
     private final SettableClock wall = new SettableClock();
     private final SettableClock database = new SettableClock();
     private long nanos = 5;
-    private int asked;
-    private boolean away;
-    private final ConfirmedClock clock = new ConfirmedClock(wall, () -> nanos, this::ask);
+    private int databaseQueries;
+    private boolean databaseUnavailable;
+    private final ConfirmedClock clock = new ConfirmedClock(wall, () -> nanos, this::queryDatabaseClock);
     private final long start = wall.millis();
 
-    private long ask() {
-        asked++;
-        if (away) {
+    private long queryDatabaseClock() {
+        databaseQueries++;
+        if (databaseUnavailable) {
             throw new StoreUnavailableException("away", new IOException());
         }
         return database.millis();
     }
 
-    private void pass(Duration time) {
+    private void advanceAllClocks(Duration time) {
         wall.advance(time);
         database.advance(time);
         nanos += time.toNanos();
     }
 
     @Test
-    void l20_timeThatPassesIsNoJump() {
+    void l20_elapsedTimeIsNotTreatedAsAJump() {
         for (int i = 0; i < 100; i++) {
-            pass(Duration.ofMinutes(10));
+            advanceAllClocks(Duration.ofMinutes(10));
             assertThat(clock.millis()).isEqualTo(wall.millis());
         }
 
-        assertThat(asked).isEqualTo(1);
-        assertThat(clock.isRefusing()).isFalse();
+        assertThat(databaseQueries).isEqualTo(1);
+        assertThat(clock.isIgnoringJump()).isFalse();
     }
 
     @Test
@@ -48,11 +48,11 @@ class L20ConfirmedClockTest {
         for (long seconds : new long[] {60, -60, 59, -1}) {
             wall.advance(Duration.ofSeconds(seconds));
             assertThat(clock.millis()).isEqualTo(wall.millis());
-            pass(Duration.ofSeconds(2));
+            advanceAllClocks(Duration.ofSeconds(2));
             clock.millis();
         }
 
-        assertThat(asked).isEqualTo(1);
+        assertThat(databaseQueries).isEqualTo(1);
     }
 
     @Test
@@ -61,69 +61,69 @@ class L20ConfirmedClockTest {
         database.advance(Duration.ofHours(3).plusSeconds(20));
 
         assertThat(clock.millis()).isEqualTo(start + Duration.ofHours(3).toMillis());
-        assertThat(clock.isRefusing()).isFalse();
+        assertThat(clock.isIgnoringJump()).isFalse();
     }
 
     @Test
-    void l20_aJumpForwardThatTheDatabaseDeniesIsRefusedAndTimeGoesOn() {
+    void l20_unconfirmedForwardJumpIsIgnoredAndTimeKeepsAdvancing() {
         wall.advance(Duration.ofSeconds(61));
 
         assertThat(clock.millis()).isEqualTo(start);
-        assertThat(clock.isRefusing()).isTrue();
-        pass(Duration.ofSeconds(5));
+        assertThat(clock.isIgnoringJump()).isTrue();
+        advanceAllClocks(Duration.ofSeconds(5));
         assertThat(clock.millis()).isEqualTo(start + 5_000);
     }
 
     @Test
-    void l20_aJumpBackThatTheDatabaseDeniesIsRefused() {
+    void l20_unconfirmedBackwardJumpIsIgnored() {
         wall.advance(Duration.ofHours(-1));
 
         assertThat(clock.millis()).isEqualTo(start);
     }
 
     @Test
-    void l20_whenTheClockIsPutRightItIsFollowedAgain() {
+    void l20_correctedWallClockIsFollowedAgain() {
         wall.advance(Duration.ofHours(1));
         assertThat(clock.millis()).isEqualTo(start);
-        pass(Duration.ofSeconds(30));
+        advanceAllClocks(Duration.ofSeconds(30));
         wall.advance(Duration.ofHours(-1));
 
         assertThat(clock.millis()).isEqualTo(start + 30_000);
-        assertThat(clock.isRefusing()).isFalse();
+        assertThat(clock.isIgnoringJump()).isFalse();
     }
 
     @Test
-    void l20_whileRefusedTheDatabaseIsAskedEveryTenSecondsOnly() {
+    void l20_ignoredJumpIsRecheckedOnlyEveryTenSeconds() {
         wall.advance(Duration.ofHours(1));
         for (int i = 0; i < 1_000; i++) {
             clock.millis();
         }
-        assertThat(asked).isEqualTo(2);
+        assertThat(databaseQueries).isEqualTo(2);
 
-        pass(Duration.ofSeconds(10));
+        advanceAllClocks(Duration.ofSeconds(10));
         clock.millis();
-        assertThat(asked).isEqualTo(3);
+        assertThat(databaseQueries).isEqualTo(3);
     }
 
     @Test
-    void l20_whileTheDatabaseIsAwayNoJumpIsBelieved() {
-        away = true;
+    void l20_jumpIsIgnoredWhileTheDatabaseIsUnavailable() {
+        databaseUnavailable = true;
         wall.advance(Duration.ofHours(1));
         database.advance(Duration.ofHours(1));
         assertThat(clock.millis()).isEqualTo(start);
 
-        away = false;
-        pass(Duration.ofSeconds(10));
+        databaseUnavailable = false;
+        advanceAllClocks(Duration.ofSeconds(10));
         assertThat(clock.millis()).isEqualTo(wall.millis());
     }
 
     @Test
-    void l20_aClockThatIsWrongAtTheStartIsRefusedFromTheStart() {
+    void l20_wallClockThatIsWrongAtStartupIsIgnored() {
         wall.advance(Duration.ofDays(365));
 
-        ConfirmedClock late = new ConfirmedClock(wall, () -> nanos, this::ask);
+        ConfirmedClock late = new ConfirmedClock(wall, () -> nanos, this::queryDatabaseClock);
 
         assertThat(late.millis()).isEqualTo(start);
-        assertThat(late.isRefusing()).isTrue();
+        assertThat(late.isIgnoringJump()).isTrue();
     }
 }

@@ -42,13 +42,13 @@ class L29StopTest {
     }
 
     @Test
-    void l29_drainingPresentsNothingMoreAndWaitsForWhatIsPresented() throws Exception {
+    void l29_drainStopsNewDeliveriesAndWaitsForPresentedOnes() throws Exception {
         Flow flow = broker.bind("q");
         DeliverySession session = flow.openSession();
         Delivery delivery = next(session);
         broker.publish("q", "not presented any more");
         Future<Boolean> draining = broker.inBackground(() -> {
-            broker.life.drain(SOON);
+            broker.supervisor.drain(SOON);
             return true;
         });
         Awaitility.await().atMost(SOON).until(() -> !flow.endReason().isEmpty());
@@ -63,19 +63,19 @@ class L29StopTest {
     }
 
     @Test
-    void l29_drainingEndsAtItsLimit() {
-        Delivery held = next(broker.consume("q"));
+    void l29_drainReturnsAtItsTimeout() {
+        Delivery inFlight = next(broker.consume("q"));
 
-        broker.life.drain(Duration.ofMillis(20));
+        broker.supervisor.drain(Duration.ofMillis(20));
 
-        assertThat(broker.figures("q").inFlightMsgCount()).isEqualTo(1);
-        broker.acknowledge(held);
+        assertThat(broker.queueStatistics("q").inFlightMsgCount()).isEqualTo(1);
+        broker.acknowledge(inFlight);
         assertThat(broker.spooled("q")).isZero();
     }
 
     @Test
-    void l29_whoBindsWhileItDrainsIsToldThatItStops() {
-        broker.life.drain(Duration.ZERO);
+    void l29_bindDuringADrainIsRejectedAsStopping() {
+        broker.supervisor.drain(Duration.ZERO);
 
         assertThatThrownBy(() -> broker.bind("q"))
                 .isInstanceOfSatisfying(
@@ -84,14 +84,14 @@ class L29StopTest {
     }
 
     @Test
-    void l29_aStopServesTheSettlementsThatAreQueuedAndRejectsThePublishes() throws Exception {
+    void l29_stopStoresQueuedSettlementsAndRejectsQueuedPublishes() throws Exception {
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
         ScriptedStore.Gate gate = broker.holdCommitter();
         PendingOutcome publish = broker.vpn.submit(WorkUnit.publishing(message("q", "too late")));
         PendingOutcome ack = broker.vpn.submit(WorkUnit.acknowledging(delivery));
         Future<Boolean> stopping = broker.inBackground(() -> {
-            broker.life.stop(SOON);
+            broker.supervisor.stop(SOON);
             return true;
         });
         CompletableFuture<CommitOutcome> rejected = new CompletableFuture<>();
@@ -107,32 +107,32 @@ class L29StopTest {
     }
 
     @Test
-    void l29_aStopWithTheDatabaseAwayEndsAndWhatWasBeingStoredIsUnknown() throws Exception {
-        broker.rows().goAway();
+    void l29_stopDuringADatabaseOutageReportsThePendingWriteAsUnknown() throws Exception {
+        broker.rows().beginOutage();
         Future<CommitOutcome> publish = broker.inBackground(() -> broker.publish("q", "x"));
         broker.awaitWriting();
 
-        broker.life.stop(Duration.ofMillis(20));
+        broker.supervisor.stop(Duration.ofMillis(20));
 
         assertThat(publish.get(10, TimeUnit.SECONDS)).isInstanceOf(CommitOutcome.Unknown.class);
-        assertThat(broker.life.status()).isEqualTo(VpnStatus.STOPPED);
-        broker.rows().comeBack();
+        assertThat(broker.supervisor.status()).isEqualTo(VpnStatus.STOPPED);
+        broker.rows().endOutage();
     }
 
     @Test
     void l29_aSecondStopDoesNothing() {
-        broker.life.stop(SOON);
-        broker.life.stop(SOON);
+        broker.supervisor.stop(SOON);
+        broker.supervisor.stop(SOON);
 
-        assertThat(broker.life.status()).isEqualTo(VpnStatus.STOPPED);
+        assertThat(broker.supervisor.status()).isEqualTo(VpnStatus.STOPPED);
         assertThat(broker.publish("q", "x"))
                 .isInstanceOfSatisfying(
                         Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.VPN_DOWN));
     }
 
     @Test
-    void l29_anInterruptBreaksNoWaitOffAndIsKept() throws Exception {
-        ScriptedStore.Gate gate = broker.script.hold();
+    void l29_interruptDoesNotAbortAPublishAndIsRestored() throws Exception {
+        ScriptedStore.Gate gate = broker.script.holdAppends();
         Future<Boolean> publishing = broker.inBackground(() -> {
             Thread.currentThread().interrupt();
             return broker.publish("q", "x") instanceof Stored && Thread.interrupted();
@@ -149,6 +149,6 @@ class L29StopTest {
         broker.interruptCommitter();
 
         assertThat(broker.publish("q", "x")).isInstanceOf(Stored.class);
-        assertThat(broker.life.status()).isEqualTo(VpnStatus.ACTIVE);
+        assertThat(broker.supervisor.status()).isEqualTo(VpnStatus.ACTIVE);
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullMarked
 @Tag("system")
 class L9ChangedDatabaseTest {
-    private static final MariaDbServer server = MariaDbServer.own();
+    private static final MariaDbServer server = MariaDbServer.startDedicated();
 
     private final String schema = BrokerNode.newSchema(server);
 
@@ -46,7 +46,7 @@ class L9ChangedDatabaseTest {
     /** 600 entries cross a block of the entry index. */
     @ParameterizedTest
     @ValueSource(ints = {30, 600})
-    void keepsWhatIsPublishedAfterALaggingCopyIsPromoted(int lost, @TempDir Path copy) throws IOException {
+    void keepsMessagesPublishedAfterALaggingCopyIsPromoted(int lost, @TempDir Path copy) throws IOException {
         try (BrokerNode node = new BrokerNode(server.url(schema)).withQueue()) {
             long origin = origin(node);
             publish(node, 5);
@@ -103,7 +103,7 @@ class L9ChangedDatabaseTest {
             proxy.blackHole();
             PendingOutcome waiting =
                     node.vpn().submit(WorkUnit.publishing(TestVpn.message(BrokerNode.QUEUE, "waiting")));
-            BrokerNode.await("the insert", () -> proxy.marked() > 0);
+            BrokerNode.await("the insert", () -> proxy.markedCount() > 0);
 
             server.execute("SET GLOBAL innodb_flush_log_at_trx_commit = 2");
             proxy.cutAll();
@@ -146,14 +146,14 @@ class L9ChangedDatabaseTest {
         try (BrokerNode node = new BrokerNode(server.url(schema)).withQueue()) {
             publish(node, 1);
 
-            assertThat(node.broker.life(Broker.DEFAULT_VPN).isClockRefused()).isFalse();
+            assertThat(node.broker.supervisor(Broker.DEFAULT_VPN).isClockRefused()).isFalse();
         } finally {
             server.execute("SET GLOBAL time_zone = DEFAULT");
         }
     }
 
     private static long origin(BrokerNode node) {
-        return node.broker.life(Broker.DEFAULT_VPN).tenure().originBits();
+        return node.broker.supervisor(Broker.DEFAULT_VPN).epoch().originBits();
     }
 
     private static void publish(BrokerNode node, int count) {

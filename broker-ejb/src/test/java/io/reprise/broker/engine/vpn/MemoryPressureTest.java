@@ -39,7 +39,7 @@ class MemoryPressureTest {
     private final MemoryBudget budget = MemoryBudget.of(engine.broker());
 
     @AfterEach
-    void everythingIsGivenBack() {
+    void assertBudgetIsFreed() {
         engine.close();
         until(() -> budget.usedBytes() == 0);
     }
@@ -88,7 +88,7 @@ class MemoryPressureTest {
     }
 
     @Test
-    void slowSubscribersOfAllVpnsLoseDirectMessagesAndAreToldHowMany() {
+    void slowSubscribersOfAllVpnsLoseDirectMessagesAndGetTheDiscardCount() {
         List<LiveSubscription> slow = new ArrayList<>();
         for (MessageVpn vpn : List.of(engine.vpn(), newVpn("other"))) {
             IntStream.range(0, 6).forEach(i -> slow.add(subscribe(vpn, "t/" + i)));
@@ -157,7 +157,7 @@ class MemoryPressureTest {
 
     @Test
     void publishersWaitWhenTheIntakesHoldHalfOfTheBudget() throws InterruptedException {
-        engine.store("default").goAway();
+        engine.store("default").beginOutage();
         Thread publisher = new Thread(() -> IntStream.range(0, 100)
                 .forEach(i -> engine.vpn()
                         .submit(WorkUnit.publishing(Message.to(TopicName.of("t/0"))
@@ -169,7 +169,7 @@ class MemoryPressureTest {
         until(() -> budget.isQueueShareUsed() && publisher.getState() == Thread.State.TIMED_WAITING);
         assertThat(budget.usedBytes(MemoryUse.QUEUED)).isLessThan(BUDGET_BYTES / 2 + 2L * BODY.length());
 
-        engine.store("default").comeBack();
+        engine.store("default").endOutage();
         publisher.join();
     }
 }

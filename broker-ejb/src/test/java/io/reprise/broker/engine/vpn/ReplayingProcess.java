@@ -57,32 +57,32 @@ public final class ReplayingProcess implements AutoCloseable {
     public static final String QUEUE = "q";
     private static final String STOPPED = "stopped";
     private static final String ACKNOWLEDGED = "acknowledged";
-    private static final int ACKS_A_PUBLISH = 5;
+    private static final int ACKS_PER_PUBLISH = 5;
 
     private final Process process;
-    private final BufferedReader said;
+    private final BufferedReader output;
 
     /** The entry at which the process stops. */
     public enum Step {
         START(Effect.ReplayStarted.class::isInstance),
-        FEED(Effect.Fed.class::isInstance),
+        FEED(Effect.ReplayFed.class::isInstance),
         JOIN(Effect.ReplayJoined.class::isInstance),
         END(effect -> effect instanceof Effect.ReplayEnded ended && ended.failure() == ReplayFailure.NONE),
         /** The process does not stop. */
         NONE(effect -> false);
 
-        private final Predicate<Effect> is;
+        private final Predicate<Effect> matcher;
 
-        Step(Predicate<Effect> is) {
-            this.is = is;
+        Step(Predicate<Effect> matcher) {
+            this.matcher = matcher;
         }
 
         boolean isIn(LogEntry entry) {
-            return EntryCodec.decode(entry.head()).effects().stream().anyMatch(is);
+            return EntryCodec.decode(entry.head()).effects().stream().anyMatch(matcher);
         }
 
         /** Returns whether a replay in the given state reaches this step without a new start. */
-        boolean comesFrom(ReplayState state) {
+        boolean isReachableFrom(ReplayState state) {
             return switch (this) {
                 case START -> false;
                 case FEED, JOIN -> state.holdsBack();
@@ -93,7 +93,7 @@ public final class ReplayingProcess implements AutoCloseable {
 
     private ReplayingProcess(Process process) {
         this.process = process;
-        this.said = process.inputReader(StandardCharsets.UTF_8);
+        this.output = process.inputReader(StandardCharsets.UTF_8);
     }
 
     /**
@@ -103,7 +103,7 @@ public final class ReplayingProcess implements AutoCloseable {
      * @param forceNewReplay whether it starts a replay even if one is running
      */
     public static ReplayingProcess start(
-            String url, String user, String password, Path events, Step step, boolean after, boolean startsAnew)
+            String url, String user, String password, Path events, Step step, boolean after, boolean forceNewReplay)
             throws IOException {
         return new ReplayingProcess(ChildJvm.start(
                 ReplayingProcess.class,
@@ -113,7 +113,7 @@ public final class ReplayingProcess implements AutoCloseable {
                 events.toString(),
                 step.name(),
                 Boolean.toString(after),
-                Boolean.toString(startsAnew)));
+                Boolean.toString(forceNewReplay)));
     }
 
     /**
@@ -122,7 +122,7 @@ public final class ReplayingProcess implements AutoCloseable {
      */
     public boolean await(int acknowledged) throws IOException {
         for (int i = 0; i < acknowledged; i++) {
-            String line = said.readLine();
+            String line = output.readLine();
             if (STOPPED.equals(line)) {
                 return true;
             }
@@ -154,13 +154,13 @@ public final class ReplayingProcess implements AutoCloseable {
                 .withCheckpointInterval(Duration.ofMillis(20))
                 .withDutyInterval(Duration.ofMillis(20))
                 .build();
-        Map<String, VpnLife> vpns = new HashMap<>();
+        Map<String, VpnSupervisor> vpns = new HashMap<>();
         FeatureHost features = new FeatureHost(name -> Objects.requireNonNull(vpns.get(name)));
         EngineBroker.startFeatures(features);
-        VpnLife life = new VpnLife(
+        VpnSupervisor life = new VpnSupervisor(
                 "default",
-                () -> stopping(database.openVpn("default", "child"), step, after),
-                new Tenure.EngineParts(
+                () -> blockingAtStep(database.openVpn("default", "child"), step, after),
+                new OwnedVpn.EngineContext(
                         new EngineThreads(Thread::new, threads, threads), settings, InstantSource.system(), features),
                 new CommitCounters(),
                 new VpnEvents((nanos, operations, messages, bytes) -> {}, new Events(), "default", Runnable::run));
@@ -179,9 +179,9 @@ public final class ReplayingProcess implements AutoCloseable {
         ReplayState state =
                 administration.replays().status(EndpointKind.QUEUE, QUEUE).state();
         FileOutputStream events = new FileOutputStream(args[3], true);
-        Semaphore toPublish = new Semaphore(ACKS_A_PUBLISH);
-        threads.execute(() -> publish(vpn, toPublish, events));
-        if (Boolean.parseBoolean(args[6]) || !step.comesFrom(state)) {
+        Semaphore publishPermits = new Semaphore(ACKS_PER_PUBLISH);
+        threads.execute(() -> publish(vpn, publishPermits, events));
+        if (Boolean.parseBoolean(args[6]) || !step.isReachableFrom(state)) {
             administration.replays().start(EndpointKind.QUEUE, QUEUE, ReplayRequest.from(new ReplayStart.Beginning()));
         }
         try (DeliverySession session =
@@ -190,13 +190,13 @@ public final class ReplayingProcess implements AutoCloseable {
                 consume(vpn, Objects.requireNonNull(session.receive(Duration.ofSeconds(60))), events);
                 System.out.println(ACKNOWLEDGED);
                 System.out.flush();
-                toPublish.release(done % ACKS_A_PUBLISH == 0 ? 1 : 0);
+                publishPermits.release(done % ACKS_PER_PUBLISH == 0 ? 1 : 0);
             }
         }
     }
 
     /** Wraps a store so that its appends block forever at the step. */
-    private static VpnStore stopping(VpnStore real, Step step, boolean after) {
+    private static VpnStore blockingAtStep(VpnStore real, Step step, boolean after) {
         return (VpnStore) Proxy.newProxyInstance(
                 VpnStore.class.getClassLoader(), new Class<?>[] {VpnStore.class}, (proxy, method, arguments) -> {
                     boolean stops = method.getName().equals("append") && step.isIn((LogEntry) arguments[0]);
@@ -221,9 +221,9 @@ public final class ReplayingProcess implements AutoCloseable {
         new CountDownLatch(1).await();
     }
 
-    private static void publish(MessageVpn vpn, Semaphore toPublish, FileOutputStream events) {
+    private static void publish(MessageVpn vpn, Semaphore publishPermits, FileOutputStream events) {
         while (true) {
-            toPublish.acquireUninterruptibly();
+            publishPermits.acquireUninterruptibly();
             publish(vpn, events);
         }
     }

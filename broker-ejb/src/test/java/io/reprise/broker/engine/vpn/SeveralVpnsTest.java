@@ -55,7 +55,7 @@ class SeveralVpnsTest {
     }
 
     @Test
-    void oneThatIsCreatedIsServedAtOnceAndAfterARestart() {
+    void createdVpnIsServedImmediatelyAndAfterARestart() {
         VpnSettings settings = VpnSettings.DEFAULTS.with(VpnAttributes.MAX_SPOOL_USAGE, 7L);
 
         assertThat(create(ORDERS, settings).vpn().settings()).isEqualTo(settings);
@@ -71,7 +71,7 @@ class SeveralVpnsTest {
     }
 
     @Test
-    void eachHasItsOwnEndpointsSubscriptionsIdsAndQuota() throws SQLException {
+    void eachVpnHasItsOwnEndpointsSubscriptionsIdsAndQuota() throws SQLException {
         create(ORDERS, VpnSettings.DEFAULTS.with(VpnAttributes.MAX_SPOOL_USAGE, 1L));
         createQueue(ORDERS, "q", "t");
         createQueue("default", "q", "t");
@@ -82,7 +82,7 @@ class SeveralVpnsTest {
         assertThat(text(next(consume(ORDERS, "q")))).isEqualTo("hers");
         assertThat(text(next(consume("default", "q")))).isEqualTo("his");
         assertThat(first.firstMsgId()).isEqualTo(other.firstMsgId());
-        assertThat(number("SELECT COUNT(DISTINCT origin) FROM vpn")).isEqualTo(2);
+        assertThat(queryLong("SELECT COUNT(DISTINCT origin) FROM vpn")).isEqualTo(2);
         assertThat(publish(ORDERS, "t", "x".repeat(1_000_001)))
                 .isInstanceOfSatisfying(
                         Rejected.class, full -> assertThat(full.code()).isEqualTo(ErrorCode.VPN_QUOTA_EXCEEDED));
@@ -90,21 +90,21 @@ class SeveralVpnsTest {
     }
 
     @Test
-    void aPublishersSequencesAreThoseOfItsVpn() {
+    void publisherSequencesAreScopedByVpn() {
         create(ORDERS, VpnSettings.DEFAULTS);
         createQueue(ORDERS, "q", "t");
         createQueue("default", "q", "t");
 
-        stamped(ORDERS, 7);
-        stamped("default", 7);
-        stamped(ORDERS, 7);
+        publishWithSequence(ORDERS, 7);
+        publishWithSequence("default", 7);
+        publishWithSequence(ORDERS, 7);
 
         assertThat(spooled(ORDERS)).isEqualTo(1);
         assertThat(spooled("default")).isEqualTo(1);
     }
 
     @Test
-    void namesThatDifferByCaseAloneAreTwo() {
+    void vpnNamesAreCaseSensitive() {
         create("Orders", VpnSettings.DEFAULTS);
         create("orders", VpnSettings.DEFAULTS);
         createQueue("Orders", "q", "t");
@@ -117,7 +117,7 @@ class SeveralVpnsTest {
     }
 
     @Test
-    void aNameIsGivenOnce() {
+    void duplicateVpnNameIsRejected() {
         create(ORDERS, VpnSettings.DEFAULTS);
 
         assertRefused(
@@ -127,14 +127,14 @@ class SeveralVpnsTest {
     }
 
     @Test
-    void oneThatDoesNotExistIsRefusedByName() {
+    void errorForAMissingVpnNamesIt() {
         assertThatThrownBy(() -> broker.api.vpn("nope"))
                 .isInstanceOf(BrokerException.class)
                 .hasMessage("VPN 'nope' does not exist");
     }
 
     @Test
-    void oneThatAnotherBrokerTakesStepsDownWhileTheOtherGoesOn() throws Exception {
+    void fencedVpnStepsDownWhileOtherVpnsKeepServing() throws Exception {
         create(ORDERS, VpnSettings.DEFAULTS);
         createQueue(ORDERS, "q", "t");
         createQueue("default", "q", "t");
@@ -158,7 +158,7 @@ class SeveralVpnsTest {
     }
 
     @Test
-    void oneThatCantBeOpenedKeepsNoOtherFromIt() throws Exception {
+    void vpnThatFailsToOpenDoesNotBlockOtherVpns() throws Exception {
         create(ORDERS, VpnSettings.DEFAULTS.with(VpnAttributes.MAX_SPOOL_USAGE, 7L));
         create("zebra", VpnSettings.DEFAULTS);
         createQueue(ORDERS, "q", "t");
@@ -166,11 +166,11 @@ class SeveralVpnsTest {
         String url = broker.url;
         Awaitility.await()
                 .atMost(SOON)
-                .until(() -> number("SELECT COUNT(*) FROM checkpoint WHERE vpn = 'orders'") == 1);
+                .until(() -> queryLong("SELECT COUNT(*) FROM checkpoint WHERE vpn = 'orders'") == 1);
         broker.close();
         execute("UPDATE checkpoint SET tail_from = 1000000 WHERE vpn = 'orders'");
 
-        broker = TestBroker.on(
+        broker = TestBroker.onDatabase(
                 url, MariaDbServer.shared().user(), MariaDbServer.shared().password());
 
         assertThat(publish("default", "t", "x")).isInstanceOf(Stored.class);
@@ -186,7 +186,7 @@ class SeveralVpnsTest {
     }
 
     @Test
-    void oneIsNotDeletedWhileAnythingIsOnIt() {
+    void vpnWithEndpointsCannotBeDeleted() {
         create(ORDERS, VpnSettings.DEFAULTS);
         createQueue(ORDERS, "q", "t");
 
@@ -201,7 +201,7 @@ class SeveralVpnsTest {
     }
 
     @Test
-    void messagesOnItsDeadMessageQueueKeepItToo() {
+    void vpnWithDeadLetteredMessagesCannotBeDeleted() {
         create(ORDERS, VpnSettings.DEFAULTS);
         MessageVpn vpn = broker.api.vpn(ORDERS);
         vpn.commit(WorkUnit.publishing(Message.to(TopicName.queueTopic("#DEAD_MSG_QUEUE"))
@@ -214,13 +214,13 @@ class SeveralVpnsTest {
     }
 
     @Test
-    void oneOfTheSameNameKnowsNothingOfTheDeletedOne() throws Exception {
+    void recreatedVpnInheritsNoStateFromTheDeletedOne() throws Exception {
         create(ORDERS, VpnSettings.DEFAULTS.with(VpnAttributes.REJECT_UNMATCHED, true));
         createQueue(ORDERS, "q", "t");
-        stamped(ORDERS, 7);
-        long origin = number("SELECT origin FROM vpn WHERE name = 'orders'");
+        publishWithSequence(ORDERS, 7);
+        long origin = queryLong("SELECT origin FROM vpn WHERE name = 'orders'");
         long lastId = administration(ORDERS).statistics().lastMsgId();
-        MessageVpn held = broker.api.vpn(ORDERS);
+        MessageVpn staleHandle = broker.api.vpn(ORDERS);
         administration(ORDERS).deleteEndpoint(EndpointKind.QUEUE, "q");
 
         long version = administration(ORDERS).vpn().version();
@@ -229,10 +229,10 @@ class SeveralVpnsTest {
         assertThat(broker.broker.vpnNames()).containsExactly("default");
         assertRefused(() -> broker.api.vpn(ORDERS), ErrorCode.NOT_FOUND);
         assertRefused(
-                () -> held.commit(WorkUnit.publishing(message("t", "late"))).orThrow(), ErrorCode.NOT_FOUND);
-        assertThat(number("SELECT COUNT(*) FROM publisher_sequence WHERE vpn = 'orders'"))
+                () -> staleHandle.commit(WorkUnit.publishing(message("t", "late"))).orThrow(), ErrorCode.NOT_FOUND);
+        assertThat(queryLong("SELECT COUNT(*) FROM publisher_sequence WHERE vpn = 'orders'"))
                 .isZero();
-        assertThat(number("SELECT COUNT(*) FROM log_entry WHERE vpn = 'orders'"))
+        assertThat(queryLong("SELECT COUNT(*) FROM log_entry WHERE vpn = 'orders'"))
                 .isEqualTo(3);
         assertThat(metrics()).doesNotContain("orders");
 
@@ -240,9 +240,9 @@ class SeveralVpnsTest {
         assertRefused(() -> broker.broker.deleteVpn(ORDERS, version), ErrorCode.VERSION_CONFLICT);
         assertThat(administration(ORDERS).endpointCount(EndpointKind.QUEUE)).isEqualTo(1);
         createQueue(ORDERS, "q", "t");
-        stamped(ORDERS, 7);
+        publishWithSequence(ORDERS, 7);
         assertThat(spooled(ORDERS)).isEqualTo(1);
-        assertThat(number("SELECT origin FROM vpn WHERE name = 'orders'")).isNotEqualTo(origin);
+        assertThat(queryLong("SELECT origin FROM vpn WHERE name = 'orders'")).isNotEqualTo(origin);
         assertThat(administration(ORDERS).statistics().lastMsgId()).isGreaterThan(lastId);
         broker = broker.restarted();
         assertThat(spooled(ORDERS)).isEqualTo(1);
@@ -250,26 +250,26 @@ class SeveralVpnsTest {
     }
 
     @Test
-    void whatAnotherBrokerMakesAndDeletesIsNoticed() throws Exception {
-        try (StandingBy other = new StandingBy(broker.url)) {
+    void brokerNoticesVpnsCreatedAndDeletedByAnotherBroker() throws Exception {
+        try (StandbyBroker other = new StandbyBroker(broker.url)) {
             create(ORDERS, VpnSettings.DEFAULTS);
 
             Awaitility.await()
                     .atMost(SOON)
                     .untilAsserted(() -> assertThat(other.broker.vpnNames()).containsExactly("default", ORDERS));
-            EngineBroker serving = serving(ORDERS, broker.broker, other.broker);
-            EngineBroker looking = serving == broker.broker ? other.broker : broker.broker;
+            EngineBroker serving = awaitOwner(ORDERS, broker.broker, other.broker);
+            EngineBroker observer = serving == broker.broker ? other.broker : broker.broker;
             serving.deleteVpn(ORDERS, -1);
 
             Awaitility.await()
                     .atMost(SOON)
-                    .untilAsserted(() -> assertThat(looking.vpnNames()).containsExactly("default"));
-            assertThat(number("SELECT COUNT(*) FROM vpn")).isEqualTo(1);
+                    .untilAsserted(() -> assertThat(observer.vpnNames()).containsExactly("default"));
+            assertThat(queryLong("SELECT COUNT(*) FROM vpn")).isEqualTo(1);
         }
     }
 
     /** Waits until one of the brokers serves the VPN, and returns that broker. */
-    private static EngineBroker serving(String vpn, EngineBroker... brokers) {
+    private static EngineBroker awaitOwner(String vpn, EngineBroker... brokers) {
         return Awaitility.await()
                 .atMost(SOON)
                 .until(
@@ -307,7 +307,7 @@ class SeveralVpnsTest {
         return broker.api.vpn(vpn).commit(WorkUnit.publishing(message(topic, text)));
     }
 
-    private void stamped(String vpn, long sequence) {
+    private void publishWithSequence(String vpn, long sequence) {
         Message message = Message.to(TopicName.of("t"))
                 .publisher(new PublisherStamp("p", sequence))
                 .text("once")
@@ -354,7 +354,7 @@ class SeveralVpnsTest {
         }
     }
 
-    private long number(String sql) throws SQLException {
+    private long queryLong(String sql) throws SQLException {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(sql)) {

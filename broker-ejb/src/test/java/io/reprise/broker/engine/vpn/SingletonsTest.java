@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.feature.FeatureHost;
-import io.reprise.broker.engine.fixture.LogOf;
+import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.redelivery.RedeliveryService;
 import io.reprise.broker.engine.replay.ReplayService;
@@ -64,7 +64,7 @@ class SingletonsTest {
 
     @Test
     void aFeatureIsUnavailableWithoutItsSingleton() {
-        FeatureHost host = new FeatureHost(name -> broker.life);
+        FeatureHost host = new FeatureHost(name -> broker.supervisor);
         assertThatThrownBy(() -> host.reference(RoutingSpi.class)).hasMessage("The Routing singleton has not started");
 
         new RoutingService().start(host);
@@ -80,28 +80,28 @@ class SingletonsTest {
         redelivery.stop();
         broker.publish(Message.to(TopicName.of("a")).ttlMillis(1).build()).orThrow();
         broker.clock.advance(Duration.ofSeconds(1));
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
         assertThat(broker.spooled("q")).isOne();
 
         redelivery.start(broker.features);
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         assertThat(broker.spooled("q")).isZero();
     }
 
     @Test
     void aReplayAdvancesOnlyWhileReplayRuns() throws InterruptedException {
-        new LogOf(broker).create(1);
+        new ReplayLogFixture(broker).create(1);
         broker.publish("a", "logged").orThrow();
         createQueue("q", A);
         replay.stop();
         replay.start(ALICE, QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
-        broker.duties.runAll();
-        broker.duties.awaitIdle();
+        broker.backgroundTasks.runAll();
+        broker.backgroundTasks.awaitIdle();
         assertThat(broker.spooled("q")).isZero();
 
         replay.start(broker.features);
-        broker.duties.runAll();
+        broker.backgroundTasks.runAll();
 
         await().until(() -> broker.spooled("q") == 1);
     }

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.OperationState;
-import io.reprise.broker.engine.deliver.DeliveryFact;
+import io.reprise.broker.engine.deliver.DeliveryState;
 import io.reprise.broker.engine.deliver.EngineDelivery.Settlement;
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.replay.ReplayState;
@@ -15,32 +15,32 @@ import org.junit.jupiter.api.Test;
 /** Checks the transition table of each state machine, and that docs/state-machine.md matches the tables. */
 class StateMachineTest {
     @Test
-    void everyMachineEndsAndNothingLeadsOutOfTheEnd() {
+    void terminalStatesHaveNoOutgoingTransitions() {
         assertThat(OperationState.SETTLED.next()).isEmpty();
         assertThat(Settlement.SETTLED.next()).isEmpty();
-        assertThat(DeliveryFact.ACKNOWLEDGED.next()).isEmpty();
-        assertThat(DeliveryFact.REMOVED.next()).isEmpty();
-        assertThat(VpnStatus.STOPPED.next()).isEmpty();
+        assertThat(DeliveryState.ACKNOWLEDGED.next()).isEmpty();
+        assertThat(DeliveryState.REMOVED.next()).isEmpty();
+        assertThat(VpnStatus.STOPPED.allowedSuccessors()).isEmpty();
         assertThat(ActivationState.STOPPED.next()).isEmpty();
         for (VpnStatus status : VpnStatus.values()) {
-            assertThat(status == VpnStatus.STOPPED || status.next().contains(VpnStatus.STOPPED))
+            assertThat(status == VpnStatus.STOPPED || status.allowedSuccessors().contains(VpnStatus.STOPPED))
                     .isTrue();
         }
     }
 
     @Test
-    void onlyWhatWasPresentedOrSentCanFail() {
-        for (DeliveryFact fact : DeliveryFact.values()) {
-            assertThat(fact.next().contains(DeliveryFact.FAILED))
-                    .isEqualTo(fact == DeliveryFact.PRESENTED || fact == DeliveryFact.SENT);
-            assertThat(fact.next().contains(DeliveryFact.PRESENTED)).isEqualTo(fact == DeliveryFact.CLAIMED);
+    void onlyPresentedOrSentDeliveriesCanFail() {
+        for (DeliveryState deliveryState : DeliveryState.values()) {
+            assertThat(deliveryState.next().contains(DeliveryState.FAILED))
+                    .isEqualTo(deliveryState == DeliveryState.PRESENTED || deliveryState == DeliveryState.SENT);
+            assertThat(deliveryState.next().contains(DeliveryState.PRESENTED)).isEqualTo(deliveryState == DeliveryState.CLAIMED);
         }
     }
 
     @Test
-    void thePageIsWhatTheTablesSay() {
+    void documentMatchesTheTransitionTables() {
         CheckedInDocument.named("state-machine.md")
-                .mustBe("""
+                .assertContentEquals("""
                         # State machines
 
                         Generated from the transition tables in the code; do not edit.
@@ -54,13 +54,13 @@ class StateMachineTest {
                         + diagram(OperationState.values(), OperationState::next)
                         + """
 
-                        ## A message on an endpoint: `DeliveryFact`
+                        ## A message on an endpoint: `DeliveryState`
 
                         Only a `PRESENTED` message can become `FAILED` and [use up an attempt](redelivery.md).
                         `EndpointDispatch` checks these transitions when assertions are enabled, as they are in tests.
 
                         """
-                        + diagram(DeliveryFact.values(), DeliveryFact::next)
+                        + diagram(DeliveryState.values(), DeliveryState::next)
                         + """
 
                         ## A delivery: `EngineDelivery.Settlement`
@@ -89,7 +89,7 @@ class StateMachineTest {
                         `FENCED` means that another broker owns it and this one stands by.
 
                         """
-                        + diagram(VpnStatus.values(), VpnStatus::next)
+                        + diagram(VpnStatus.values(), VpnStatus::allowedSuccessors)
                         + """
 
                         ## An activation of a message-driven bean: `ActivationState`

@@ -34,7 +34,7 @@ class StatisticsTest {
     }
 
     @Test
-    void tellWhatIsOnAllEndpointsTogether() {
+    void spoolStatisticsAreTheSumOverAllEndpoints() {
         broker.createQueue("a", "t");
         broker.createQueue("b", "t");
         broker.publish("t", "m");
@@ -42,13 +42,13 @@ class StatisticsTest {
         assertThat(statistics().spooledMsgCount()).isEqualTo(4);
         assertThat(statistics().spooledBytes())
                 .isEqualTo(
-                        broker.figures("a").spooledBytes() + broker.figures("b").spooledBytes());
+                        broker.queueStatistics("a").spooledBytes() + broker.queueStatistics("b").spooledBytes());
 
         broker.drain(broker.consume("a"));
         assertThat(statistics().spooledMsgCount()).isEqualTo(2);
         broker = broker.restarted();
         assertThat(statistics().spooledMsgCount()).isEqualTo(2);
-        assertThat(statistics().spooledBytes()).isEqualTo(broker.figures("b").spooledBytes());
+        assertThat(statistics().spooledBytes()).isEqualTo(broker.queueStatistics("b").spooledBytes());
 
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "b");
         assertThat(statistics().spooledMsgCount()).isZero();
@@ -66,10 +66,10 @@ class StatisticsTest {
         DeliverySession waiting = broker.consume("out");
         assertThat(waiting.receiveNow()).isNull();
         waiting.whenAvailable(() -> {});
-        broker.duties.awaitIdle();
+        broker.backgroundTasks.awaitIdle();
         // The committer submits the wake-up after it has offered the reply and before it counts the acknowledgement.
-        broker.duties.onSubmit = () -> {
-            broker.duties.onSubmit = () -> {};
+        broker.backgroundTasks.onSubmit = () -> {
+            broker.backgroundTasks.onSubmit = () -> {};
             reader.start();
             Awaitility.await().until(() -> read.isDone() || reader.getState() == Thread.State.BLOCKED);
         };
@@ -84,41 +84,41 @@ class StatisticsTest {
     }
 
     @Test
-    void areTheLastKnownOnesWhileTheDatabaseIsAway() throws Exception {
+    void vpnStatisticsAreReadableDuringADatabaseOutage() throws Exception {
         broker.createQueue("q", "q");
         broker.publish("q", "stored");
-        broker.rows().goAway();
+        broker.rows().beginOutage();
         PendingOutcome writing = broker.vpn.submit(WorkUnit.publishing(message("q", "waits")));
         broker.awaitWriting();
 
         Future<VpnStatistics> scrape = broker.inBackground(this::statistics);
 
         assertThat(scrape.get(10, TimeUnit.SECONDS).spooledMsgCount()).isEqualTo(1);
-        broker.rows().comeBack();
+        broker.rows().endOutage();
         writing.await().orThrow();
         assertThat(statistics().spooledMsgCount()).isEqualTo(2);
     }
 
     @Test
-    void ofEachEndpointAreThereToo() throws Exception {
+    void endpointStatisticsAreReadableDuringADatabaseOutage() throws Exception {
         broker.createQueue("q", "q");
         broker.publish("q", "stored");
-        broker.rows().goAway();
+        broker.rows().beginOutage();
         PendingOutcome writing = broker.vpn.submit(WorkUnit.publishing(message("q", "waits")));
         broker.awaitWriting();
 
-        Future<EndpointStatistics> figures =
+        Future<EndpointStatistics> endpointStatistics =
                 broker.inBackground(() -> broker.administration.endpointStatistics(EndpointKind.QUEUE, "q"));
         Future<ReplayStatus> replay =
                 broker.inBackground(() -> broker.administration.replays().status(EndpointKind.QUEUE, "q"));
 
-        assertThat(figures.get(10, TimeUnit.SECONDS).spooledMsgCount()).isEqualTo(1);
-        assertThat(figures.get().oldestMsgId())
-                .isEqualTo(figures.get().newestMsgId())
+        assertThat(endpointStatistics.get(10, TimeUnit.SECONDS).spooledMsgCount()).isEqualTo(1);
+        assertThat(endpointStatistics.get().oldestMsgId())
+                .isEqualTo(endpointStatistics.get().newestMsgId())
                 .isPositive();
         assertThat(replay.get(10, TimeUnit.SECONDS).state()).isEqualTo(ReplayState.NONE);
-        broker.rows().comeBack();
+        broker.rows().endOutage();
         writing.await().orThrow();
-        assertThat(broker.figures("q").spooledMsgCount()).isEqualTo(2);
+        assertThat(broker.queueStatistics("q").spooledMsgCount()).isEqualTo(2);
     }
 }

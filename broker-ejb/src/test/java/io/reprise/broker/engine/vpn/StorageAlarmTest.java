@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.duty.Storage;
 import io.reprise.broker.engine.owner.OwnerDirectory;
-import io.reprise.broker.engine.state.StorageFigures;
+import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.management.Alarms;
 import java.time.Duration;
@@ -16,21 +16,21 @@ class StorageAlarmTest {
     void isRaisedWhenWasteStaysForAMinuteAndClearedWhenItIsReclaimed() {
         try (TestVpn broker = TestVpn.start().withoutHistory()) {
             Alarms alarms = new Alarms();
-            AlarmWatch watch = new AlarmWatch(
-                    broker.life, alarms, () -> "", broker.clock, AlarmWatch.Limits.USUAL, new OwnerDirectory());
+            VpnAlarmMonitor watch = new VpnAlarmMonitor(
+                    broker.supervisor, alarms, () -> "", broker.clock, VpnAlarmMonitor.Thresholds.DEFAULTS, new OwnerDirectory());
             broker.publish("unrouted", "x".repeat(2_000_000)).orThrow();
             watch.runOnce();
-            assertThat(alarms.holding(AlarmCode.STORAGE_NOT_RECLAIMED, "default"))
+            assertThat(alarms.activeCount(AlarmCode.STORAGE_NOT_RECLAIMED, "default"))
                     .isZero();
 
             broker.clock.advance(Duration.ofMinutes(1));
             watch.runOnce();
-            assertThat(alarms.holding(AlarmCode.STORAGE_NOT_RECLAIMED, "default"))
+            assertThat(alarms.activeCount(AlarmCode.STORAGE_NOT_RECLAIMED, "default"))
                     .isOne();
 
             Storage.assertBound(broker);
             watch.runOnce();
-            assertThat(alarms.holding(AlarmCode.STORAGE_NOT_RECLAIMED, "default"))
+            assertThat(alarms.activeCount(AlarmCode.STORAGE_NOT_RECLAIMED, "default"))
                     .isZero();
         }
     }
@@ -41,7 +41,7 @@ class StorageAlarmTest {
         long perSecond = 20_000_000;
 
         for (int second = 10; second < 300; second++) {
-            StorageFigures storage = new StorageFigures(10 * perSecond, 0, second * perSecond);
+            StorageUsage storage = new StorageUsage(10 * perSecond, 0, second * perSecond);
             assertThat(alarm.check(storage, Instant.ofEpochSecond(second))).isEmpty();
         }
     }

@@ -116,9 +116,9 @@ class TakeoverWarmUpTest {
         public static void main(String[] arguments) {
             try {
                 EngineBroker broker = start(arguments);
-                awaitTrue(() -> broker.life(Broker.DEFAULT_VPN).isServedElsewhere());
+                awaitTrue(() -> broker.supervisor(Broker.DEFAULT_VPN).isServedElsewhere());
                 measure(broker, 1, () -> System.out.println(JOINED));
-                Tenure first = broker.life(Broker.DEFAULT_VPN).tenure();
+                OwnedVpn first = broker.supervisor(Broker.DEFAULT_VPN).epoch();
                 measure(broker, first.store().epoch(), () -> first.stepDown("test"));
             } catch (RuntimeException e) {
                 e.printStackTrace();
@@ -136,7 +136,7 @@ class TakeoverWarmUpTest {
                             method.getName().equals("rehearseTakeover") && !Boolean.parseBoolean(arguments[3])
                                     ? Optional.empty()
                                     : method.invoke(database, values));
-            EngineBroker broker = EngineBroker.openSoon(
+            EngineBroker broker = EngineBroker.openInBackground(
                     () -> catalog,
                     EngineThreads.start(new ThreadPools(Thread::new)),
                     EngineSettings.defaults("node"),
@@ -152,7 +152,7 @@ class TakeoverWarmUpTest {
             long classes = loading.getTotalLoadedClassCount();
             vacate.run();
             awaitTrue(() -> {
-                Tenure tenure = broker.life(Broker.DEFAULT_VPN).tenureOrNull();
+                OwnedVpn tenure = broker.supervisor(Broker.DEFAULT_VPN).epochOrNull();
                 return tenure != null && tenure.store().epoch() > formerEpoch;
             });
             MessageVpn vpn = new BrokerAdapter(broker.forClients()).vpn(Broker.DEFAULT_VPN);

@@ -7,7 +7,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.duty.Checkpointer;
 import io.reprise.broker.engine.feature.FeatureHost;
-import io.reprise.broker.engine.fixture.HandDrivenDuties;
+import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.fixture.TestSettings;
@@ -33,7 +33,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.AlarmView;
-import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
@@ -83,8 +83,8 @@ public final class TestVpn implements AutoCloseable {
     public final SettableClock clock;
     public final ScriptedStore.Script script;
     public final Events events = new Events();
-    public final HandDrivenDuties duties = new HandDrivenDuties();
-    final VpnLife life;
+    public final ManualScheduler backgroundTasks = new ManualScheduler();
+    final VpnSupervisor supervisor;
     public final MessageVpn vpn;
     public final VpnAdministration administration;
     private final EngineSettings settings;
@@ -96,85 +96,85 @@ public final class TestVpn implements AutoCloseable {
     /** Runs after every committed entry. */
     public volatile Runnable onCommit = () -> {};
 
-    final FeatureHost features = new FeatureHost(this::life);
+    final FeatureHost features = new FeatureHost(this::supervisor);
 
     private TestVpn(InMemoryVpnStore rows, SettableClock clock, ScriptedStore.Script script, EngineSettings settings) {
         this.rows = rows;
         this.clock = clock;
         this.script = script;
         this.settings = settings;
-        EngineThreads threads = new EngineThreads(this::committer, duties, duties, clock);
-        boolean[] taken = {false};
-        life = new VpnLife(
+        EngineThreads threads = new EngineThreads(this::committer, backgroundTasks, backgroundTasks, clock);
+        boolean[] openedBefore = {false};
+        supervisor = new VpnSupervisor(
                 "default",
                 () -> {
-                    refuseWhileAnotherLives();
+                    failIfOwnedByAnotherBroker();
                     String refusal = openingRefusal;
                     if (!refusal.isEmpty()) {
                         throw new IllegalStateException(refusal);
                     }
-                    this.rows = taken[0] ? this.rows.takeOver() : this.rows;
-                    taken[0] = true;
+                    this.rows = openedBefore[0] ? this.rows.takeOver() : this.rows;
+                    openedBefore[0] = true;
                     return new ScriptedStore(this.rows, script);
                 },
-                new Tenure.EngineParts(threads, settings, clock, features),
+                new OwnedVpn.EngineContext(threads, settings, clock, features),
                 new CommitCounters(),
                 new VpnEvents(
                         (nanos, operations, messages, bytes) -> onCommit.run(), events, "default", Runnable::run));
         EngineBroker.startFeatures(features);
-        life.openNow();
+        supervisor.openNow();
         knownEpoch = rows.epoch();
         administration = AdministrationAdapter.of(
-                features, "default", new EngineAdministration(life, TestVpn::notServed, features));
+                features, "default", new EngineAdministration(supervisor, TestVpn::notServed, features));
         vpn = new RoutingAdapter(features).connect(Caller.management("default"));
     }
 
-    private VpnLife life(String name) {
-        return life;
+    private VpnSupervisor supervisor(String name) {
+        return supervisor;
     }
 
     public boolean isActive() {
-        return life.status() == VpnStatus.ACTIVE;
+        return supervisor.status() == VpnStatus.ACTIVE;
     }
 
     public boolean isFenced() {
-        return life.status() == VpnStatus.FENCED;
+        return supervisor.status() == VpnStatus.FENCED;
     }
 
     public boolean isClockRefused() {
-        return life.isClockRefused();
+        return supervisor.isClockRefused();
     }
 
     public long originBits() {
-        return life.tenure().originBits();
+        return supervisor.epoch().originBits();
     }
 
     public CommitCounters counters() {
-        return life.counters();
+        return supervisor.counters();
     }
 
     public BrokerDefinitions definitions() {
-        return new EngineDefinitions(new OneVpn(() -> life), clock);
+        return new EngineDefinitions(new DefaultVpnOnly(() -> supervisor), clock);
     }
 
     /** Runs the alarm check once, and returns the alarms that it raised. */
     public List<AlarmView> checkAlarms() {
         Alarms alarms = new Alarms();
-        new AlarmWatch(life, alarms, () -> "", clock, AlarmWatch.Limits.USUAL, new OwnerDirectory()).runOnce();
+        new VpnAlarmMonitor(supervisor, alarms, () -> "", clock, VpnAlarmMonitor.Thresholds.DEFAULTS, new OwnerDirectory()).runOnce();
         return alarms.list("default");
     }
 
     /** Ends all flows, and waits up to {@code wait} for presented deliveries to be settled. */
     public void drainForStop(Duration wait) {
-        life.drain(wait);
+        supervisor.drain(wait);
     }
 
     public void stop(Duration wait) {
-        life.stop(wait);
+        supervisor.stop(wait);
     }
 
     public LiveStore liveStore() {
-        return life.tenure().state(Publishing.class).liveStore(duties);
+        return supervisor.epoch().state(Publishing.class).liveStore(backgroundTasks);
     }
 
     public MessageVpn connect(ClientIdentity client) {
@@ -182,13 +182,13 @@ public final class TestVpn implements AutoCloseable {
     }
 
     /** Reserves space in the replay log with a prepared branch, which trimming cannot free. */
-    public void reserveLogRoom(int sizeBytes) {
+    public void reserveLogSpace(int sizeBytes) {
         Message filler =
                 Message.to(TopicName.of("r")).bytes(new byte[sizeBytes - 1]).build();
         vpn.prepare(RESERVATION, WorkUnit.publishing(filler)).orThrow();
     }
 
-    public void releaseLogRoom() {
+    public void releaseLogSpace() {
         vpn.rollbackPrepared(RESERVATION).orThrow();
     }
 
@@ -196,26 +196,26 @@ public final class TestVpn implements AutoCloseable {
         throw new BrokerException(ErrorCode.VPN_DOWN, "VPN '" + vpn + "' is not served");
     }
 
-    private void refuseWhileAnotherLives() {
+    private void failIfOwnedByAnotherBroker() {
         if (otherOwner != null) {
             throw new BrokerException(ErrorCode.LIVE_OWNER_EXISTS, "owned by 'another', which is alive");
         }
     }
 
     /** Makes every attempt to open the VPN fail with the given reason. An empty reason ends the failures. */
-    void refuseOpening(String why) {
-        openingRefusal = why;
+    void refuseOpening(String reason) {
+        openingRefusal = reason;
     }
 
     /** Simulates a takeover by another broker that stays alive, and returns that broker's store. */
-    public InMemoryVpnStore takenOverByAnother() {
+    public InMemoryVpnStore simulateTakeover() {
         InMemoryVpnStore other = rows.takeOver();
         otherOwner = other;
         return other;
     }
 
     /** Simulates the end of the broker that took over. */
-    public void otherIsGone() {
+    public void stopOtherOwner() {
         rows = Objects.requireNonNull(otherOwner);
         otherOwner = null;
     }
@@ -277,8 +277,8 @@ public final class TestVpn implements AutoCloseable {
 
     @Override
     public void close() {
-        life.stop(Duration.ofSeconds(5));
-        duties.shutdownNow();
+        supervisor.stop(Duration.ofSeconds(5));
+        backgroundTasks.shutdownNow();
     }
 
     // ---- test helpers ----
@@ -305,12 +305,12 @@ public final class TestVpn implements AutoCloseable {
         createQueue(name, queue(), filters);
     }
 
-    public void createQueue(String name, EndpointSettings how, String... filters) {
-        administration.createEndpoint(EndpointKind.QUEUE, name, how, filters(filters));
+    public void createQueue(String name, EndpointSettings endpointSettings, String... filters) {
+        administration.createEndpoint(EndpointKind.QUEUE, name, endpointSettings, filters(filters));
     }
 
-    public void createTopicEndpoint(String name, EndpointSettings how, String... filters) {
-        administration.createEndpoint(EndpointKind.TOPIC_ENDPOINT, name, how, filters(filters));
+    public void createTopicEndpoint(String name, EndpointSettings endpointSettings, String... filters) {
+        administration.createEndpoint(EndpointKind.TOPIC_ENDPOINT, name, endpointSettings, filters(filters));
     }
 
     public static List<TopicFilter> filters(String... filters) {
@@ -378,7 +378,7 @@ public final class TestVpn implements AutoCloseable {
     }
 
     /** Returns a queue's statistics after the committer has processed all earlier operations. */
-    public EndpointStatistics figures(String queue) {
+    public EndpointStatistics queueStatistics(String queue) {
         awaitCommitter();
         return administration.endpointStatistics(EndpointKind.QUEUE, queue);
     }
@@ -389,9 +389,9 @@ public final class TestVpn implements AutoCloseable {
     }
 
     /** Returns the ids of the messages on a queue. */
-    public Set<Long> onQueue(String queue) {
+    public Set<Long> messageIdsOn(String queue) {
         long id = endpointId(queue);
-        return core().atBoundary(state -> {
+        return core().callOnCommitter(state -> {
             Set<Long> ids = new TreeSet<>();
             Objects.requireNonNull(state.endpoint(id)).forEach((lane, msgId) -> ids.add(msgId));
             return ids;
@@ -399,16 +399,16 @@ public final class TestVpn implements AutoCloseable {
     }
 
     public long spooled(String queue) {
-        return figures(queue).spooledMsgCount();
+        return queueStatistics(queue).spooledMsgCount();
     }
 
     public VpnCore core() {
-        return life.tenure().core();
+        return supervisor.epoch().core();
     }
 
     /** Blocks the committer in the append of a dummy message. Operations submitted from now on share the next entry. */
     public ScriptedStore.Gate holdCommitter() {
-        ScriptedStore.Gate gate = script.hold();
+        ScriptedStore.Gate gate = script.holdAppends();
         PendingOutcome held = vpn.submit(WorkUnit.publishing(message("nobody's", "x")));
         gate.awaitReached();
         assertThat(held).isNotNull();
@@ -425,7 +425,7 @@ public final class TestVpn implements AutoCloseable {
 
     /** Fills the current index block and writes a checkpoint, so that recovery applies none of the entries so far. */
     public void checkpointWholeLog() {
-        long last = CommitBlock.lastWith(lastCommitNo());
+        long last = CommitBlock.blockEnd(lastCommitNo());
         while (lastCommitNo() <= last) {
             publish("unrouted", "filler").orThrow();
         }
@@ -433,7 +433,7 @@ public final class TestVpn implements AutoCloseable {
     }
 
     public long lastCommitNo() {
-        return core().atBoundary(VpnState::lastCommitNo);
+        return core().callOnCommitter(VpnState::lastCommitNo);
     }
 
     /** Waits until the VPN has stepped down and is served again in a new epoch. */
@@ -441,7 +441,7 @@ public final class TestVpn implements AutoCloseable {
         Awaitility.await()
                 .atMost(SOON)
                 .pollInterval(Duration.ofMillis(1))
-                .until(() -> rows.epoch() > knownEpoch && life.tenureOrNull() != null);
+                .until(() -> rows.epoch() > knownEpoch && supervisor.epochOrNull() != null);
         knownEpoch = rows.epoch();
     }
 
@@ -465,7 +465,7 @@ public final class TestVpn implements AutoCloseable {
     }
 
     /** Waits until at least the given number of operations are queued for the committer. */
-    public void awaitWaiting(int operations) {
+    public void awaitQueuedOperations(int operations) {
         Awaitility.await()
                 .atMost(SOON)
                 .pollInterval(Duration.ofMillis(1))
@@ -481,6 +481,6 @@ public final class TestVpn implements AutoCloseable {
 
     /** Waits until the committer has processed all operations submitted so far. */
     public void awaitCommitter() {
-        core().atBoundary(state -> true);
+        core().callOnCommitter(state -> true);
     }
 }

@@ -36,18 +36,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that work which fails with an {@code Error} is restarted, or that the broker reports that it is not alive. */
 class ThreadErrorTest {
     /** The names of classes in which the next call to the clock throws. */
-    private final Queue<String> victims = new ConcurrentLinkedQueue<>();
+    private final Queue<String> failingClasses = new ConcurrentLinkedQueue<>();
 
     private final InMemoryBroker engine = InMemoryBroker.start(this::now, settings -> settings);
     private final ThreadFailures failures = ThreadFailures.of(engine.broker());
 
     private Instant now() {
-        String victim = victims.peek();
-        if (victim != null
+        String failingClass = failingClasses.peek();
+        if (failingClass != null
                 && Arrays.stream(new Throwable().getStackTrace())
-                        .anyMatch(frame -> frame.getClassName().endsWith("." + victim))
-                && victims.remove(victim)) {
-            throw new OutOfMemoryError("in " + victim);
+                        .anyMatch(frame -> frame.getClassName().endsWith("." + failingClass))
+                && failingClasses.remove(failingClass)) {
+            throw new OutOfMemoryError("in " + failingClass);
         }
         return Instant.now();
     }
@@ -88,7 +88,7 @@ class ThreadErrorTest {
 
     private void assertRecovers(long epochBefore) {
         until(() -> publish() instanceof CommitOutcome.Stored
-                && victims.isEmpty()
+                && failingClasses.isEmpty()
                 && engine.store("default").epoch() > epochBefore);
         assertThat(engine.administration()
                         .endpointStatistics(EndpointKind.QUEUE, "q")
@@ -100,21 +100,21 @@ class ThreadErrorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Committer", "LiveState", "SnapshotSweeper"})
-    void theVpnIsRecoveredAndItsSubscribersEnd(String victim) {
+    void theVpnIsRecoveredAndItsSubscribersEnd(String failingClass) {
         long epoch = engine.store("default").epoch();
         LiveSubscription subscriber = subscribe(() -> {});
 
-        victims.add(victim);
+        failingClasses.add(failingClass);
 
         assertRecovers(epoch);
         assertThat(subscriber.endReason()).isNotEmpty();
     }
 
     @Test
-    void aRecoveryThatDiesIsRepeated() {
+    void recoveryThatThrowsAnErrorIsRepeated() {
         long epoch = engine.store("default").epoch();
 
-        victims.addAll(List.of("Committer", "VpnLife"));
+        failingClasses.addAll(List.of("Committer", "VpnSupervisor"));
 
         assertRecovers(epoch);
     }

@@ -7,7 +7,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.engine.fixture.LogOf;
+import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.store.AppendResult;
@@ -43,16 +43,16 @@ class VpnAlarmsTest {
         broker.close();
     }
 
-    private AlarmWatch watch() {
-        return watch(AlarmWatch.Limits.USUAL);
+    private VpnAlarmMonitor newMonitor() {
+        return newMonitor(VpnAlarmMonitor.Thresholds.DEFAULTS);
     }
 
-    private AlarmWatch watch(AlarmWatch.Limits limits) {
-        return new AlarmWatch(broker.life, alarms, () -> "", broker.clock, limits, new OwnerDirectory());
+    private VpnAlarmMonitor newMonitor(VpnAlarmMonitor.Thresholds limits) {
+        return new VpnAlarmMonitor(broker.supervisor, alarms, () -> "", broker.clock, limits, new OwnerDirectory());
     }
 
-    private boolean holds(AlarmCode code) {
-        return alarms.holding(code, VPN) > 0;
+    private boolean isRaised(AlarmCode code) {
+        return alarms.activeCount(code, VPN) > 0;
     }
 
     private void publish(String topic, int bytes) {
@@ -61,28 +61,28 @@ class VpnAlarmsTest {
     }
 
     @Test
-    void anEndpointThatFillsIsOneUntilThereIsRoomAgain() {
+    void endpointFillingAlarmIsRaisedAndClearedWithHysteresis() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 1L), "q");
-        AlarmWatch watch = watch();
+        VpnAlarmMonitor monitor = newMonitor();
         for (int i = 0; i < 29; i++) {
             publish("q", 30_000);
         }
-        watch.runOnce();
-        assertThat(holds(AlarmCode.ENDPOINT_FILLING)).isFalse();
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.ENDPOINT_FILLING)).isFalse();
 
         publish("q", 30_000);
         publish("q", 30_000);
-        watch.runOnce();
+        monitor.runOnce();
         assertThat(alarms.list(VPN)).extracting(AlarmView::subject).containsExactly("queue 'q'");
 
         DeliverySession session = broker.consume("q");
         broker.acknowledge(next(session));
         broker.acknowledge(next(session));
-        watch.runOnce();
-        assertThat(holds(AlarmCode.ENDPOINT_FILLING)).as("between the lines").isTrue();
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.ENDPOINT_FILLING)).as("between the lines").isTrue();
         broker.acknowledge(next(session));
-        watch.runOnce();
-        assertThat(holds(AlarmCode.ENDPOINT_FILLING)).isFalse();
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.ENDPOINT_FILLING)).isFalse();
     }
 
     @Test
@@ -91,175 +91,175 @@ class VpnAlarmsTest {
                 broker.administration.vpn().settings().with(VpnAttributes.MAX_SPOOL_USAGE, 1L), -1);
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 1L), "r");
 
-        broker.reserveLogRoom(990_000);
-        watch().runOnce();
+        broker.reserveLogSpace(990_000);
+        newMonitor().runOnce();
 
-        assertThat(holds(AlarmCode.ENDPOINT_FILLING)).isTrue();
-        assertThat(holds(AlarmCode.VPN_SPOOL_FILLING)).isTrue();
+        assertThat(isRaised(AlarmCode.ENDPOINT_FILLING)).isTrue();
+        assertThat(isRaised(AlarmCode.VPN_SPOOL_FILLING)).isTrue();
     }
 
     @Test
-    void aVpnWhoseQuotaFillsIsOne() {
+    void nearlyFullVpnSpoolRaisesAnAlarm() {
         broker.administration.changeVpn(
                 broker.administration.vpn().settings().with(VpnAttributes.MAX_SPOOL_USAGE, 1L), -1);
         broker.createQueue("a", "a");
         broker.createQueue("b", "b");
-        AlarmWatch watch = watch();
+        VpnAlarmMonitor monitor = newMonitor();
         publish("a", 600_000);
-        watch.runOnce();
-        assertThat(holds(AlarmCode.VPN_SPOOL_FILLING)).isFalse();
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.VPN_SPOOL_FILLING)).isFalse();
 
         publish("b", 350_000);
-        watch.runOnce();
+        monitor.runOnce();
 
-        assertThat(holds(AlarmCode.VPN_SPOOL_FILLING)).isTrue();
-        assertThat(holds(AlarmCode.ENDPOINT_FILLING)).isFalse();
+        assertThat(isRaised(AlarmCode.VPN_SPOOL_FILLING)).isTrue();
+        assertThat(isRaised(AlarmCode.ENDPOINT_FILLING)).isFalse();
     }
 
     @Test
-    void aReplayLogThatReachesNinetyPercentIsOneForAsLongAsItIsTrimmed() {
-        new LogOf(broker).create(1);
-        AlarmWatch watch = watch();
+    void replayLogAtNinetyPercentRaisesAnAlarmUntilItIsEmptied() {
+        new ReplayLogFixture(broker).create(1);
+        VpnAlarmMonitor monitor = newMonitor();
         publish("t", 800_000);
-        watch.runOnce();
-        assertThat(holds(AlarmCode.REPLAY_LOG_FILLING)).isFalse();
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.REPLAY_LOG_FILLING)).isFalse();
 
         publish("t", 98_000);
-        watch.runOnce();
-        assertThat(holds(AlarmCode.REPLAY_LOG_FILLING)).isTrue();
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.REPLAY_LOG_FILLING)).isTrue();
 
         broker.administration.replayLog().trimOlderThan(broker.clock.instant().plusSeconds(1));
-        watch.runOnce();
-        assertThat(holds(AlarmCode.REPLAY_LOG_FILLING)).isFalse();
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.REPLAY_LOG_FILLING)).isFalse();
         assertThat(alarms.list(VPN))
                 .hasSize(1)
                 .allMatch(alarm -> alarm.cleared().isPresent());
     }
 
     @Test
-    void aCommitterThatIsLongAtOneEntryIsOneAndItsHealthSaysSo() throws Exception {
-        AlarmWatch watch = watch(new AlarmWatch.Limits(Duration.ZERO, 1_000, Duration.ofMinutes(1)));
+    void stalledCommitterRaisesAnAlarmAndFailsTheHealthCheck() throws Exception {
+        VpnAlarmMonitor monitor = newMonitor(new VpnAlarmMonitor.Thresholds(Duration.ZERO, 1_000, Duration.ofMinutes(1)));
         // The publisher of the last entry may be notified before the committer becomes idle.
         await().untilAsserted(() -> {
-            watch.runOnce();
-            assertThat(holds(AlarmCode.COMMITTER_STALLED)).isFalse();
+            monitor.runOnce();
+            assertThat(isRaised(AlarmCode.COMMITTER_STALLED)).isFalse();
         });
-        broker.rows().goAway();
+        broker.rows().beginOutage();
         PendingOutcome writing = broker.vpn.submit(WorkUnit.publishing(message("q", "waits")));
         broker.awaitWriting();
 
         Future<Boolean> seen = broker.inBackground(() -> {
-            watch.runOnce();
-            return holds(AlarmCode.COMMITTER_STALLED);
+            monitor.runOnce();
+            return isRaised(AlarmCode.COMMITTER_STALLED);
         });
 
         assertThat(seen.get(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(broker.life.health(Duration.ZERO).up()).isFalse();
-        assertThat(broker.life.health(Duration.ZERO).detail()).contains("one commit has taken");
-        assertThat(broker.life.health(Duration.ofHours(1)).up()).isTrue();
-        broker.rows().comeBack();
+        assertThat(broker.supervisor.health(Duration.ZERO).up()).isFalse();
+        assertThat(broker.supervisor.health(Duration.ZERO).detail()).contains("one commit has taken");
+        assertThat(broker.supervisor.health(Duration.ofHours(1)).up()).isTrue();
+        broker.rows().endOutage();
         writing.await().orThrow();
         Awaitility.await()
                 .atMost(SOON)
-                .until(() -> broker.core().committerBusy().isZero());
-        watch.runOnce();
-        assertThat(holds(AlarmCode.COMMITTER_STALLED)).isFalse();
+                .until(() -> broker.core().committerBusyTime().isZero());
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.COMMITTER_STALLED)).isFalse();
     }
 
     @Test
-    void checkpointsThatDontKeepUpAreOne() {
-        AlarmWatch watch = watch(new AlarmWatch.Limits(Duration.ofHours(1), 5, Duration.ofHours(1)));
+    void laggingCheckpointsRaiseAnAlarm() {
+        VpnAlarmMonitor monitor = newMonitor(new VpnAlarmMonitor.Thresholds(Duration.ofHours(1), 5, Duration.ofHours(1)));
         broker.createQueue("q", "q");
         for (int i = 0; i < 6; i++) {
             broker.publish("q", "m");
         }
 
-        watch.runOnce();
+        monitor.runOnce();
 
         assertThat(broker.administration.statistics().checkpointLagEntries()).isGreaterThan(5);
-        assertThat(holds(AlarmCode.CHECKPOINT_LAGS)).isTrue();
+        assertThat(isRaised(AlarmCode.CHECKPOINT_LAGS)).isTrue();
     }
 
     @Test
-    void aBranchThatNobodyDecidesIsOneAfterTenMinutes() {
+    void inDoubtBranchRaisesAnAlarmAfterTenMinutes() {
         broker.createQueue("q", "q");
-        AlarmWatch watch = watch();
+        VpnAlarmMonitor monitor = newMonitor();
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
         broker.vpn.prepare(branch, WorkUnit.publishing(message("q", "m"))).orThrow();
-        watch.runOnce();
+        monitor.runOnce();
         broker.clock.advance(Duration.ofMinutes(10));
-        watch.runOnce();
-        assertThat(holds(AlarmCode.BRANCH_UNDECIDED)).isFalse();
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.BRANCH_UNDECIDED)).isFalse();
 
         broker.clock.advance(Duration.ofSeconds(1));
-        watch.runOnce();
-        assertThat(holds(AlarmCode.BRANCH_UNDECIDED)).isTrue();
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.BRANCH_UNDECIDED)).isTrue();
 
         broker.vpn.rollbackPrepared(branch).orThrow();
-        watch.runOnce();
-        assertThat(holds(AlarmCode.BRANCH_UNDECIDED)).isFalse();
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.BRANCH_UNDECIDED)).isFalse();
     }
 
     @Test
-    void aVpnThatAnotherBrokerServesIsOneAndAlsoWhatItIsNot() throws Exception {
-        broker.duties.holdRetries();
-        broker.takenOverByAnother();
+    void fencedVpnRaisesTheStandbyAlarmButNotTheNotServedAlarm() throws Exception {
+        broker.backgroundTasks.holdRetries();
+        broker.simulateTakeover();
         broker.publish("q", "finds out");
-        Awaitility.await().atMost(SOON).until(() -> broker.life.status() == VpnStatus.FENCED);
+        Awaitility.await().atMost(SOON).until(() -> broker.supervisor.status() == VpnStatus.FENCED);
 
-        watch().runOnce();
+        newMonitor().runOnce();
 
-        assertThat(holds(AlarmCode.VPN_STANDS_BY)).isTrue();
-        assertThat(holds(AlarmCode.VPN_NOT_SERVED)).isFalse();
+        assertThat(isRaised(AlarmCode.VPN_STANDS_BY)).isTrue();
+        assertThat(isRaised(AlarmCode.VPN_NOT_SERVED)).isFalse();
     }
 
     @Test
-    void aVpnThatCantBeRecoveredIsOneUntilItIs() throws Exception {
-        broker.duties.holdRetries();
-        broker.script.once((entry, really) -> {
+    void failedRecoveryRaisesAnAlarmUntilARetrySucceeds() throws Exception {
+        broker.backgroundTasks.holdRetries();
+        broker.script.interceptNextAppend((entry, realAppend) -> {
             broker.refuseOpening("the head of entry 7 is damaged");
             return AppendResult.of(AppendResult.Kind.ABANDONED, "given up");
         });
         broker.publish("q", "given up");
-        Awaitility.await().atMost(SOON).until(() -> !broker.life.failure().isEmpty());
+        Awaitility.await().atMost(SOON).until(() -> !broker.supervisor.failure().isEmpty());
 
-        AlarmWatch watch = watch();
-        watch.runOnce();
-        List<AlarmView> told = alarms.list(VPN);
+        VpnAlarmMonitor monitor = newMonitor();
+        monitor.runOnce();
+        List<AlarmView> raised = alarms.list(VPN);
         broker.refuseOpening("");
-        broker.duties.retry();
-        watch.runOnce();
+        broker.backgroundTasks.runNextRetry();
+        monitor.runOnce();
 
-        assertThat(told).extracting(AlarmView::code).containsExactly(AlarmCode.VPN_NOT_SERVED);
-        assertThat(told.get(0).detail()).contains("entry 7 is damaged");
-        assertThat(holds(AlarmCode.VPN_NOT_SERVED)).isFalse();
+        assertThat(raised).extracting(AlarmView::code).containsExactly(AlarmCode.VPN_NOT_SERVED);
+        assertThat(raised.get(0).detail()).contains("entry 7 is damaged");
+        assertThat(isRaised(AlarmCode.VPN_NOT_SERVED)).isFalse();
     }
 
     @Test
-    void aClockThatJumpsIsOne() {
+    void unconfirmedClockJumpRaisesAnAlarm() {
         broker.close();
         SettableClock database = new SettableClock();
         broker = TestVpn.start(new SettableClock(), database);
 
         broker.clock.advance(Duration.ofDays(30));
-        broker.duties.runAll();
-        watch().runOnce();
+        broker.backgroundTasks.runAll();
+        newMonitor().runOnce();
 
-        assertThat(holds(AlarmCode.CLOCK_REFUSED)).isTrue();
+        assertThat(isRaised(AlarmCode.CLOCK_REFUSED)).isTrue();
     }
 
     @Test
-    void aDatabaseThatCantPurgeIsOneOfAllVpns() {
-        long[] length = {HistoryWatch.MOST};
-        HistoryWatch watch = new HistoryWatch(() -> length[0], () -> List.of(VPN, "other"), alarms, broker.clock);
-        watch.runOnce();
-        assertThat(holds(AlarmCode.DATABASE_HISTORY_GROWS)).isFalse();
+    void longInnoDbHistoryListRaisesAnAlarmInEveryVpn() {
+        long[] length = {HistoryListMonitor.ALARM_THRESHOLD};
+        HistoryListMonitor monitor = new HistoryListMonitor(() -> length[0], () -> List.of(VPN, "other"), alarms, broker.clock);
+        monitor.runOnce();
+        assertThat(isRaised(AlarmCode.DATABASE_HISTORY_GROWS)).isFalse();
 
         length[0]++;
-        watch.runOnce();
+        monitor.runOnce();
 
-        assertThat(watch.length()).isEqualTo(HistoryWatch.MOST + 1);
-        assertThat(alarms.holding(AlarmCode.DATABASE_HISTORY_GROWS, VPN)).isEqualTo(1);
-        assertThat(alarms.holding(AlarmCode.DATABASE_HISTORY_GROWS, "other")).isEqualTo(1);
+        assertThat(monitor.length()).isEqualTo(HistoryListMonitor.ALARM_THRESHOLD + 1);
+        assertThat(alarms.activeCount(AlarmCode.DATABASE_HISTORY_GROWS, VPN)).isEqualTo(1);
+        assertThat(alarms.activeCount(AlarmCode.DATABASE_HISTORY_GROWS, "other")).isEqualTo(1);
     }
 }

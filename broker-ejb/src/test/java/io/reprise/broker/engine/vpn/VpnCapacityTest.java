@@ -52,7 +52,7 @@ class VpnCapacityTest {
             BrokerNode.await(
                     "the refusal",
                     () -> node.serves("default")
-                            && node.broker.life("second").failure().contains("reprise.db.connections"));
+                            && node.broker.supervisor("second").failure().contains("reprise.db.connections"));
 
             assertThat(node.publish("x".repeat(300_000))).isInstanceOf(CommitOutcome.Stored.class);
         }
@@ -67,7 +67,7 @@ class VpnCapacityTest {
             catalog.poolSize(new PoolSize(4, false));
 
             BrokerNode.await(
-                    "the refusal", () -> node.broker.life("second").failure().contains("at least 6"));
+                    "the refusal", () -> node.broker.supervisor("second").failure().contains("at least 6"));
             assertThat(node.serves("default")).isTrue();
         }
     }

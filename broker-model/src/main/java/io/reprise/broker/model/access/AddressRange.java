@@ -21,21 +21,21 @@ public record AddressRange(String text, byte[] start, int prefixBits) {
      */
     public static AddressRange of(String text) {
         int slash = text.indexOf('/');
-        byte[] start = bytes(slash < 0 ? text : text.substring(0, slash), text);
-        int most = start.length * 8;
-        return new AddressRange(text, start, slash < 0 ? most : length(text, text.substring(slash + 1), most));
+        byte[] start = parseAddress(slash < 0 ? text : text.substring(0, slash), text);
+        int maxBits = start.length * 8;
+        return new AddressRange(text, start, slash < 0 ? maxBits : parsePrefixLength(text, text.substring(slash + 1), maxBits));
     }
 
-    private static byte[] bytes(String address, String text) {
+    private static byte[] parseAddress(String address, String text) {
         // InetAddress looks up anything that is not a valid literal, unless it is in brackets.
         boolean ipv6 = address.matches("[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*");
         if (!ipv6 && !isIpv4(address)) {
-            throw refused(text);
+            throw invalidRange(text);
         }
         try {
             return InetAddress.getByName(ipv6 ? "[" + address + "]" : address).getAddress();
         } catch (UnknownHostException notAnAddress) {
-            throw refused(text);
+            throw invalidRange(text);
         }
     }
 
@@ -51,14 +51,14 @@ public record AddressRange(String text, byte[] start, int prefixBits) {
         return Arrays.stream(parts, 0, last).allMatch(part -> part < 256) && parts[last] < 1L << (32 - 8 * last);
     }
 
-    private static int length(String text, String digits, int most) {
-        if (!digits.matches("[0-9]{1,3}") || Integer.parseInt(digits) > most) {
-            throw refused(text);
+    private static int parsePrefixLength(String text, String digits, int maxBits) {
+        if (!digits.matches("[0-9]{1,3}") || Integer.parseInt(digits) > maxBits) {
+            throw invalidRange(text);
         }
         return Integer.parseInt(digits);
     }
 
-    private static BrokerException refused(String text) {
+    private static BrokerException invalidRange(String text) {
         return BrokerException.refused(
                 ErrorCode.INVALID_PARAMETER,
                 "address range",
@@ -71,14 +71,14 @@ public record AddressRange(String text, byte[] start, int prefixBits) {
      * for an invalid address.
      */
     public boolean contains(String address) {
-        byte[] given;
+        byte[] addressBytes;
         int scope = address.indexOf('%');
         try {
-            given = bytes(scope < 0 ? address : address.substring(0, scope), address);
-        } catch (BrokerException none) {
+            addressBytes = parseAddress(scope < 0 ? address : address.substring(0, scope), address);
+        } catch (BrokerException invalid) {
             return false;
         }
-        return given.length == start.length && prefix(given).equals(prefix(start));
+        return addressBytes.length == start.length && prefix(addressBytes).equals(prefix(start));
     }
 
     private BigInteger prefix(byte[] address) {

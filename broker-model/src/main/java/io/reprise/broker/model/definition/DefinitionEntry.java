@@ -17,30 +17,30 @@ import org.jspecify.annotations.Nullable;
  * that remain at the end are unknown. Not thread-safe.
  */
 final class DefinitionEntry {
-    private final String where;
-    private final Map<String, @Nullable Object> rest;
+    private final String location;
+    private final Map<String, @Nullable Object> remaining;
     private final List<DefinitionProblem> problems;
-    private boolean sound = true;
+    private boolean valid = true;
 
     /**
      * @param location describes the object in error messages, e.g. {@code queue 'orders' of VPN 'default'}
      * @param problems collects the problems of the whole document
      */
-    DefinitionEntry(String where, Map<?, ?> json, List<DefinitionProblem> problems) {
-        this.where = where;
-        this.rest = new LinkedHashMap<>();
+    DefinitionEntry(String location, Map<?, ?> json, List<DefinitionProblem> problems) {
+        this.location = location;
+        this.remaining = new LinkedHashMap<>();
         this.problems = problems;
-        json.forEach((name, value) -> rest.put(String.valueOf(name), value));
+        json.forEach((name, value) -> remaining.put(String.valueOf(name), value));
     }
 
     /** Returns whether no problem has been recorded for this entry. */
-    boolean isSound() {
-        return sound;
+    boolean isValid() {
+        return valid;
     }
 
-    void problem(ErrorCode code, String text) {
-        sound = false;
-        problems.add(new DefinitionProblem(code, where + ": " + text));
+    void addProblem(ErrorCode code, String text) {
+        valid = false;
+        problems.add(new DefinitionProblem(code, location + ": " + text));
     }
 
     /** Runs a validation, and records its exception as a problem. */
@@ -48,50 +48,50 @@ final class DefinitionEntry {
         try {
             check.run();
         } catch (BrokerException refusal) {
-            problem(refusal.code(), String.valueOf(refusal.getMessage()));
+            addProblem(refusal.code(), String.valueOf(refusal.getMessage()));
         }
     }
 
     @Nullable
     Object take(String attribute) {
-        return rest.remove(attribute);
+        return remaining.remove(attribute);
     }
 
     /** Removes and returns the entry's name. Records a problem and returns null if the name is missing or invalid. */
     @Nullable
     String takeName(String attribute, Consumer<String> rule) {
-        Object value = rest.remove(attribute);
+        Object value = remaining.remove(attribute);
         if (value == null) {
-            problem(ErrorCode.MISSING_PARAMETER, attribute + " is missing");
+            addProblem(ErrorCode.MISSING_PARAMETER, attribute + " is missing");
             return null;
         }
         if (!(value instanceof String name)) {
-            problem(
+            addProblem(
                     ErrorCode.INVALID_PARAMETER,
                     attribute + " = " + ErrorText.value(attribute, value) + "; allowed: text");
             return null;
         }
         check(() -> rule.accept(name));
-        return sound ? name : null;
+        return valid ? name : null;
     }
 
     /** Removes a list attribute and returns its entries; empty if the attribute is absent. */
     List<DefinitionEntry> takeList(String attribute) {
-        Object value = rest.remove(attribute);
+        Object value = remaining.remove(attribute);
         List<DefinitionEntry> entries = new ArrayList<>();
         if (value instanceof List<?> list) {
             for (Object item : list) {
-                String at = attribute + "[" + entries.size() + "] of " + where;
+                String itemLocation = attribute + "[" + entries.size() + "] of " + location;
                 if (item instanceof Map<?, ?> json) {
-                    entries.add(new DefinitionEntry(at, json, problems));
+                    entries.add(new DefinitionEntry(itemLocation, json, problems));
                 } else {
-                    problem(
+                    addProblem(
                             ErrorCode.INVALID_PARAMETER,
-                            at + " = " + ErrorText.value(attribute, item) + "; allowed: an object");
+                            itemLocation + " = " + ErrorText.value(attribute, item) + "; allowed: an object");
                 }
             }
         } else if (value != null) {
-            problem(
+            addProblem(
                     ErrorCode.INVALID_PARAMETER,
                     attribute + " = " + ErrorText.value(attribute, value) + "; allowed: a list");
         }
@@ -99,23 +99,23 @@ final class DefinitionEntry {
     }
 
     /** Returns a copy of this entry with a more specific location, for use once its name is known. */
-    DefinitionEntry at(String label) {
-        return new DefinitionEntry(label, rest, problems);
+    DefinitionEntry withLocation(String label) {
+        return new DefinitionEntry(label, remaining, problems);
     }
 
     /** Reads the remaining attributes as settings. Records the problems and returns null if they are invalid. */
     <S> @Nullable S takeSettings(Function<Map<String, @Nullable Object>, S> reader) {
         try {
-            return reader.apply(rest);
-        } catch (InvalidSettingsException refused) {
-            refused.problems().forEach(each -> problem(each.code(), each.text()));
+            return reader.apply(remaining);
+        } catch (InvalidSettingsException invalid) {
+            invalid.problems().forEach(each -> addProblem(each.code(), each.text()));
             return null;
         }
     }
 
     /** Records a problem for each remaining attribute, because it is unknown. */
-    void refuseRest() {
-        rest.forEach((name, value) -> problem(
+    void rejectUnknownAttributes() {
+        remaining.forEach((name, value) -> addProblem(
                 ErrorCode.INVALID_PARAMETER,
                 name + " = " + ErrorText.value(name, value) + "; allowed: only known attributes"));
     }

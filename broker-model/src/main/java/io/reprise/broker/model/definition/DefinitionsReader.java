@@ -40,22 +40,22 @@ public final class DefinitionsReader {
      * @param source describes the input in error messages
      * @throws BrokerException {@code PARSE_ERROR} if the input is not a JSON object
      */
-    public static DefinitionsDocument read(byte[] utf8, String what) {
-        return read(StrictJson.toMap(StrictJson.parse(utf8, what)));
+    public static DefinitionsDocument read(byte[] utf8, String source) {
+        return read(StrictJson.toMap(StrictJson.parse(utf8, source)));
     }
 
     /** Reads a document from plain Java values: Boolean, Number, String, null, and lists and maps of these. */
     public static DefinitionsDocument read(Map<String, ? extends @Nullable Object> json) {
-        return new DefinitionsReader().document(json);
+        return new DefinitionsReader().readDocument(json);
     }
 
-    private DefinitionsDocument document(Map<String, ? extends @Nullable Object> json) {
+    private DefinitionsDocument readDocument(Map<String, ? extends @Nullable Object> json) {
         DefinitionEntry root = new DefinitionEntry("definitions", json, problems);
         Object version = root.take(DefinitionNames.VERSION);
         if (version == null) {
-            root.problem(ErrorCode.MISSING_PARAMETER, DefinitionNames.VERSION + " is missing");
+            root.addProblem(ErrorCode.MISSING_PARAMETER, DefinitionNames.VERSION + " is missing");
         } else if (!version.equals(Definitions.VERSION)) {
-            root.problem(
+            root.addProblem(
                     ErrorCode.NOT_SUPPORTED,
                     DefinitionNames.VERSION + " = " + version + "; allowed: " + Definitions.VERSION
                             + ErrorText.quotesHint(version, literal -> literal.equals(Definitions.VERSION)));
@@ -64,59 +64,59 @@ public final class DefinitionsReader {
         for (DefinitionEntry entry : root.takeList(DefinitionNames.VPNS)) {
             String name = entry.takeName(DefinitionNames.VPN_NAME, anyText -> {});
             if (name != null) {
-                add(vpns, vpn(entry.at("VPN '" + name + "'"), name));
+                addIfPresent(vpns, vpn(entry.withLocation("VPN '" + name + "'"), name));
             }
         }
-        root.refuseRest();
+        root.rejectUnknownAttributes();
         vpns.sort(Comparator.comparing(VpnDefinition::name));
         return new DefinitionsDocument(new Definitions(List.copyOf(vpns)), List.copyOf(problems));
     }
 
-    private static <T> void add(List<T> to, @Nullable T what) {
-        if (what != null) {
-            to.add(what);
+    private static <T> void addIfPresent(List<T> to, @Nullable T item) {
+        if (item != null) {
+            to.add(item);
         }
     }
 
-    private void refuseSecond(DefinitionEntry entry, Object key) {
+    private void rejectDuplicate(DefinitionEntry entry, Object key) {
         if (!seen.add(key)) {
-            entry.problem(ErrorCode.INVALID_PARAMETER, "it is defined twice; allowed: once");
+            entry.addProblem(ErrorCode.INVALID_PARAMETER, "it is defined twice; allowed: once");
         }
     }
 
     private @Nullable VpnDefinition vpn(DefinitionEntry entry, String name) {
-        refuseSecond(entry, name);
+        rejectDuplicate(entry, name);
         List<EndpointDefinition> endpoints = new ArrayList<>();
         for (EndpointKind kind : EndpointKind.values()) {
             entry.takeList(DefinitionNames.collection(kind))
-                    .forEach(each -> add(endpoints, endpoint(each, kind, name)));
+                    .forEach(each -> addIfPresent(endpoints, readEndpoint(each, kind, name)));
         }
         endpoints.sort(Comparator.comparing(EndpointDefinition::kind).thenComparing(EndpointDefinition::name));
         List<ReplayLogDefinition> logs = new ArrayList<>();
-        entry.takeList(DefinitionNames.REPLAY_LOGS).forEach(each -> add(logs, replayLog(each, name)));
+        entry.takeList(DefinitionNames.REPLAY_LOGS).forEach(each -> addIfPresent(logs, readReplayLog(each, name)));
         List<ObjectDefinition> objects = new ArrayList<>();
         for (ObjectKind kind : ObjectKind.values()) {
             if (kind.parent().isEmpty()) {
-                entry.takeList(kind.collection()).forEach(each -> object(each, name, kind, "", objects));
+                entry.takeList(kind.collection()).forEach(each -> readObject(each, name, kind, "", objects));
             }
         }
         objects.sort(Comparator.comparing(ObjectDefinition::name));
         VpnSettings settings = entry.takeSettings(VpnSettings.DEFAULTS::with);
-        return settings == null || !entry.isSound()
+        return settings == null || !entry.isValid()
                 ? null
                 : new VpnDefinition(name, settings, List.copyOf(endpoints), List.copyOf(logs), List.copyOf(objects));
     }
 
-    private @Nullable EndpointDefinition endpoint(DefinitionEntry nameless, EndpointKind kind, String vpn) {
-        String name = nameless.takeName(DefinitionNames.nameAttribute(kind), text -> requireEndpointName(kind, text));
+    private @Nullable EndpointDefinition readEndpoint(DefinitionEntry unnamedEntry, EndpointKind kind, String vpn) {
+        String name = unnamedEntry.takeName(DefinitionNames.nameAttribute(kind), text -> requireEndpointName(kind, text));
         if (name == null) {
             return null;
         }
-        DefinitionEntry entry = nameless.at(kind.text() + " '" + name + "' of VPN '" + vpn + "'");
-        refuseSecond(entry, List.of(vpn, kind, name));
-        List<TopicFilter> filters = filters(entry, DefinitionNames.SUBSCRIPTIONS, DefinitionNames.SUBSCRIPTION);
+        DefinitionEntry entry = unnamedEntry.withLocation(kind.text() + " '" + name + "' of VPN '" + vpn + "'");
+        rejectDuplicate(entry, List.of(vpn, kind, name));
+        List<TopicFilter> filters = readFilters(entry, DefinitionNames.SUBSCRIPTIONS, DefinitionNames.SUBSCRIPTION);
         EndpointSettings settings = entry.takeSettings(EndpointSettings.defaults(kind)::with);
-        return settings == null || !entry.isSound() ? null : new EndpointDefinition(kind, name, settings, filters);
+        return settings == null || !entry.isValid() ? null : new EndpointDefinition(kind, name, settings, filters);
     }
 
     /** Rejects reserved names, except that of the default dead message queue, which always exists. */
@@ -133,53 +133,53 @@ public final class DefinitionsReader {
         }
     }
 
-    private List<TopicFilter> filters(DefinitionEntry entry, String list, String attribute) {
+    private List<TopicFilter> readFilters(DefinitionEntry entry, String list, String attribute) {
         TreeSet<TopicFilter> filters = new TreeSet<>();
         for (DefinitionEntry each : entry.takeList(list)) {
             String text = each.takeName(attribute, TopicFilter::of);
-            each.refuseRest();
+            each.rejectUnknownAttributes();
             if (text != null && !filters.add(TopicFilter.of(text))) {
-                entry.problem(
+                entry.addProblem(
                         ErrorCode.INVALID_PARAMETER, attribute + " '" + text + "' is defined twice; allowed: once");
             }
         }
         return List.copyOf(filters);
     }
 
-    private @Nullable ReplayLogDefinition replayLog(DefinitionEntry nameless, String vpn) {
-        String name = nameless.takeName(DefinitionNames.REPLAY_LOG_NAME, ReplayLogName::of);
+    private @Nullable ReplayLogDefinition readReplayLog(DefinitionEntry unnamedEntry, String vpn) {
+        String name = unnamedEntry.takeName(DefinitionNames.REPLAY_LOG_NAME, ReplayLogName::of);
         if (name == null) {
             return null;
         }
-        DefinitionEntry entry = nameless.at("replay log '" + name + "' of VPN '" + vpn + "'");
-        refuseSecond(entry, List.of(vpn, DefinitionNames.REPLAY_LOGS, name));
-        List<TopicFilter> filters = filters(entry, DefinitionNames.TOPIC_FILTERS, DefinitionNames.TOPIC_FILTER);
+        DefinitionEntry entry = unnamedEntry.withLocation("replay log '" + name + "' of VPN '" + vpn + "'");
+        rejectDuplicate(entry, List.of(vpn, DefinitionNames.REPLAY_LOGS, name));
+        List<TopicFilter> filters = readFilters(entry, DefinitionNames.TOPIC_FILTERS, DefinitionNames.TOPIC_FILTER);
         ReplayLogSettings settings = entry.takeSettings(ReplayLogSettings.DEFAULTS::with);
-        return settings == null || !entry.isSound() ? null : new ReplayLogDefinition(name, settings, filters);
+        return settings == null || !entry.isValid() ? null : new ReplayLogDefinition(name, settings, filters);
     }
 
-    private void object(
-            DefinitionEntry nameless, String vpn, ObjectKind kind, String parent, List<ObjectDefinition> objects) {
-        String text = nameless.takeName(kind.nameAttribute(), kind::checkName);
+    private void readObject(
+            DefinitionEntry unnamedEntry, String vpn, ObjectKind kind, String parent, List<ObjectDefinition> objects) {
+        String text = unnamedEntry.takeName(kind.nameAttribute(), kind::checkName);
         if (text == null) {
             return;
         }
         ObjectName name = new ObjectName(kind, parent, text);
-        DefinitionEntry entry = nameless.at(name.label() + " of VPN '" + vpn + "'");
-        refuseSecond(entry, List.of(vpn, name));
+        DefinitionEntry entry = unnamedEntry.withLocation(name.label() + " of VPN '" + vpn + "'");
+        rejectDuplicate(entry, List.of(vpn, name));
         if (!kind.syntaxAttribute().isEmpty()) {
             Object syntax = entry.take(kind.syntaxAttribute());
             if (syntax != null && !syntax.equals(ObjectKind.SYNTAX)) {
-                entry.problem(
+                entry.addProblem(
                         ErrorCode.INVALID_PARAMETER,
                         kind.syntaxAttribute() + " = " + syntax + "; allowed: " + ObjectKind.SYNTAX);
             }
         }
         for (ObjectKind child : kind.children()) {
-            entry.takeList(child.collection()).forEach(each -> object(each, vpn, child, text, objects));
+            entry.takeList(child.collection()).forEach(each -> readObject(each, vpn, child, text, objects));
         }
         AttributeValues values = entry.takeSettings(kind.attributes().defaults()::with);
-        if (values != null && entry.isSound()) {
+        if (values != null && entry.isValid()) {
             objects.add(new ObjectDefinition(name, values));
         }
     }

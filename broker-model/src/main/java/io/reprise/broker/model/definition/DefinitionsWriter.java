@@ -32,22 +32,22 @@ public final class DefinitionsWriter {
     private static Map<String, Object> vpn(VpnDefinition vpn) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put(DefinitionNames.VPN_NAME, vpn.name());
-        putDifferent(json, vpn.settings().values(), VpnSettings.DEFAULTS.values());
+        putNonDefaults(json, vpn.settings().values(), VpnSettings.DEFAULTS.values());
         for (EndpointKind kind : EndpointKind.values()) {
             List<Map<String, Object>> ofKind = vpn.endpoints().stream()
                     .filter(endpoint -> endpoint.kind() == kind)
                     .map(DefinitionsWriter::endpoint)
                     .toList();
-            putFilled(json, DefinitionNames.collection(kind), ofKind);
+            putIfNotEmpty(json, DefinitionNames.collection(kind), ofKind);
         }
-        putFilled(
+        putIfNotEmpty(
                 json,
                 DefinitionNames.REPLAY_LOGS,
                 vpn.replayLogs().stream().map(DefinitionsWriter::replayLog).toList());
-        Map<ParentAndKind, List<ObjectDefinition>> objects = children(vpn.objects());
+        Map<ParentAndKind, List<ObjectDefinition>> objects = groupByParent(vpn.objects());
         for (ObjectKind kind : ObjectKind.values()) {
             if (kind.parent().isEmpty()) {
-                putFilled(json, kind.collection(), objects(objects, kind, ""));
+                putIfNotEmpty(json, kind.collection(), objects(objects, kind, ""));
             }
         }
         return json;
@@ -55,10 +55,10 @@ public final class DefinitionsWriter {
 
     private record ParentAndKind(String parent, ObjectKind kind) {}
 
-    private static Map<ParentAndKind, List<ObjectDefinition>> children(List<ObjectDefinition> all) {
+    private static Map<ParentAndKind, List<ObjectDefinition>> groupByParent(List<ObjectDefinition> all) {
         Map<ParentAndKind, List<ObjectDefinition>> children = new LinkedHashMap<>();
         all.forEach(object -> children.computeIfAbsent(
-                        new ParentAndKind(object.name().parent(), object.name().kind()), none -> new ArrayList<>())
+                        new ParentAndKind(object.name().parent(), object.name().kind()), key -> new ArrayList<>())
                 .add(object));
         return children;
     }
@@ -69,9 +69,9 @@ public final class DefinitionsWriter {
         for (ObjectDefinition object : all.getOrDefault(new ParentAndKind(parent, kind), List.of())) {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put(kind.nameAttribute(), object.name().name());
-            putDifferent(json, object.values(), kind.attributes().defaults());
+            putNonDefaults(json, object.values(), kind.attributes().defaults());
             for (ObjectKind child : kind.children()) {
-                putFilled(
+                putIfNotEmpty(
                         json,
                         child.collection(),
                         objects(all, child, object.name().name()));
@@ -84,19 +84,19 @@ public final class DefinitionsWriter {
     private static Map<String, Object> endpoint(EndpointDefinition endpoint) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put(DefinitionNames.nameAttribute(endpoint.kind()), endpoint.name());
-        putDifferent(
+        putNonDefaults(
                 json,
                 endpoint.settings().values(),
                 EndpointSettings.defaults(endpoint.kind()).values());
-        putFilled(json, DefinitionNames.SUBSCRIPTIONS, filters(endpoint.subscriptions(), DefinitionNames.SUBSCRIPTION));
+        putIfNotEmpty(json, DefinitionNames.SUBSCRIPTIONS, filters(endpoint.subscriptions(), DefinitionNames.SUBSCRIPTION));
         return json;
     }
 
     private static Map<String, Object> replayLog(ReplayLogDefinition log) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put(DefinitionNames.REPLAY_LOG_NAME, log.name());
-        putDifferent(json, log.settings().values(), ReplayLogSettings.DEFAULTS.values());
-        putFilled(json, DefinitionNames.TOPIC_FILTERS, filters(log.filters(), DefinitionNames.TOPIC_FILTER));
+        putNonDefaults(json, log.settings().values(), ReplayLogSettings.DEFAULTS.values());
+        putIfNotEmpty(json, DefinitionNames.TOPIC_FILTERS, filters(log.filters(), DefinitionNames.TOPIC_FILTER));
         return json;
     }
 
@@ -106,16 +106,16 @@ public final class DefinitionsWriter {
                 .toList();
     }
 
-    private static void putDifferent(Map<String, Object> json, AttributeValues values, AttributeValues defaults) {
-        Map<String, Object> ordinary = defaults.toMap();
+    private static void putNonDefaults(Map<String, Object> json, AttributeValues values, AttributeValues defaults) {
+        Map<String, Object> defaultValues = defaults.toMap();
         values.toMap().forEach((name, value) -> {
-            if (!value.equals(ordinary.get(name))) {
+            if (!value.equals(defaultValues.get(name))) {
                 json.put(name, value);
             }
         });
     }
 
-    private static void putFilled(Map<String, Object> json, String name, List<Map<String, Object>> list) {
+    private static void putIfNotEmpty(Map<String, Object> json, String name, List<Map<String, Object>> list) {
         if (!list.isEmpty()) {
             json.put(name, list);
         }

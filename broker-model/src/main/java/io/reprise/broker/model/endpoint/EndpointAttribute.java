@@ -19,17 +19,17 @@ public final class EndpointAttribute<T> {
     EndpointAttribute(Declaration<T> declaration, Map<EndpointKind, AttributeList> lists) {
         this.declaration = declaration;
         lists.forEach((kind, list) -> {
-            OnKind<T> on = declaration.on(kind);
-            if (on != null) {
+            KindVariant<T> variant = declaration.variantFor(kind);
+            if (variant != null) {
                 byKind.put(
                         kind,
-                        list.declare(on.name(), on.type(), declaration.unit(), on.defaultValue(), declaration.text()));
+                        list.declare(variant.name(), variant.type(), declaration.unit(), variant.defaultValue(), declaration.text()));
             }
         });
     }
 
     /** The attribute's name, type and default for one endpoint kind. */
-    record OnKind<T>(String name, AttributeType<T> type, T defaultValue) {}
+    record KindVariant<T>(String name, AttributeType<T> type, T defaultValue) {}
 
     /**
      * The declaration of a setting for both endpoint kinds.
@@ -41,17 +41,17 @@ public final class EndpointAttribute<T> {
      */
     record Declaration<T>(
             String name,
-            @Nullable OnKind<T> onQueues,
-            @Nullable OnKind<T> onTopicEndpoints,
+            @Nullable KindVariant<T> onQueues,
+            @Nullable KindVariant<T> onTopicEndpoints,
             T defaultValue,
             String unit,
             String text) {
         static <T> Declaration<T> of(String name, AttributeType<T> type, String unit, T defaultValue, String text) {
-            OnKind<T> same = new OnKind<>(name, type, defaultValue);
+            KindVariant<T> same = new KindVariant<>(name, type, defaultValue);
             return new Declaration<>(name, same, same, defaultValue, unit, text);
         }
 
-        Declaration<T> onTopicEndpoints(OnKind<T> other) {
+        Declaration<T> onTopicEndpoints(KindVariant<T> other) {
             return new Declaration<>(name, onQueues, other, defaultValue, unit, text);
         }
 
@@ -64,7 +64,7 @@ public final class EndpointAttribute<T> {
         }
 
         @Nullable
-        OnKind<T> on(EndpointKind kind) {
+        KindVariant<T> variantFor(EndpointKind kind) {
             return kind == EndpointKind.QUEUE ? onQueues : onTopicEndpoints;
         }
     }

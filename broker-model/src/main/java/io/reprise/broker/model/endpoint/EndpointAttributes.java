@@ -2,7 +2,7 @@ package io.reprise.broker.model.endpoint;
 
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointAttribute.Declaration;
-import io.reprise.broker.model.endpoint.EndpointAttribute.OnKind;
+import io.reprise.broker.model.endpoint.EndpointAttribute.KindVariant;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.SempDefaults;
@@ -19,7 +19,7 @@ import java.util.Objects;
  */
 public final class EndpointAttributes {
     private static final List<EndpointAttribute<?>> DECLARED = new ArrayList<>();
-    private static final Map<EndpointKind, AttributeList> LISTS = lists();
+    private static final Map<EndpointKind, AttributeList> LISTS = createLists();
     private static final long UNSIGNED_INT_MAX = 4_294_967_295L;
 
     public static final EndpointAttribute<AccessType> ACCESS_TYPE = declare(choice(
@@ -39,20 +39,20 @@ public final class EndpointAttributes {
             declare(flag("ingressEnabled", "Whether the endpoint accepts messages."));
     public static final EndpointAttribute<Boolean> EGRESS_ENABLED =
             declare(flag("egressEnabled", "Whether the endpoint delivers messages."));
-    public static final EndpointAttribute<Long> MAX_SPOOL_USAGE = declare(whole(
+    public static final EndpointAttribute<Long> MAX_SPOOL_USAGE = declare(wholeNumber(
                     "maxMsgSpoolUsage",
                     "MB",
                     0,
                     6_000_000,
                     5000,
                     "Quota for bodies, properties and topics, in 10^6 bytes. 0 keeps only the newest message.")
-            .onTopicEndpoints(new OnKind<>("maxSpoolUsage", new AttributeType.Whole(0, 6_000_000), 5000L)));
+            .onTopicEndpoints(new KindVariant<>("maxSpoolUsage", new AttributeType.Whole(0, 6_000_000), 5000L)));
     public static final EndpointAttribute<Long> MAX_MSG_SIZE =
-            declare(whole("maxMsgSize", "bytes", 0, 30_000_000, 10_000_000, "Maximum message size."));
+            declare(wholeNumber("maxMsgSize", "bytes", 0, 30_000_000, 10_000_000, "Maximum message size."));
     public static final EndpointAttribute<Long> MAX_BIND_COUNT =
-            declare(whole("maxBindCount", "", 0, 10_000, 1000, "Maximum number of bound consumers.")
-                    .onTopicEndpoints(new OnKind<>("maxBindCount", new AttributeType.Whole(0, 10_000), 1L)));
-    public static final EndpointAttribute<Long> MAX_DELIVERED_UNACKED_MSGS_PER_FLOW = declare(whole(
+            declare(wholeNumber("maxBindCount", "", 0, 10_000, 1000, "Maximum number of bound consumers.")
+                    .onTopicEndpoints(new KindVariant<>("maxBindCount", new AttributeType.Whole(0, 10_000), 1L)));
+    public static final EndpointAttribute<Long> MAX_DELIVERED_UNACKED_MSGS_PER_FLOW = declare(wholeNumber(
             "maxDeliveredUnackedMsgsPerFlow",
             "messages",
             1,
@@ -66,7 +66,7 @@ public final class EndpointAttributes {
             Prefetch.INHERIT,
             "Messages prefetched per session. 0 uses the default of 5 for queues and 64 for topic "
                     + "endpoints; none disables prefetch."));
-    public static final EndpointAttribute<Long> MAX_REDELIVERY = declare(whole(
+    public static final EndpointAttribute<Long> MAX_REDELIVERY = declare(wholeNumber(
             "maxRedelivery",
             "deliveries",
             0,
@@ -77,19 +77,19 @@ public final class EndpointAttributes {
     public static final EndpointAttribute<Boolean> REDELIVERY_DELAY_ENABLED =
             declare(flag("redeliveryDelayEnabled", "Whether redelivery of a failed message is delayed."));
     public static final EndpointAttribute<Long> REDELIVERY_DELAY_INITIAL_INTERVAL = declare(
-            whole("redeliveryDelayInitialInterval", "ms", 1, 3_600_000, 1000, "Delay after the first failure."));
+            wholeNumber("redeliveryDelayInitialInterval", "ms", 1, 3_600_000, 1000, "Delay after the first failure."));
     public static final EndpointAttribute<Long> REDELIVERY_DELAY_MAX_INTERVAL =
-            declare(whole("redeliveryDelayMaxInterval", "ms", 1, 10_800_000, 64_000, "Maximum redelivery delay."));
-    public static final EndpointAttribute<Long> REDELIVERY_DELAY_MULTIPLIER = declare(whole(
+            declare(wholeNumber("redeliveryDelayMaxInterval", "ms", 1, 10_800_000, 64_000, "Maximum redelivery delay."));
+    public static final EndpointAttribute<Long> REDELIVERY_DELAY_MULTIPLIER = declare(wholeNumber(
             "redeliveryDelayMultiplier",
             "× 0.01",
             100,
             500,
             200,
             "Growth of the delay after each failure; 200 doubles it."));
-    public static final EndpointAttribute<Long> DELIVERY_DELAY = declare(whole(
+    public static final EndpointAttribute<Long> DELIVERY_DELAY = declare(wholeNumber(
             "deliveryDelay", "s", 0, UNSIGNED_INT_MAX, 0, "How long a message waits before it is first delivered."));
-    public static final EndpointAttribute<Long> MAX_TTL = declare(whole(
+    public static final EndpointAttribute<Long> MAX_TTL = declare(wholeNumber(
             "maxTtl", "s", 0, UNSIGNED_INT_MAX, 0, "Maximum time to live, measured from arrival; 0 means no limit."));
     public static final EndpointAttribute<Boolean> RESPECT_TTL_ENABLED = declare(
             flag("respectTtlEnabled", "Whether messages expire according to the sender's time to live and maxTtl."));
@@ -115,14 +115,14 @@ public final class EndpointAttributes {
                     RejectToSender.WHEN_ENABLED,
                     "When a send fails because this endpoint cannot accept the message. Otherwise the "
                             + "endpoint is skipped.")
-            .onTopicEndpoints(new OnKind<>(
+            .onTopicEndpoints(new KindVariant<>(
                     "rejectMsgToSenderOnDiscardBehavior",
-                    words(RejectToSender.class, EndpointKind.TOPIC_ENDPOINT),
+                    choiceType(RejectToSender.class, EndpointKind.TOPIC_ENDPOINT),
                     RejectToSender.NEVER)));
     public static final EndpointAttribute<Boolean> REJECT_LOW_PRIORITY_MSG_ENABLED = declare(flag(
             "rejectLowPriorityMsgEnabled",
             "Whether messages with a priority below 4 are rejected once rejectLowPriorityMsgLimit is reached."));
-    public static final EndpointAttribute<Long> REJECT_LOW_PRIORITY_MSG_LIMIT = declare(whole(
+    public static final EndpointAttribute<Long> REJECT_LOW_PRIORITY_MSG_LIMIT = declare(wholeNumber(
             "rejectLowPriorityMsgLimit",
             "messages",
             0,
@@ -136,7 +136,7 @@ public final class EndpointAttributes {
             OverflowPolicy.class,
             OverflowPolicy.REJECT,
             "Whether a full endpoint rejects new messages or dead-letters its oldest."));
-    public static final EndpointAttribute<Long> PARTITION_COUNT = declare(whole(
+    public static final EndpointAttribute<Long> PARTITION_COUNT = declare(wholeNumber(
                     "partitionCount",
                     "",
                     0,
@@ -166,7 +166,7 @@ public final class EndpointAttributes {
         return Objects.requireNonNull(LISTS.get(kind));
     }
 
-    private static Map<EndpointKind, AttributeList> lists() {
+    private static Map<EndpointKind, AttributeList> createLists() {
         Map<EndpointKind, AttributeList> result = new EnumMap<>(EndpointKind.class);
         for (EndpointKind kind : EndpointKind.values()) {
             result.put(kind, SempDefaults.listFor(kind.text()));
@@ -184,17 +184,17 @@ public final class EndpointAttributes {
         return Declaration.of(name, new AttributeType.Flag(), "", false, text);
     }
 
-    private static Declaration<Long> whole(
+    private static Declaration<Long> wholeNumber(
             String name, String unit, long min, long max, long defaultValue, String text) {
         return Declaration.of(name, new AttributeType.Whole(min, max), unit, defaultValue, text);
     }
 
     private static <E extends Enum<E> & SempName> Declaration<E> choice(
             String name, Class<E> type, E defaultValue, String text) {
-        return Declaration.of(name, words(type, EndpointKind.QUEUE), "", defaultValue, text);
+        return Declaration.of(name, choiceType(type, EndpointKind.QUEUE), "", defaultValue, text);
     }
 
-    private static <E extends Enum<E> & SempName> AttributeType<E> words(Class<E> type, EndpointKind kind) {
+    private static <E extends Enum<E> & SempName> AttributeType<E> choiceType(Class<E> type, EndpointKind kind) {
         return new AttributeType.Choice<>(type, value -> value.sempName(kind));
     }
 }

@@ -26,7 +26,7 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
     public EndpointName {
         RULE.check(text);
         if (text.startsWith("/") || text.endsWith("/")) {
-            throw RULE.refused(text, "leading or trailing /", "none");
+            throw RULE.invalidName(text, "leading or trailing /", "none");
         }
     }
 
@@ -43,7 +43,7 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
     public static EndpointName ofNew(String text) {
         EndpointName name = new EndpointName(text);
         if (name.isReserved()) {
-            throw RULE.refused(text, "leading #", "names without this prefix, which is reserved for the broker");
+            throw RULE.invalidName(text, "leading #", "names without this prefix, which is reserved for the broker");
         }
         return name;
     }
@@ -53,8 +53,8 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
      *
      * @throws BrokerException INVALID_PARAMETER
      */
-    public static EndpointName ofTemporary(String rest) {
-        return new EndpointName(TEMPORARY_PREFIX + rest);
+    public static EndpointName ofTemporary(String suffix) {
+        return new EndpointName(TEMPORARY_PREFIX + suffix);
     }
 
     /** Returns whether the name is that of a temporary endpoint. */

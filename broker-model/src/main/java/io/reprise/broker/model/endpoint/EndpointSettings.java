@@ -78,8 +78,8 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         if (kind == EndpointKind.QUEUE) {
             return settings.with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
         }
-        EndpointSettings selective = settings.with(EndpointAttributes.SELECTOR, selector);
-        return shared ? selective.shared().with(EndpointAttributes.PERMISSION, Permission.CONSUME) : selective;
+        EndpointSettings withSelector = settings.with(EndpointAttributes.SELECTOR, selector);
+        return shared ? withSelector.shared().with(EndpointAttributes.PERMISSION, Permission.CONSUME) : withSelector;
     }
 
     /**
@@ -100,10 +100,10 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
      * @throws InvalidSettingsException if the attribute is unknown or the value is invalid
      */
     public <T> EndpointSettings with(EndpointAttribute<T> attribute, T value) {
-        Attribute<T> own = attribute.on(kind);
-        return own == null
+        Attribute<T> kindAttribute = attribute.on(kind);
+        return kindAttribute == null
                 ? with(Map.of(attribute.toString(), String.valueOf(value)))
-                : new EndpointSettings(kind, values.with(own, value));
+                : new EndpointSettings(kind, values.with(kindAttribute, value));
     }
 
     /**
@@ -124,8 +124,8 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
 
     /** Returns an attribute's value, or its default if this endpoint kind does not have it. */
     public <T> T get(EndpointAttribute<T> attribute) {
-        Attribute<T> own = attribute.on(kind);
-        return own == null ? attribute.defaultValue() : values.get(own);
+        Attribute<T> kindAttribute = attribute.on(kind);
+        return kindAttribute == null ? attribute.defaultValue() : values.get(kindAttribute);
     }
 
     public AccessType accessType() {

@@ -19,7 +19,7 @@ public enum Permission implements SempName {
         return sempName;
     }
 
-    public boolean includes(Permission wanted) {
-        return compareTo(wanted) >= 0;
+    public boolean includes(Permission required) {
+        return compareTo(required) >= 0;
     }
 }

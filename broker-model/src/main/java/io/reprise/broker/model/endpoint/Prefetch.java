@@ -17,8 +17,8 @@ public record Prefetch(int count) {
     }
 
     /** Returns this value, or {@code parent} if this is {@link #INHERIT}. */
-    public Prefetch over(Prefetch above) {
-        return equals(INHERIT) ? above : this;
+    public Prefetch over(Prefetch parent) {
+        return equals(INHERIT) ? parent : this;
     }
 
     /** Returns the number of messages to prefetch: the default for {@link #INHERIT}, and 0 for {@link #NONE}. */

@@ -21,7 +21,7 @@ final class RedeliveryView {
 
     private RedeliveryView() {}
 
-    static boolean names(String attribute) {
+    static boolean isDerivedAttribute(String attribute) {
         return attribute.equals(ENABLED) || attribute.equals(COUNT);
     }
 
@@ -37,7 +37,7 @@ final class RedeliveryView {
      * Returns the {@code maxRedelivery} that results from a change, or the current value if the change sets neither
      * derived attribute.
      */
-    static long changed(long current, Map<String, ?> change, List<AttributeProblem> problems) {
+    static long applyChange(long current, Map<String, ?> change, List<AttributeProblem> problems) {
         Boolean enabled = read(change, ENABLED, ENABLED_TYPE, problems);
         Long count = read(change, COUNT, COUNT_TYPE, problems);
         if (Boolean.FALSE.equals(enabled) && count != null && count > 0) {
@@ -48,11 +48,11 @@ final class RedeliveryView {
     }
 
     private static long deliveries(long current, @Nullable Boolean enabled, @Nullable Long count) {
-        boolean on = enabled == null ? enabled(current) : enabled;
+        boolean redeliveryEnabled = enabled == null ? enabled(current) : enabled;
         if (count != null && count > 0) {
             return count + 1;
         }
-        if (!on) {
+        if (!redeliveryEnabled) {
             return 1;
         }
         return count != null || current == 1 ? 0 : current;

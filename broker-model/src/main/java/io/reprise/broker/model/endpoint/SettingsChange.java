@@ -31,13 +31,13 @@ final class SettingsChange {
      * @throws InvalidSettingsException if any attribute is invalid
      */
     AttributeValues applyTo(AttributeValues values) {
-        Map<String, @Nullable Object> own = new LinkedHashMap<>();
+        Map<String, @Nullable Object> directAttributes = new LinkedHashMap<>();
         change.forEach((name, json) -> {
-            if (!RedeliveryView.names(name)) {
-                own.put(name, json);
+            if (!RedeliveryView.isDerivedAttribute(name)) {
+                directAttributes.put(name, json);
             }
         });
-        AttributeValues changed = withRedeliveryView(values.with(own, problems));
+        AttributeValues changed = withRedeliveryView(values.with(directAttributes, problems));
         if (!problems.isEmpty()) {
             throw new InvalidSettingsException(kind.text(), problems);
         }
@@ -47,18 +47,18 @@ final class SettingsChange {
     private AttributeValues withRedeliveryView(AttributeValues values) {
         Attribute<Long> attribute = EndpointAttributes.MAX_REDELIVERY.required(kind);
         long current = values.get(attribute);
-        long wanted = RedeliveryView.changed(current, change, problems);
-        if (wanted == current) {
+        long implied = RedeliveryView.applyChange(current, change, problems);
+        if (implied == current) {
             return values;
         }
         if (!change.containsKey(attribute.name())) {
-            return values.with(attribute, wanted);
+            return values.with(attribute, implied);
         }
         problems.add(new AttributeProblem(
                 ErrorCode.INVALID_PARAMETER,
                 attribute.name(),
                 current,
-                wanted + ", as implied by " + RedeliveryView.ENABLED + " and " + RedeliveryView.COUNT));
+                implied + ", as implied by " + RedeliveryView.ENABLED + " and " + RedeliveryView.COUNT));
         return values;
     }
 }

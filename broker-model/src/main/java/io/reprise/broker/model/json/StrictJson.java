@@ -67,35 +67,35 @@ public final class StrictJson {
      * @param source describes the input in error messages
      * @throws BrokerException PARSE_ERROR if the input is anything else
      */
-    public static JsonObject parse(byte[] utf8, String what) {
-        return parse(decode(utf8, what), what);
+    public static JsonObject parse(byte[] utf8, String source) {
+        return parse(decode(utf8, source), source);
     }
 
     /** @throws BrokerException PARSE_ERROR if the bytes are not UTF-8 */
-    public static String decode(byte[] utf8, String what) {
+    public static String decode(byte[] utf8, String source) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(utf8))
                     .toString();
         } catch (CharacterCodingException notUtf8) {
-            throw unreadable(what, "it is not UTF-8");
+            throw unreadable(source, "it is not UTF-8");
         }
     }
 
     /** Parses a single JSON object. */
-    public static JsonObject parse(String text, String what) {
+    public static JsonObject parse(String text, String source) {
         // A parser may ignore a byte order mark [RFC 8259 §8.1].
         String json = text.startsWith("\uFEFF") ? text.substring(1) : text;
         try {
-            requireOneObject(json, what);
+            requireOneObject(json, source);
             return parseTrusted(json);
         } catch (BrokerException refusal) {
             throw refusal;
         } catch (JsonParsingException malformed) {
-            throw unreadable(what, json.isBlank() ? "it is empty" : describe(String.valueOf(malformed.getMessage())));
+            throw unreadable(source, json.isBlank() ? "it is empty" : describe(String.valueOf(malformed.getMessage())));
         } catch (RuntimeException malformed) { // The reader throws a plain RuntimeException if the nesting is too deep.
-            throw unreadable(what, malformed.getMessage());
+            throw unreadable(source, malformed.getMessage());
         }
     }
 
@@ -127,18 +127,18 @@ public final class StrictJson {
     }
 
     /** Creates the exception for input that cannot be parsed. */
-    public static BrokerException unreadable(String what, @Nullable String reason) {
-        return BrokerException.refused(ErrorCode.PARSE_ERROR, what, String.valueOf(reason), "one JSON object in UTF-8");
+    public static BrokerException unreadable(String source, @Nullable String reason) {
+        return BrokerException.refused(ErrorCode.PARSE_ERROR, source, String.valueOf(reason), "one JSON object in UTF-8");
     }
 
     /**
      * Checks for trailing content, which JsonReader ignores. Reads event by event, because skipObject loops forever on
      * truncated input.
      */
-    private static void requireOneObject(String text, String what) {
+    private static void requireOneObject(String text, String source) {
         try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
             if (parser.next() != JsonParser.Event.START_OBJECT) {
-                throw unreadable(what, "it does not begin with {");
+                throw unreadable(source, "it does not begin with {");
             }
             while (parser.hasNext()) {
                 parser.next();

@@ -145,12 +145,12 @@ public enum AlarmCode {
             "A replay cannot advance, and the endpoint's live messages wait behind it.",
             "Fix the cause given in the detail: bind or resume a consumer, raise `maxMsgSpoolUsage`, or delete the messages that no consumer selects. `cancelReplay` restores the previous backlog.");
 
-    private final String of;
+    private final String scope;
     private final String text;
     private final String whatToDo;
 
-    AlarmCode(String of, String text, String whatToDo) {
-        this.of = of;
+    AlarmCode(String scope, String text, String whatToDo) {
+        this.scope = scope;
         this.text = text;
         this.whatToDo = whatToDo;
     }
@@ -162,7 +162,7 @@ public enum AlarmCode {
 
     /** Returns the kind of object that the alarm applies to, such as an endpoint or a VPN. */
     public String of() {
-        return of;
+        return scope;
     }
 
     /** Returns a short description. */

@@ -145,17 +145,17 @@ public record Message(
 
     /** Returns a copy with another delivery mode. */
     public Message withDeliveryMode(DeliveryMode mode) {
-        return with(mode, publisher);
+        return copyWith(mode, publisher);
     }
 
     /** Returns a copy whose publisher id is scoped to the given user, rather than to the user that commits it. */
     public Message of(String username) {
         return publisher == null
                 ? this
-                : with(deliveryMode, new PublisherStamp(publisher.publisherId(), publisher.sequence(), username));
+                : copyWith(deliveryMode, new PublisherStamp(publisher.publisherId(), publisher.sequence(), username));
     }
 
-    private Message with(DeliveryMode mode, @Nullable PublisherStamp stamp) {
+    private Message copyWith(DeliveryMode mode, @Nullable PublisherStamp stamp) {
         return new Message(
                 topic,
                 mode,

@@ -87,7 +87,7 @@ public final class MessageCodec {
                 .dmqEligible((flags & DMQ_ELIGIBLE) != 0)
                 .retained((flags & RETAINED) != 0)
                 .deliveryMode(deliveryMode(in.readByte()))
-                .priority(priority(in.readByte()))
+                .priority(checkPriority(in.readByte()))
                 .ttlMillis(in.readVarLong())
                 .senderTimestampMillis(in.readVarLong())
                 .messageId(readOptional(in, flags, HAS_MESSAGE_ID))
@@ -104,7 +104,7 @@ public final class MessageCodec {
             builder.deliveryTimeMillis(in.readVarLong());
         }
         readProtocolFields(in, flags, builder);
-        return builder.properties(nonNull(TypedValues.readMap(in)))
+        return builder.properties(requireNoNullValues(TypedValues.readMap(in)))
                 .body(BodyKind.ofCode(in.readByte()), in.readBytes())
                 .build();
     }
@@ -165,7 +165,7 @@ public final class MessageCodec {
     }
 
     /** Checks the range here, because the builder would silently clamp a corrupt value. */
-    private static int priority(int stored) {
+    private static int checkPriority(int stored) {
         if (stored > Message.MAX_PRIORITY) {
             throw new MalformedWireException("priority " + stored + ", allowed 0-" + Message.MAX_PRIORITY);
         }
@@ -173,7 +173,7 @@ public final class MessageCodec {
     }
 
     @SuppressWarnings({"NullAway", "unchecked"}) // null user properties are rejected when they are set
-    private static Map<String, Object> nonNull(Map<String, @Nullable Object> values) {
+    private static Map<String, Object> requireNoNullValues(Map<String, @Nullable Object> values) {
         if (values.containsValue(null)) {
             throw new MalformedWireException("a user property is null");
         }

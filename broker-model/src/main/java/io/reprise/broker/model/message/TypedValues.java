@@ -72,8 +72,8 @@ public final class TypedValues {
             out.writeByte(3).writeByte(number);
         } else if (value instanceof Short number) {
             out.writeByte(4).writeSigned(number);
-        } else if (value instanceof Character letter) {
-            out.writeByte(5).writeVarInt(letter);
+        } else if (value instanceof Character character) {
+            out.writeByte(5).writeVarInt(character);
         } else if (value instanceof Integer number) {
             out.writeByte(6).writeSigned(number);
         } else if (value instanceof Long number) {
@@ -99,9 +99,9 @@ public final class TypedValues {
             case 1 -> Boolean.FALSE;
             case 2 -> Boolean.TRUE;
             case 3 -> (byte) in.readByte();
-            case 4 -> (short) within(Short.MIN_VALUE, Short.MAX_VALUE, in.readSigned());
-            case 5 -> (char) within(Character.MIN_VALUE, Character.MAX_VALUE, in.readVarLong());
-            case 6 -> (int) within(Integer.MIN_VALUE, Integer.MAX_VALUE, in.readSigned());
+            case 4 -> (short) requireInRange(Short.MIN_VALUE, Short.MAX_VALUE, in.readSigned());
+            case 5 -> (char) requireInRange(Character.MIN_VALUE, Character.MAX_VALUE, in.readVarLong());
+            case 6 -> (int) requireInRange(Integer.MIN_VALUE, Integer.MAX_VALUE, in.readSigned());
             case 7 -> in.readSigned();
             case 8 -> Float.intBitsToFloat(in.readInt());
             case 9 -> Double.longBitsToDouble(in.readLong());
@@ -111,9 +111,9 @@ public final class TypedValues {
         };
     }
 
-    private static long within(long least, long most, long number) {
-        if (number < least || number > most) {
-            throw new MalformedWireException("number " + number + ", allowed " + least + " to " + most);
+    private static long requireInRange(long min, long max, long number) {
+        if (number < min || number > max) {
+            throw new MalformedWireException("number " + number + ", allowed " + min + " to " + max);
         }
         return number;
     }

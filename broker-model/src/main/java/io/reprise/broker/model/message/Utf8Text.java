@@ -23,13 +23,13 @@ public final class Utf8Text {
     public static byte[] encode(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
-                i = secondOfPair(text, i);
+                i = requireLowSurrogateAfter(text, i);
             }
         }
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static int secondOfPair(String text, int first) {
+    private static int requireLowSurrogateAfter(String text, int first) {
         if (!Character.isHighSurrogate(text.charAt(first))
                 || first + 1 == text.length()
                 || !Character.isLowSurrogate(text.charAt(first + 1))) {
@@ -50,8 +50,8 @@ public final class Utf8Text {
     static String decode(byte[] bytes, int offset, int length) {
         String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
         if (text.indexOf(REPLACEMENT) >= 0) {
-            byte[] again = text.getBytes(StandardCharsets.UTF_8);
-            if (!Arrays.equals(again, 0, again.length, bytes, offset, offset + length)) {
+            byte[] reencoded = text.getBytes(StandardCharsets.UTF_8);
+            if (!Arrays.equals(reencoded, 0, reencoded.length, bytes, offset, offset + length)) {
                 throw new MalformedWireException("text at " + offset + " is not UTF-8");
             }
         }

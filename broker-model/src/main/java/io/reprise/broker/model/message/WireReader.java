@@ -36,7 +36,7 @@ public final class WireReader {
     }
 
     public int readByte() {
-        need(1);
+        requireRemaining(1);
         return buffer[position++] & 0xFF;
     }
 
@@ -87,7 +87,7 @@ public final class WireReader {
     }
 
     public long readLong() {
-        need(8);
+        requireRemaining(8);
         long result = 0;
         for (int i = 0; i < 8; i++) {
             result = result << 8 | buffer[position++] & 0xFF;
@@ -96,7 +96,7 @@ public final class WireReader {
     }
 
     public int readInt() {
-        need(4);
+        requireRemaining(4);
         int result = 0;
         for (int i = 0; i < 4; i++) {
             result = result << 8 | buffer[position++] & 0xFF;
@@ -120,11 +120,11 @@ public final class WireReader {
 
     private int readLength() {
         int length = readVarInt();
-        need(length);
+        requireRemaining(length);
         return length;
     }
 
-    private void need(int length) {
+    private void requireRemaining(int length) {
         if (length < 0 || end - position < length) {
             throw new MalformedWireException(
                     length + " bytes expected at " + position + ", " + (end - position) + " left");

@@ -19,14 +19,14 @@ public final class WireWriter {
     }
 
     public WireWriter writeByte(int value) {
-        ensure(1);
+        ensureCapacity(1);
         buffer[size++] = (byte) value;
         return this;
     }
 
     /** Writes an unsigned varint. A negative value takes ten bytes. */
     public WireWriter writeVarLong(long value) {
-        ensure(10);
+        ensureCapacity(10);
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
             buffer[size++] = (byte) ((rest & 0x7F) | 0x80);
@@ -47,7 +47,7 @@ public final class WireWriter {
 
     /** Writes eight bytes, big-endian. */
     public WireWriter writeLong(long value) {
-        ensure(8);
+        ensureCapacity(8);
         for (int shift = 56; shift >= 0; shift -= 8) {
             buffer[size++] = (byte) (value >>> shift);
         }
@@ -56,7 +56,7 @@ public final class WireWriter {
 
     /** Writes four bytes, big-endian. */
     public WireWriter writeInt(int value) {
-        ensure(4);
+        ensureCapacity(4);
         for (int shift = 24; shift >= 0; shift -= 8) {
             buffer[size++] = (byte) (value >>> shift);
         }
@@ -71,7 +71,7 @@ public final class WireWriter {
 
     /** Writes bytes without a length prefix. */
     public WireWriter writeRaw(byte[] value, int offset, int length) {
-        ensure(length);
+        ensureCapacity(length);
         System.arraycopy(value, offset, buffer, size, length);
         size += length;
         return this;
@@ -98,9 +98,9 @@ public final class WireWriter {
         return all;
     }
 
-    private void ensure(int more) {
-        if (buffer.length - size < more) {
-            buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, Math.addExact(size, more)));
+    private void ensureCapacity(int additionalBytes) {
+        if (buffer.length - size < additionalBytes) {
+            buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, Math.addExact(size, additionalBytes)));
         }
     }
 }

@@ -25,8 +25,8 @@ public record ObjectName(ObjectKind kind, String parent, String name) implements
 
     /** Returns a label for error and log messages, such as {@code ACL profile 'sensors'}. */
     public String label() {
-        String own = kind.text() + " '" + name + "'";
-        return kind.parent().isEmpty() ? own : own + " of " + owner().label();
+        String ownLabel = kind.text() + " '" + name + "'";
+        return kind.parent().isEmpty() ? ownLabel : ownLabel + " of " + owner().label();
     }
 
     @Override

@@ -27,8 +27,8 @@ public final class BranchId implements Xid {
     }
 
     public static BranchId of(Xid xid) {
-        return xid instanceof BranchId own
-                ? own
+        return xid instanceof BranchId branchId
+                ? branchId
                 : new BranchId(xid.getFormatId(), xid.getGlobalTransactionId(), xid.getBranchQualifier());
     }
 

@@ -24,7 +24,7 @@ public sealed interface ReplayLocation {
     record From(ReplayTime time) implements ReplayLocation {
         @Override
         public ReplayStart start(InstantSource clock) {
-            return new ReplayStart.FromTime(time.at(clock));
+            return new ReplayStart.FromTime(time.resolve(clock));
         }
     }
 

@@ -18,14 +18,14 @@ public sealed interface ReplayTime {
     Pattern UNIX_SECONDS = Pattern.compile("\\d{1,18}");
 
     /** The latest accepted time. Limiting years to four digits keeps millisecond arithmetic from overflowing. */
-    Instant LAST = Instant.parse("9999-12-31T23:59:59.999Z");
+    Instant MAX_INSTANT = Instant.parse("9999-12-31T23:59:59.999Z");
 
-    Duration LONGEST_AGO = Duration.ofDays(36_500);
+    Duration MAX_AGE = Duration.ofDays(36_500);
 
     /** An absolute time. */
     record Point(Instant instant) implements ReplayTime {
         @Override
-        public Instant at(InstantSource clock) {
+        public Instant resolve(InstantSource clock) {
             return instant;
         }
     }
@@ -33,13 +33,13 @@ public sealed interface ReplayTime {
     /** A time that lies the given duration before the moment of use. */
     record Ago(Duration duration) implements ReplayTime {
         @Override
-        public Instant at(InstantSource clock) {
+        public Instant resolve(InstantSource clock) {
             return clock.instant().minus(duration);
         }
     }
 
     /** Resolves this time against the given clock. */
-    Instant at(InstantSource clock);
+    Instant resolve(InstantSource clock);
 
     /**
      * Parses a time. It does not check whether the replay log reaches back that far.
@@ -49,26 +49,26 @@ public sealed interface ReplayTime {
      */
     static ReplayTime parse(String parameter, String text) {
         try {
-            return text.startsWith("-P") ? ago(text) : point(text);
+            return text.startsWith("-P") ? parseRelative(text) : parseAbsolute(text);
         } catch (DateTimeException | ArithmeticException malformed) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER, parameter, "'" + text + "'", ALLOWED + hint(text));
         }
     }
 
-    private static Ago ago(String text) {
+    private static Ago parseRelative(String text) {
         Duration duration = Duration.parse(text).negated();
-        if (duration.isNegative() || duration.compareTo(LONGEST_AGO) > 0) {
+        if (duration.isNegative() || duration.compareTo(MAX_AGE) > 0) {
             throw new DateTimeException(text);
         }
         return new Ago(duration);
     }
 
-    private static Point point(String text) {
+    private static Point parseAbsolute(String text) {
         Instant instant = UNIX_SECONDS.matcher(text).matches()
                 ? Instant.ofEpochSecond(Long.parseLong(text))
                 : OffsetDateTime.parse(extendedFormat(text)).toInstant();
-        if (instant.isBefore(Instant.EPOCH) || instant.isAfter(LAST)) {
+        if (instant.isBefore(Instant.EPOCH) || instant.isAfter(MAX_INSTANT)) {
             throw new DateTimeException(text);
         }
         return new Point(instant);

@@ -7,8 +7,8 @@ import java.util.Arrays;
  * expression is not used, because it takes half a minute for four wildcards over 200 characters. Immutable.
  */
 final class LikePattern {
-    private static final int ANY_RUN = -1;
-    private static final int ANY_ONE = -2;
+    private static final int ANY_SEQUENCE = -1;
+    private static final int ANY_CHARACTER = -2;
     private static final int NO_ESCAPE = -1;
 
     /** Literal characters, and the negative constants that stand for wildcards. */
@@ -28,12 +28,12 @@ final class LikePattern {
         if (escape.length() > 1) {
             throw new IllegalArgumentException("ESCAPE '" + escape + "' is more than one character");
         }
-        int escaping = escape.isEmpty() ? NO_ESCAPE : escape.charAt(0);
+        int escapeChar = escape.isEmpty() ? NO_ESCAPE : escape.charAt(0);
         int[] parts = new int[pattern.length()];
         int count = 0;
         for (int i = 0; i < pattern.length(); i++) {
-            if (pattern.charAt(i) != escaping) {
-                parts[count++] = part(pattern.charAt(i));
+            if (pattern.charAt(i) != escapeChar) {
+                parts[count++] = toPart(pattern.charAt(i));
             } else if (++i < pattern.length()) {
                 parts[count++] = pattern.charAt(i);
             } else {
@@ -43,8 +43,8 @@ final class LikePattern {
         return new LikePattern(Arrays.copyOf(parts, count));
     }
 
-    private static int part(char c) {
-        return c == '%' ? ANY_RUN : c == '_' ? ANY_ONE : c;
+    private static int toPart(char c) {
+        return c == '%' ? ANY_SEQUENCE : c == '_' ? ANY_CHARACTER : c;
     }
 
     /**
@@ -52,27 +52,27 @@ final class LikePattern {
      * one is extended on backtracking.
      */
     boolean matches(String text) {
-        int at = 0;
-        int part = 0;
-        int run = -1;
-        int runEnd = 0;
-        while (at < text.length()) {
-            if (part < parts.length && parts[part] == ANY_RUN) {
-                run = part++;
-                runEnd = at;
-            } else if (part < parts.length && (parts[part] == ANY_ONE || parts[part] == text.charAt(at))) {
-                part++;
-                at++;
-            } else if (run >= 0) {
-                part = run + 1;
-                at = ++runEnd;
+        int textIndex = 0;
+        int partIndex = 0;
+        int lastWildcard = -1;
+        int wildcardMatchEnd = 0;
+        while (textIndex < text.length()) {
+            if (partIndex < parts.length && parts[partIndex] == ANY_SEQUENCE) {
+                lastWildcard = partIndex++;
+                wildcardMatchEnd = textIndex;
+            } else if (partIndex < parts.length && (parts[partIndex] == ANY_CHARACTER || parts[partIndex] == text.charAt(textIndex))) {
+                partIndex++;
+                textIndex++;
+            } else if (lastWildcard >= 0) {
+                partIndex = lastWildcard + 1;
+                textIndex = ++wildcardMatchEnd;
             } else {
                 return false;
             }
         }
-        while (part < parts.length && parts[part] == ANY_RUN) {
-            part++;
+        while (partIndex < parts.length && parts[partIndex] == ANY_SEQUENCE) {
+            partIndex++;
         }
-        return part == parts.length;
+        return partIndex == parts.length;
     }
 }

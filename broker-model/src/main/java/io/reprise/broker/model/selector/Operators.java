@@ -57,16 +57,16 @@ final class Operators {
     private static boolean compare(String operator, Object left, Object right) {
         if (left instanceof Number a && right instanceof Number b) {
             if (a instanceof Double || b instanceof Double) {
-                return holds(operator, a.doubleValue(), b.doubleValue());
+                return compareDoubles(operator, a.doubleValue(), b.doubleValue());
             }
             return a instanceof Float || b instanceof Float
-                    ? holds(operator, a.floatValue(), b.floatValue())
-                    : holds(operator, Long.compare(a.longValue(), b.longValue()), 0);
+                    ? compareDoubles(operator, a.floatValue(), b.floatValue())
+                    : compareDoubles(operator, Long.compare(a.longValue(), b.longValue()), 0);
         }
         return left.getClass() == right.getClass() && operator.equals(left.equals(right) ? "=" : "<>");
     }
 
-    private static boolean holds(String operator, double a, double b) {
+    private static boolean compareDoubles(String operator, double a, double b) {
         return switch (operator) {
             case "=" -> a == b;
             case "<>" -> a != b;
@@ -80,17 +80,17 @@ final class Operators {
     private static @Nullable Object calculate(char operator, @Nullable Object left, @Nullable Object right) {
         if (left instanceof Number a && right instanceof Number b) {
             if (a instanceof Double || b instanceof Double) {
-                return approximate(operator, a.doubleValue(), b.doubleValue());
+                return calculateDouble(operator, a.doubleValue(), b.doubleValue());
             }
             if (a instanceof Float || b instanceof Float) {
-                return (float) approximate(operator, a.floatValue(), b.floatValue());
+                return (float) calculateDouble(operator, a.floatValue(), b.floatValue());
             }
-            return exact(operator, a.longValue(), b.longValue());
+            return calculateLong(operator, a.longValue(), b.longValue());
         }
         return operator == '+' && left instanceof String text && right != null ? text + right : null;
     }
 
-    private static double approximate(char operator, double a, double b) {
+    private static double calculateDouble(char operator, double a, double b) {
         return switch (operator) {
             case '+' -> a + b;
             case '-' -> a - b;
@@ -100,7 +100,7 @@ final class Operators {
         };
     }
 
-    private static @Nullable Long exact(char operator, long a, long b) {
+    private static @Nullable Long calculateLong(char operator, long a, long b) {
         if (b == 0 && (operator == '/' || operator == '%')) {
             return null;
         }

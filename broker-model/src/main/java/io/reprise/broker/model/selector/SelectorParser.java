@@ -98,7 +98,7 @@ public final class SelectorParser {
 
     private Operand equality() {
         Operand left = comparison();
-        while (tokens.at("=", "<>", "IS")) {
+        while (tokens.nextIs("=", "<>", "IS")) {
             left = left.toCondition(
                     tokens.accept("IS") ? isNull(left.expression()) : equation(left, tokens.next(), comparison()));
         }
@@ -129,14 +129,14 @@ public final class SelectorParser {
 
     private Operand comparison() {
         Operand left = sum();
-        if (tokens.at("<", "<=", ">", ">=")) {
+        if (tokens.nextIs("<", "<=", ">", ">=")) {
             return left.toCondition(Operators.comparison(tokens.next().text(), ordered(left), ordered(sum())));
         }
         boolean negated = tokens.accept("NOT");
         if (tokens.accept("BETWEEN")) {
             return left.toCondition(between(ordered(left), negated));
         }
-        if (tokens.at("LIKE", "IN")) {
+        if (tokens.nextIs("LIKE", "IN")) {
             return left.toCondition(stringTest(left, negated));
         }
         if (negated) {
@@ -184,7 +184,7 @@ public final class SelectorParser {
 
     private Operand sum() {
         Operand left = product();
-        while (tokens.at("+", "-")) {
+        while (tokens.nextIs("+", "-")) {
             left = arithmetic(left, tokens.next().text().charAt(0), product());
         }
         return left;
@@ -192,7 +192,7 @@ public final class SelectorParser {
 
     private Operand product() {
         Operand left = unary();
-        while (tokens.at("*", "/", "%")) {
+        while (tokens.nextIs("*", "/", "%")) {
             left = arithmetic(left, tokens.next().text().charAt(0), unary());
         }
         return left;
@@ -219,7 +219,7 @@ public final class SelectorParser {
             tokens.expect(")");
             return inner;
         }
-        if (tokens.at("TRUE", "FALSE")) {
+        if (tokens.nextIs("TRUE", "FALSE")) {
             return constant(tokens.next(), Type.BOOLEAN, token.text().equals("TRUE"));
         }
         if (tokens.accept("NULL")) {

@@ -59,13 +59,13 @@ final class Tokens {
     }
 
     /** Returns whether the next token is one of these symbols. */
-    boolean at(String... symbols) {
+    boolean nextIs(String... symbols) {
         return current.kind() == Kind.SYMBOL && List.of(symbols).contains(current.text());
     }
 
     /** Consumes the next token if it is this symbol. */
     boolean accept(String symbol) {
-        boolean found = at(symbol);
+        boolean found = nextIs(symbol);
         if (found) {
             next();
         }

@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  * are derived from it. A list is filled during its owning class's initialisation, and is not changed afterwards.
  */
 public final class AttributeList {
-    private final String ofWhat;
+    private final String objectType;
     private final Map<String, Attribute<?>> byName = new LinkedHashMap<>();
-    private final Map<String, String> foreign = new LinkedHashMap<>();
+    private final Map<String, String> unsupportedDefaults = new LinkedHashMap<>();
 
     /**
      * @param objectType the kind of object as named in error messages, e.g. {@code queue}
      */
-    public AttributeList(String ofWhat) {
-        this.ofWhat = ofWhat;
+    public AttributeList(String objectType) {
+        this.objectType = objectType;
     }
 
     /**
@@ -43,13 +43,13 @@ public final class AttributeList {
      * @param defaultText SEMP's default, as text
      */
     public void declareForeign(String name, String defaultText) {
-        foreign.put(name, defaultText);
+        unsupportedDefaults.put(name, defaultText);
     }
 
     /** Returns SEMP's default for an attribute declared with {@link #declareForeign}; otherwise null. */
     @Nullable
     String foreignDefault(String name) {
-        return foreign.get(name);
+        return unsupportedDefaults.get(name);
     }
 
     /** Returns all attributes in declaration order. */
@@ -64,7 +64,7 @@ public final class AttributeList {
 
     /** Returns the kind of object as named in error messages. */
     public String ofWhat() {
-        return ofWhat;
+        return objectType;
     }
 
     /** Returns the default values of all attributes. */
@@ -79,13 +79,13 @@ public final class AttributeList {
      * @throws InvalidSettingsException naming every unknown name and invalid value
      */
     public AttributeValues readProperties(String prefix, Map<?, ?> properties) {
-        Map<String, Object> given = new TreeMap<>();
+        Map<String, Object> values = new TreeMap<>();
         properties.forEach((key, value) -> {
             if (key instanceof String name && name.startsWith(prefix)) {
-                given.put(name, parse(named(name), String.valueOf(value).strip()));
+                values.put(name, parse(named(name), String.valueOf(value).strip()));
             }
         });
-        return defaults().with(given);
+        return defaults().with(values);
     }
 
     private static Object parse(@Nullable Attribute<?> attribute, String text) {

@@ -17,8 +17,8 @@ public record AttributeProblem(
     /** Formats the problem as one clause of an error message. */
     public String text() {
         String text = ErrorText.value(attribute, value);
-        String shown = value instanceof String ? "'" + text + "'" : text;
+        String quoted = value instanceof String ? "'" + text + "'" : text;
         String reason = code == ErrorCode.NOT_SUPPORTED ? " is not supported in this version" : "";
-        return ErrorText.truncate(attribute) + " = " + shown + reason + "; allowed: " + allowed;
+        return ErrorText.truncate(attribute) + " = " + quoted + reason + "; allowed: " + allowed;
     }
 }

@@ -44,7 +44,7 @@ public interface AttributeType<T> {
     record Whole(long min, long max) implements AttributeType<Long> {
         @Override
         public @Nullable Long read(@Nullable Object json) {
-            Long value = whole(json);
+            Long value = toExactLong(json);
             return value != null && value >= min && value <= max ? value : null;
         }
 
@@ -59,7 +59,7 @@ public interface AttributeType<T> {
         }
 
         /** Converts any {@code Number} to a long. Returns null unless the value is a 64-bit integer. */
-        private static @Nullable Long whole(@Nullable Object json) {
+        private static @Nullable Long toExactLong(@Nullable Object json) {
             if (!(json instanceof Number)) {
                 return null;
             }

@@ -65,8 +65,8 @@ public final class AttributeValues {
         String allowed = attribute == null
                 ? "only attributes of a " + list.ofWhat()
                 : attribute.allowed() + ErrorText.quotesHint(json, literal -> attribute.read(literal) != null);
-        Object shown = attribute != null && attribute.isSecret() ? ErrorText.HIDDEN : json;
-        return new AttributeProblem(ErrorCode.INVALID_PARAMETER, name, shown, allowed);
+        Object displayedValue = attribute != null && attribute.isSecret() ? ErrorText.HIDDEN : json;
+        return new AttributeProblem(ErrorCode.INVALID_PARAMETER, name, displayedValue, allowed);
     }
 
     /**
@@ -86,11 +86,11 @@ public final class AttributeValues {
 
     /** Returns the starting point for a full replacement: the defaults, with the current secrets kept. */
     public AttributeValues withoutSettings() {
-        Object[] left = list.defaults().values;
+        Object[] resetValues = list.defaults().values;
         list.all().stream()
                 .filter(Attribute::isSecret)
-                .forEach(secret -> left[secret.index()] = values[secret.index()]);
-        return new AttributeValues(list, left);
+                .forEach(secret -> resetValues[secret.index()] = values[secret.index()]);
+        return new AttributeValues(list, resetValues);
     }
 
     /** Returns the JSON form without secrets, in declaration order. */

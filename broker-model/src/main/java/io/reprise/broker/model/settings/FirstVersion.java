@@ -9,11 +9,11 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class FirstVersion {
     /** Far larger than any number of changes, and still exact as a JSON number. */
-    private static final long BELOW = 1L << 52;
+    private static final long UPPER_BOUND = 1L << 52;
 
     private FirstVersion() {}
 
     public static long next() {
-        return ThreadLocalRandom.current().nextLong(1, BELOW);
+        return ThreadLocalRandom.current().nextLong(1, UPPER_BOUND);
     }
 }

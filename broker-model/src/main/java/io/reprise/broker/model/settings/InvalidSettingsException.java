@@ -15,8 +15,8 @@ public final class InvalidSettingsException extends BrokerException {
      * @param objectType the kind of object, for the error message
      * @param problems at least one
      */
-    public InvalidSettingsException(String ofWhat, List<AttributeProblem> problems) {
-        super(overall(problems), text(ofWhat, problems));
+    public InvalidSettingsException(String objectType, List<AttributeProblem> problems) {
+        super(overallCode(problems), formatMessage(objectType, problems));
         this.problems = List.copyOf(problems);
     }
 
@@ -26,14 +26,14 @@ public final class InvalidSettingsException extends BrokerException {
     }
 
     /** Returns NOT_SUPPORTED only if all problems have that code. */
-    private static ErrorCode overall(List<AttributeProblem> problems) {
+    private static ErrorCode overallCode(List<AttributeProblem> problems) {
         return problems.stream().allMatch(problem -> problem.code() == ErrorCode.NOT_SUPPORTED)
                 ? ErrorCode.NOT_SUPPORTED
                 : ErrorCode.INVALID_PARAMETER;
     }
 
-    private static String text(String ofWhat, List<AttributeProblem> problems) {
-        return "settings of a " + ofWhat + ": "
+    private static String formatMessage(String objectType, List<AttributeProblem> problems) {
+        return "settings of a " + objectType + ": "
                 + problems.stream().map(AttributeProblem::text).collect(Collectors.joining(" | "));
     }
 }

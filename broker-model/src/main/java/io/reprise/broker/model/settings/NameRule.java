@@ -8,31 +8,31 @@ import io.reprise.broker.model.error.ErrorCode;
  *
  * @param label names the value in error messages, e.g. {@code endpoint name}
  */
-public record NameRule(String what, int maxCharacters) {
+public record NameRule(String label, int maxCharacters) {
     private static final String FORBIDDEN = "*?'<>&;\0";
 
     /** @throws BrokerException {@code INVALID_PARAMETER} */
     public void check(String text) {
         int characters = text.codePointCount(0, text.length());
         if (characters == 0 || characters > maxCharacters) {
-            throw refused(text, characters + " characters", "1–" + maxCharacters);
+            throw invalidName(text, characters + " characters", "1–" + maxCharacters);
         }
         text.codePoints().forEach(c -> requireAllowed(text, c));
     }
 
     private void requireAllowed(String text, int c) {
         if (FORBIDDEN.indexOf(c) >= 0) {
-            String shown = c == 0 ? "NUL" : Character.toString(c);
-            throw refused(text, "contains " + shown, "none of * ? ' < > & ; and NUL");
+            String displayed = c == 0 ? "NUL" : Character.toString(c);
+            throw invalidName(text, "contains " + displayed, "none of * ? ' < > & ; and NUL");
         }
         if (Character.MIN_SURROGATE <= c && c <= Character.MAX_SURROGATE) {
-            throw refused(text, "unpaired surrogate", "text that UTF-8 can encode");
+            throw invalidName(text, "unpaired surrogate", "text that UTF-8 can encode");
         }
     }
 
     /** Creates the exception for an invalid name. */
-    public BrokerException refused(String text, String actual, String allowed) {
+    public BrokerException invalidName(String text, String actual, String allowed) {
         return BrokerException.refused(
-                ErrorCode.INVALID_PARAMETER, what + " '" + text.replace('\0', '?') + "'", actual, allowed);
+                ErrorCode.INVALID_PARAMETER, label + " '" + text.replace('\0', '?') + "'", actual, allowed);
     }
 }

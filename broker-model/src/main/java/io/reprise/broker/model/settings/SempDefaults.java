@@ -23,16 +23,16 @@ public final class SempDefaults {
     private SempDefaults() {}
 
     /** Returns a new list that knows the table's attributes of this kind of object. */
-    public static AttributeList listFor(String ofWhat) {
-        AttributeList list = new AttributeList(ofWhat);
-        of(ofWhat).forEach(list::declareForeign);
+    public static AttributeList listFor(String objectType) {
+        AttributeList list = new AttributeList(objectType);
+        of(objectType).forEach(list::declareForeign);
         return list;
     }
 
     /** Returns the attributes that SEMP includes when the object is read, as JSON values. */
-    public static Map<String, Object> readable(String ofWhat) {
+    public static Map<String, Object> readable(String objectType) {
         Map<String, Object> values = new LinkedHashMap<>();
-        of(ofWhat).forEach((name, text) -> {
+        of(objectType).forEach((name, text) -> {
             if (!text.equals(ABSENT) && !WRITE_ONLY.matcher(name).find()) {
                 values.put(name, json(text));
             }
@@ -45,8 +45,8 @@ public final class SempDefaults {
                 && defaultText.equals(String.valueOf(json instanceof Map<?, ?> object ? new TreeMap<>(object) : json));
     }
 
-    private static Map<String, String> of(String ofWhat) {
-        String prefix = ofWhat.toLowerCase(Locale.ROOT).replace(' ', '_') + ".";
+    private static Map<String, String> of(String objectType) {
+        String prefix = objectType.toLowerCase(Locale.ROOT).replace(' ', '_') + ".";
         Map<String, String> defaults = new TreeMap<>();
         TABLE.forEach((key, value) -> {
             if (key.toString().startsWith(prefix)) {

@@ -48,12 +48,12 @@ public final class ThreadPools implements AutoCloseable {
 
             @Override
             public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
-                return super.scheduleAtFixedRate(surviving(task), delay, period, unit);
+                return super.scheduleAtFixedRate(catchingFailures(task), delay, period, unit);
             }
 
             @Override
             public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
-                return super.scheduleWithFixedDelay(surviving(task), delay, period, unit);
+                return super.scheduleWithFixedDelay(catchingFailures(task), delay, period, unit);
             }
         };
         pool.setRemoveOnCancelPolicy(true);
@@ -75,7 +75,7 @@ public final class ThreadPools implements AutoCloseable {
     }
 
     /** Wraps a periodic task so that it keeps running, because an executor never repeats a task that has thrown. */
-    private static Runnable surviving(Runnable periodic) {
+    private static Runnable catchingFailures(Runnable periodic) {
         return () -> {
             try {
                 periodic.run();

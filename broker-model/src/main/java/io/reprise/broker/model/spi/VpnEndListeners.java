@@ -31,14 +31,14 @@ public final class VpnEndListeners {
 
     public void brokerStopped() {
         stopped = true;
-        ended(any -> true, "The broker has stopped");
+        notifyListeners(any -> true, "The broker has stopped");
     }
 
     public void vpnDeleted(String vpnName) {
-        ended(vpnName::equals, "VPN '" + vpnName + "' was deleted");
+        notifyListeners(vpnName::equals, "VPN '" + vpnName + "' was deleted");
     }
 
-    private void ended(Predicate<String> affected, String reason) {
+    private void notifyListeners(Predicate<String> affected, String reason) {
         vpnByListener.forEach((listener, vpnName) -> {
             if (affected.test(vpnName) && vpnByListener.remove(listener, vpnName)) {
                 listener.accept(new BrokerException(ErrorCode.VPN_DOWN, reason));

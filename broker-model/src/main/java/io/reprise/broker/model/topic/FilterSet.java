@@ -19,7 +19,7 @@ public record FilterSet(List<TopicFilter> filters) {
         return new FilterSet(List.copyOf(filters));
     }
 
-    public boolean attracts(TopicName topic) {
+    public boolean matches(TopicName topic) {
         boolean included = false;
         for (TopicFilter filter : filters) {
             if (filter.matches(topic)) {

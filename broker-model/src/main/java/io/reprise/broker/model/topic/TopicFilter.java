@@ -19,7 +19,7 @@ public final class TopicFilter implements Comparable<TopicFilter> {
     private TopicFilter(String text, boolean exception) {
         this.text = text;
         this.exception = exception;
-        TopicText.require("filter", pattern());
+        TopicText.requireValid("filter", pattern());
     }
 
     /**
@@ -62,18 +62,18 @@ public final class TopicFilter implements Comparable<TopicFilter> {
 
     private static boolean mayMatchFirstLevel(String[] filterLevels, String topic) {
         String first = filterLevels[0];
-        boolean any = first.equals("*") || (first.equals(">") && filterLevels.length == 1);
-        boolean wildcard = any || first.endsWith("*");
-        return !(wildcard && topic.startsWith(TopicName.RESERVED_PREFIX)) && !(any && topic.startsWith("$"));
+        boolean matchesAnyLevel = first.equals("*") || (first.equals(">") && filterLevels.length == 1);
+        boolean wildcard = matchesAnyLevel || first.endsWith("*");
+        return !(wildcard && topic.startsWith(TopicName.RESERVED_PREFIX)) && !(matchesAnyLevel && topic.startsWith("$"));
     }
 
     private static boolean levelsMatch(String[] filterLevels, String[] topicLevels) {
         int last = filterLevels.length - 1;
-        boolean further = filterLevels[last].equals(">");
-        if (further ? topicLevels.length <= last : topicLevels.length != filterLevels.length) {
+        boolean multiLevel = filterLevels[last].equals(">");
+        if (multiLevel ? topicLevels.length <= last : topicLevels.length != filterLevels.length) {
             return false;
         }
-        for (int level = 0; level < (further ? last : filterLevels.length); level++) {
+        for (int level = 0; level < (multiLevel ? last : filterLevels.length); level++) {
             if (!levelMatches(filterLevels[level], topicLevels[level])) {
                 return false;
             }

@@ -21,7 +21,7 @@ public record TopicName(String text) implements Comparable<TopicName> {
         if (text.startsWith(QUEUE_PREFIX)) {
             requireQueueName(text);
         } else {
-            TopicText.require("topic", text);
+            TopicText.requireValid("topic", text);
         }
     }
 
@@ -36,8 +36,8 @@ public record TopicName(String text) implements Comparable<TopicName> {
     }
 
     /** Returns a temporary topic, which is private to one connection. No first-level wildcard matches it. */
-    public static TopicName ofTemporary(String rest) {
-        return new TopicName(TEMPORARY_PREFIX + rest);
+    public static TopicName ofTemporary(String suffix) {
+        return new TopicName(TEMPORARY_PREFIX + suffix);
     }
 
     /** Returns whether the text names a temporary topic. */
@@ -85,7 +85,7 @@ public record TopicName(String text) implements Comparable<TopicName> {
         int start = QUEUE_PREFIX.length();
         int characters = text.codePointCount(start, text.length());
         if (characters == 0 || characters > MAX_QUEUE_NAME_CHARACTERS) {
-            throw TopicText.refused(
+            throw TopicText.invalidTopic(
                     "queue topic", text, characters + " characters of queue name", "1–" + MAX_QUEUE_NAME_CHARACTERS);
         }
         TopicText.utf8Length("queue topic", text, start);

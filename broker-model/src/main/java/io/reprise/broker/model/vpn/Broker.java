@@ -135,7 +135,7 @@ public interface Broker {
      * Returns the broker-wide instance of a type, creating it on first use. This lets adapters share state: a server
      * starts one adapter instance for each place that configures the archive.
      */
-    <T> T shared(Class<T> type, Supplier<T> maker);
+    <T> T shared(Class<T> type, Supplier<T> factory);
 
     /** Returns the coordination between the nodes of a cluster; empty on a single server. */
     default Optional<Coordination> coordination() {

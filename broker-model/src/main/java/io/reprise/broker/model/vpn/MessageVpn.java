@@ -172,7 +172,7 @@ public interface MessageVpn extends Settler {
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, {@code ACCESS_DENIED}
      */
-    void requirePermission(EndpointKind kind, String endpointName, Permission wanted);
+    void requirePermission(EndpointKind kind, String endpointName, Permission required);
 
     /**
      * Compiles a message selector [JMS 3.1 §3.8], for consumers that do not receive through a flow.

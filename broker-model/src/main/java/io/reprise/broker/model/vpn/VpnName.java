@@ -11,7 +11,7 @@ public record VpnName(String text) {
     public VpnName {
         int characters = text.codePointCount(0, text.length());
         if (characters == 0 || characters > MAX_CHARACTERS) {
-            throw refused(text, characters + " characters", "1–" + MAX_CHARACTERS);
+            throw invalidName(text, characters + " characters", "1–" + MAX_CHARACTERS);
         }
         text.codePoints().forEach(c -> requireAllowed(text, c));
     }
@@ -32,15 +32,15 @@ public record VpnName(String text) {
 
     private static void requireAllowed(String text, int c) {
         if (FORBIDDEN.indexOf(c) >= 0) {
-            String shown = c == 0 ? "NUL" : Character.toString(c);
-            throw refused(text, "contains " + shown, "none of * ? ' < > & ; / and NUL");
+            String displayed = c == 0 ? "NUL" : Character.toString(c);
+            throw invalidName(text, "contains " + displayed, "none of * ? ' < > & ; / and NUL");
         }
         if (Character.MIN_SURROGATE <= c && c <= Character.MAX_SURROGATE) {
-            throw refused(text, "unpaired surrogate", "text that UTF-8 can encode");
+            throw invalidName(text, "unpaired surrogate", "text that UTF-8 can encode");
         }
     }
 
-    private static BrokerException refused(String text, String actual, String allowed) {
+    private static BrokerException invalidName(String text, String actual, String allowed) {
         return BrokerException.refused(
                 ErrorCode.INVALID_PARAMETER, "VPN name '" + text.replace('\0', '?') + "'", actual, allowed);
     }

@@ -24,13 +24,13 @@ class AddressRangeTest {
         "fe80::/10, fe80:0:0:0:1:2:3:4%eth0, true",
         "fe80::/10, %eth0, false",
     })
-    void containsTheAddressesThatBeginWithTheSameBits(String range, String address, boolean contained) {
+    void containsAddressesWithTheSamePrefix(String range, String address, boolean contained) {
         assertThat(AddressRange.of(range).contains(address)).isEqualTo(contained);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "localhost", "10.0.0.0/33", "10.0.0.0/", "::1/129", "10.0.0.0/x", "example.com/8", ":"})
-    void isNothingElse(String text) {
+    void rejectsMalformedRanges(String text) {
         assertThatThrownBy(() -> AddressRange.of(text)).hasMessageContaining("address range: '" + text + "'");
     }
 
@@ -46,7 +46,7 @@ class AddressRangeTest {
         "1..2, false",
         "1.2.3.4., false"
     })
-    void tellsLiteralsFromTextThatWouldBeLookedUp(String text, boolean literal) {
+    void distinguishesIpv4LiteralsFromHostNames(String text, boolean literal) {
         assertThat(AddressRange.isIpv4(text)).isEqualTo(literal);
     }
 }

@@ -27,7 +27,7 @@ public final class CheckedInDocument {
     }
 
     /** Fails unless the page equals the generated text. */
-    public void mustBe(String expected) {
+    public void assertContentEquals(String expected) {
         try {
             if ("write".equals(System.getProperty("reprise.docs"))) {
                 Files.createDirectories(file.getParent());

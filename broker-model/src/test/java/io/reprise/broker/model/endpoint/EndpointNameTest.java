@@ -18,7 +18,7 @@ class EndpointNameTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a*", "a?", "a'b", "<a", "a>b", "a&b", "a;b", "/a", "a/", "/", "", "a\0b", "a\ud83d"})
-    void refusesForbiddenCharactersAndOuterSlashes(String text) {
+    void rejectsForbiddenCharactersAndOuterSlashes(String text) {
         assertThatThrownBy(() -> EndpointName.of(text))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER))
@@ -26,13 +26,13 @@ class EndpointNameTest {
     }
 
     @Test
-    void countsCharactersNotUnits() {
+    void lengthLimitCountsCodePoints() {
         assertThat(EndpointName.of("😀".repeat(200))).isNotNull();
         assertThatThrownBy(() -> EndpointName.of("q".repeat(201))).hasMessageContaining("201 characters");
     }
 
     @Test
-    void leadingHashIsTheBrokersOwn() {
+    void leadingHashIsReservedForTheBroker() {
         assertThat(EndpointName.of("#DEAD_MSG_QUEUE")).isEqualTo(EndpointName.DEAD_MESSAGE_QUEUE);
         assertThatThrownBy(() -> EndpointName.ofNew("#mine")).hasMessageContaining("leading #");
     }

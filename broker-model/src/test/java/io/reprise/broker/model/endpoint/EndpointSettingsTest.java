@@ -28,7 +28,7 @@ class EndpointSettingsTest {
     private static final EndpointSettings TOPIC_ENDPOINT = EndpointSettings.defaults(EndpointKind.TOPIC_ENDPOINT);
 
     @Test
-    void queueHasTheDefaultsOfTheSpecification() {
+    void queueHasTheDocumentedDefaults() {
         Map<String, Object> expected = new LinkedHashMap<>();
         expected.put("accessType", "exclusive");
         expected.put("permission", "no-access");
@@ -83,7 +83,7 @@ class EndpointSettingsTest {
     }
 
     @Test
-    void topicEndpointsAloneHaveASelector() {
+    void onlyTopicEndpointsHaveASelector() {
         assertThat(TOPIC_ENDPOINT.with(Map.of("selector", "a = 1")).selector()).isEqualTo("a = 1");
         assertThat(TOPIC_ENDPOINT.toMap()).contains(entry("selector", ""));
         assertThat(QUEUE.selector()).isEmpty();
@@ -92,7 +92,7 @@ class EndpointSettingsTest {
     }
 
     @Test
-    void clientCreatedEndpointIsSwitchedOnAndRespectsTimesToLive() {
+    void clientCreatedEndpointIsEnabledAndRespectsTtl() {
         EndpointSettings settings = EndpointSettings.clientCreated(EndpointKind.QUEUE);
 
         assertThat(settings.ingressEnabled()).isTrue();
@@ -101,7 +101,7 @@ class EndpointSettingsTest {
     }
 
     @Test
-    void valuesHaveTheirTypes() {
+    void accessorsReturnTypedValues() {
         EndpointSettings settings = QUEUE.with(Map.of(
                 "accessType",
                 "non-exclusive",
@@ -134,14 +134,14 @@ class EndpointSettingsTest {
 
     @ParameterizedTest
     @EnumSource
-    void ownJsonFormIsAccepted(EndpointKind kind) {
+    void settingsRoundTripThroughJson(EndpointKind kind) {
         EndpointSettings settings = EndpointSettings.clientCreated(kind);
 
         assertThat(EndpointSettings.defaults(kind).with(settings.toMap())).isEqualTo(settings);
     }
 
     @Test
-    void changeLeavesTheOriginalAndTheOtherAttributesAlone() {
+    void changeDoesNotAffectTheOriginalOrOtherAttributes() {
         EndpointSettings changed = QUEUE.with(EndpointAttributes.MAX_BIND_COUNT, 5L);
 
         assertThat(changed.maxBindCount()).isEqualTo(5);
@@ -150,7 +150,7 @@ class EndpointSettingsTest {
     }
 
     @Test
-    void reportsAllProblemsTogetherByNameValueAndAllowed() {
+    void reportsAllProblemsTogetherWithNameValueAndAllowedRange() {
         Map<String, Object> change = new LinkedHashMap<>();
         change.put("maxBindCount", 10_001);
         change.put("ingressEnabled", "yes");
@@ -172,7 +172,7 @@ class EndpointSettingsTest {
     }
 
     @Test
-    void takesWholeNumbersOfAnyJavaTypeAndNoOthers() {
+    void acceptsOnlyWholeNumbersOfAnyJavaType() {
         for (Number five : new Number[] {5, 5L, (short) 5, BigInteger.valueOf(5), new BigDecimal("5.0")}) {
             assertThat(QUEUE.with(Map.of("maxBindCount", five)).maxBindCount()).isEqualTo(5);
         }
@@ -183,7 +183,7 @@ class EndpointSettingsTest {
     }
 
     @Test
-    void outOfRangeIsInvalid() {
+    void rejectsValuesOutOfRange() {
         assertThatThrownBy(() -> QUEUE.with(Map.of("partitionCount", 1001)))
                 .isInstanceOfSatisfying(
                         InvalidSettingsException.class,
@@ -193,7 +193,7 @@ class EndpointSettingsTest {
     }
 
     @Test
-    void attributesOfOtherBrokersAreAcceptedAtTheirDefaultOnly() {
+    void unsupportedAttributesAreAcceptedOnlyAtTheirDefault() {
         assertThat(QUEUE.with(Map.of(
                         "consumerAckPropagationEnabled",
                         true,
@@ -213,29 +213,29 @@ class EndpointSettingsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 2, 3, 256})
-    void redeliveryViewComesBackAsTheSameTotalOfDeliveries(long maxRedelivery) {
+    void redeliveryViewRoundTripsToTheSameDeliveryLimit(long maxRedelivery) {
         Map<String, Object> view = Map.of(
                 "redeliveryEnabled", RedeliveryView.enabled(maxRedelivery),
                 "maxRedeliveryCount", RedeliveryView.count(maxRedelivery));
 
         for (long current : new long[] {0, 1, 7}) {
-            assertThat(changedDeliveries(current, view)).isEqualTo(maxRedelivery);
+            assertThat(deliveryLimitAfter(current, view)).isEqualTo(maxRedelivery);
         }
     }
 
     @Test
-    void redeliveryViewChangesWhatItSpeaksOf() {
-        assertThat(changedDeliveries(7, Map.of())).isEqualTo(7);
-        assertThat(changedDeliveries(7, Map.of("redeliveryEnabled", true))).isEqualTo(7);
-        assertThat(changedDeliveries(7, Map.of("redeliveryEnabled", false))).isEqualTo(1);
-        assertThat(changedDeliveries(1, Map.of("redeliveryEnabled", true))).isZero();
-        assertThat(changedDeliveries(7, Map.of("maxRedeliveryCount", 0))).isZero();
-        assertThat(changedDeliveries(1, Map.of("maxRedeliveryCount", 0))).isEqualTo(1);
-        assertThat(changedDeliveries(0, Map.of("maxRedeliveryCount", 4))).isEqualTo(5);
+    void redeliveryViewChangesOnlyTheGivenAttributes() {
+        assertThat(deliveryLimitAfter(7, Map.of())).isEqualTo(7);
+        assertThat(deliveryLimitAfter(7, Map.of("redeliveryEnabled", true))).isEqualTo(7);
+        assertThat(deliveryLimitAfter(7, Map.of("redeliveryEnabled", false))).isEqualTo(1);
+        assertThat(deliveryLimitAfter(1, Map.of("redeliveryEnabled", true))).isZero();
+        assertThat(deliveryLimitAfter(7, Map.of("maxRedeliveryCount", 0))).isZero();
+        assertThat(deliveryLimitAfter(1, Map.of("maxRedeliveryCount", 0))).isEqualTo(1);
+        assertThat(deliveryLimitAfter(0, Map.of("maxRedeliveryCount", 4))).isEqualTo(5);
     }
 
     @Test
-    void redeliveryViewThatContradictsIsRefused() {
+    void contradictoryRedeliveryAttributesAreRejected() {
         assertThatThrownBy(() -> QUEUE.with(Map.of("redeliveryEnabled", false, "maxRedeliveryCount", 3)))
                 .hasMessageContaining("maxRedeliveryCount = 3; allowed: 0 with redeliveryEnabled = false");
         assertThatThrownBy(() -> QUEUE.with(Map.of("maxRedelivery", 0, "redeliveryEnabled", false)))
@@ -244,7 +244,7 @@ class EndpointSettingsTest {
     }
 
     @Test
-    void prefetchInheritsUntilSomebodySaysANumberOrNone() {
+    void prefetchIsInheritedUnlessSetToANumberOrNone() {
         assertThat(QUEUE.with(Map.of("prefetch", "none")).prefetch()).isEqualTo(Prefetch.NONE);
         assertThat(Prefetch.INHERIT.over(Prefetch.INHERIT).ahead(EndpointKind.QUEUE))
                 .isEqualTo(5);
@@ -260,17 +260,17 @@ class EndpointSettingsTest {
 
     @Test
     void documentIsCurrent() {
-        CheckedInDocument.named("endpoint-settings.md").mustBe(page());
+        CheckedInDocument.named("endpoint-settings.md").assertContentEquals(page());
     }
 
-    private static long changedDeliveries(long current, Map<String, Object> change) {
-        return RedeliveryView.changed(current, change, Collections.emptyList());
+    private static long deliveryLimitAfter(long current, Map<String, Object> change) {
+        return RedeliveryView.applyChange(current, change, Collections.emptyList());
     }
 
     private static String page() {
         MarkdownTable table = new MarkdownTable("Attribute", "Allowed", "Default", "Topic endpoint", "Meaning");
         for (EndpointAttribute<?> attribute : EndpointAttributes.ALL) {
-            row(table, attribute);
+            addRow(table, attribute);
         }
         return """
                 # Settings of queues and topic endpoints
@@ -282,21 +282,21 @@ class EndpointSettingsTest {
                 """ + table;
     }
 
-    private static <T> void row(MarkdownTable table, EndpointAttribute<T> attribute) {
+    private static <T> void addRow(MarkdownTable table, EndpointAttribute<T> attribute) {
         Attribute<T> onQueues = attribute.on(EndpointKind.QUEUE);
         Attribute<T> onTopicEndpoints = attribute.on(EndpointKind.TOPIC_ENDPOINT);
         table.row(
                 "`" + attribute + "`",
                 Objects.requireNonNull(onQueues == null ? onTopicEndpoints : onQueues)
                         .allowed(),
-                onQueues == null ? "none" : shown(onQueues),
+                onQueues == null ? "none" : formatDefault(onQueues),
                 onTopicEndpoints == null ? "none" : difference(onTopicEndpoints, onQueues),
                 attribute.text());
     }
 
     private static <T> String difference(Attribute<T> onTopicEndpoints, @Nullable Attribute<T> onQueues) {
         if (onQueues == null) {
-            return "default " + shown(onTopicEndpoints);
+            return "default " + formatDefault(onTopicEndpoints);
         }
         StringBuilder text = new StringBuilder();
         if (!onTopicEndpoints.name().equals(onQueues.name())) {
@@ -305,13 +305,13 @@ class EndpointSettingsTest {
         if (!onTopicEndpoints.allowed().equals(onQueues.allowed())) {
             text.append(onTopicEndpoints.allowed()).append("; ");
         }
-        if (!shown(onTopicEndpoints).equals(shown(onQueues))) {
-            text.append("default ").append(shown(onTopicEndpoints));
+        if (!formatDefault(onTopicEndpoints).equals(formatDefault(onQueues))) {
+            text.append("default ").append(formatDefault(onTopicEndpoints));
         }
         return text.toString().strip();
     }
 
-    private static <T> String shown(Attribute<T> attribute) {
+    private static <T> String formatDefault(Attribute<T> attribute) {
         Object json = attribute.write(attribute.defaultValue());
         return json.equals("") ? "`\"\"`" : "`" + json + "`";
     }

@@ -24,7 +24,7 @@ class ErrorCatalogueTest {
 
     @ParameterizedTest
     @EnumSource
-    void onlyPassingConditionsAreRetryableAndSayServiceUnavailable(ErrorCode code) {
+    void retryableErrorsHaveHttpStatus503(ErrorCode code) {
         if (code.retryable()) {
             assertThat(code.httpStatus()).isEqualTo(503);
         }
@@ -47,7 +47,7 @@ class ErrorCatalogueTest {
     }
 
     @Test
-    void messageShowsObjectValueAndAllowedButNotAWholeHugeValue() {
+    void messageNamesObjectAndAllowedRangeAndTruncatesHugeValue() {
         BrokerException refused =
                 BrokerException.refused(ErrorCode.INVALID_PARAMETER, "ttl of queue 'q'", "x".repeat(100_000), "0–10 s");
 
@@ -58,7 +58,7 @@ class ErrorCatalogueTest {
 
     @Test
     void documentIsCurrent() {
-        CheckedInDocument.named("errors.md").mustBe(page());
+        CheckedInDocument.named("errors.md").assertContentEquals(page());
     }
 
     private static String page() {
@@ -78,13 +78,13 @@ class ErrorCatalogueTest {
             MarkdownTable table = new MarkdownTable("Error", "SEMP", "HTTP", "Retry", "Meaning");
             Arrays.stream(ErrorCode.values())
                     .filter(code -> code.kind() == kind)
-                    .forEach(code -> row(table, code));
+                    .forEach(code -> addRow(table, code));
             page.append(table);
         }
         return page.toString();
     }
 
-    private static void row(MarkdownTable table, ErrorCode code) {
+    private static void addRow(MarkdownTable table, ErrorCode code) {
         table.row(
                 "`" + code.slug() + "`",
                 code.semp() + " " + code.semp().code(),

@@ -32,7 +32,7 @@ class SafeLoggerTest {
 
     @Test
     void escapesANameInAnEvent() {
-        assertThat(logged(Events.class, () -> new Events().happened(EventCode.values()[0], "default", 1, NAME)))
+        assertThat(logged(Events.class, () -> new Events().record(EventCode.values()[0], "default", 1, NAME)))
                 .contains(ESCAPED);
     }
 

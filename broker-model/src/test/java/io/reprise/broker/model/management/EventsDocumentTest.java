@@ -23,7 +23,7 @@ class EventsDocumentTest {
         for (EventCode code : EventCode.values()) {
             events.row("`" + code.slug() + "`", code.text());
         }
-        CheckedInDocument.named("events.md").mustBe("""
+        CheckedInDocument.named("events.md").assertContentEquals("""
                 # Events and alarms
 
                 Generated from `EventCode` and `AlarmCode`; do not edit. Alarms and event counts are kept in memory on
@@ -45,15 +45,15 @@ class EventsDocumentTest {
     }
 
     @Test
-    void anAlarmKeepsItsBeginningAndIsListedAfterItsEnd() {
+    void alarmKeepsItsStartTimeAndIsListedAfterItClears() {
         Alarms alarms = new Alarms();
         alarms.set(AlarmCode.MESSAGES_HELD, "v", Map.of("queue 'q'", "1"), Instant.ofEpochSecond(1));
         alarms.set(AlarmCode.MESSAGES_HELD, "v", Map.of("queue 'q'", "2"), Instant.ofEpochSecond(2));
-        assertThat(alarms.holding(AlarmCode.MESSAGES_HELD, "v")).isEqualTo(1);
+        assertThat(alarms.activeCount(AlarmCode.MESSAGES_HELD, "v")).isEqualTo(1);
 
         alarms.set(AlarmCode.MESSAGES_HELD, "v", Map.of(), Instant.ofEpochSecond(3));
 
-        assertThat(alarms.holding(AlarmCode.MESSAGES_HELD, "v")).isZero();
+        assertThat(alarms.activeCount(AlarmCode.MESSAGES_HELD, "v")).isZero();
         assertThat(alarms.list("v"))
                 .containsExactly(new AlarmView(
                         AlarmCode.MESSAGES_HELD,

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ObjectKindTest {
     @Test
-    void namesOfCollectionsAndAttributesDifferWhereverTheyMeet() {
+    void collectionNamesAreUniquePerParentAndKindNamesFitTheColumn() {
         assertThat(Arrays.stream(ObjectKind.values())
                         .map(kind -> kind.parent() + "/" + kind.collection())
                         .toList())
@@ -23,7 +23,7 @@ class ObjectKindTest {
     @Test
     void documentIsCurrent() {
         CheckedInDocument.named("object-settings.md")
-                .mustBe("""
+                .assertContentEquals("""
                 # Settings of ACL profiles, client usernames and other objects of a VPN
 
                 Generated from `ObjectKind`; do not edit. The paths are under `config/msgVpns/{vpn}` in the [management
@@ -31,11 +31,11 @@ class ObjectKindTest {
 
                 """
                         + Arrays.stream(ObjectKind.values())
-                                .map(ObjectKindTest::chapter)
+                                .map(ObjectKindTest::section)
                                 .collect(Collectors.joining("\n")));
     }
 
-    private static String chapter(ObjectKind kind) {
+    private static String section(ObjectKind kind) {
         String path = kind.parent()
                         .map(parent -> parent.collection() + "/{" + parent.nameAttribute() + "}/")
                         .orElse("")

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplayLogSettingsTest {
     @Test
-    void haveTheDefaultsOfTheSpecification() {
+    void hasTheDocumentedDefaults() {
         assertThat(ReplayLogSettings.DEFAULTS.toMap())
                 .containsExactly(
                         entry("ingressEnabled", false),
@@ -24,7 +24,7 @@ class ReplayLogSettingsTest {
     }
 
     @Test
-    void areReadFromTheirOwnJson() {
+    void settingsRoundTripThroughJson() {
         ReplayLogSettings settings = ReplayLogSettings.DEFAULTS.with(
                 Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 7, "topicFilterEnabled", true));
 
@@ -36,7 +36,7 @@ class ReplayLogSettingsTest {
     }
 
     @Test
-    void everythingWrongIsToldTogether() {
+    void reportsAllProblemsTogether() {
         assertThatThrownBy(() -> ReplayLogSettings.DEFAULTS.with(Map.of("maxSpoolUsage", -1, "maxMsgSpoolUsage", 1)))
                 .hasMessageContaining("settings of a replay log")
                 .hasMessageContaining("maxSpoolUsage = -1; allowed: 0–6000000 MB")
@@ -45,7 +45,7 @@ class ReplayLogSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a*", "a?", "a'b", "<a", "a>b", "a&b", "a;b", "a\0b", "a\ud83d"})
-    void itsNameHasNoForbiddenCharacters(String text) {
+    void rejectsNameWithForbiddenCharacters(String text) {
         assertThatThrownBy(() -> ReplayLogName.of(text))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER))
@@ -53,14 +53,14 @@ class ReplayLogSettingsTest {
     }
 
     @Test
-    void itsNameHas185CharactersAtMost() {
+    void rejectsNameLongerThan185Characters() {
         assertThat(ReplayLogName.of("😀".repeat(185)).text()).hasSize(2 * 185);
         assertThatThrownBy(() -> ReplayLogName.of("r".repeat(186))).hasMessageContaining("186 characters");
     }
 
     @Test
     void documentIsCurrent() {
-        CheckedInDocument.named("replay-log-settings.md").mustBe("""
+        CheckedInDocument.named("replay-log-settings.md").assertContentEquals("""
                 # Settings of a replay log
 
                 Generated from `ReplayLogAttributes`; do not edit. Set these at `config/msgVpns/{vpn}/replayLogs` in the

@@ -17,7 +17,7 @@ class StatisticsDocumentTest {
                     each.text());
         }
 
-        CheckedInDocument.named("statistics.md").mustBe("""
+        CheckedInDocument.named("statistics.md").assertContentEquals("""
                 # Traffic statistics
 
                 Generated from `Statistic`; do not edit. The [monitor API](monitoring.md#vpns-and-endpoints) shows these fields.

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class VpnSettingsTest {
     @Test
-    void areReadFromTheirOwnJson() {
+    void settingsRoundTripThroughJson() {
         VpnSettings settings =
                 VpnSettings.DEFAULTS.with(VpnAttributes.MAX_SPOOL_USAGE, 5L).with(VpnAttributes.REJECT_UNMATCHED, true);
 
@@ -21,7 +21,7 @@ class VpnSettingsTest {
     }
 
     @Test
-    void everythingWrongIsToldTogether() {
+    void reportsAllProblemsTogether() {
         assertThatThrownBy(() -> VpnSettings.DEFAULTS.with(Map.of("maxMsgSpoolUsage", 6_000_001, "colour", "red")))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER))
@@ -32,7 +32,7 @@ class VpnSettingsTest {
 
     @Test
     void documentIsCurrent() {
-        CheckedInDocument.named("vpn-settings.md").mustBe("""
+        CheckedInDocument.named("vpn-settings.md").assertContentEquals("""
                 # Settings of a VPN
 
                 Generated from `VpnAttributes`; do not edit. Set these at `config/msgVpns/{vpn}` in the [management

@@ -26,7 +26,7 @@ class MessageCodecTest {
     }
 
     @Property(tries = 400)
-    void decodesWhatItEncoded(@ForAll("messages") Message message) {
+    void messageRoundTrips(@ForAll("messages") Message message) {
         Message decoded = MessageCodec.decode(MessageCodec.encode(message));
 
         assertThat(decoded).usingRecursiveComparison().isEqualTo(message);
@@ -35,7 +35,7 @@ class MessageCodecTest {
     }
 
     @Property(tries = 60)
-    void refusesEveryBeginningOfAMessage(@ForAll("messages") Message message) {
+    void rejectsEveryTruncationOfAMessage(@ForAll("messages") Message message) {
         byte[] whole = MessageCodec.encode(message);
 
         for (int length = 0; length < whole.length; length++) {
@@ -45,7 +45,7 @@ class MessageCodecTest {
     }
 
     @Property(tries = 100)
-    void refusesWhatStandsBehindAMessage(@ForAll("messages") Message message) {
+    void rejectsTrailingBytes(@ForAll("messages") Message message) {
         byte[] whole = MessageCodec.encode(message);
 
         assertThatThrownBy(() -> MessageCodec.decode(Arrays.copyOf(whole, whole.length + 1)))
@@ -57,7 +57,7 @@ class MessageCodecTest {
      * different message, but must not cause any other exception.
      */
     @Property(tries = 60)
-    void damageIsAMessageOrIsRefusedAsMalformed(@ForAll("messages") Message message) {
+    void flippedBitDecodesOrIsRejectedAsMalformed(@ForAll("messages") Message message) {
         byte[] bytes = MessageCodec.encode(message);
 
         for (int bit = 0; bit < bytes.length * 8; bit++) {
@@ -72,7 +72,7 @@ class MessageCodecTest {
     }
 
     @Property
-    void randomBytesAreRefusedAsMalformed(@ForAll byte[] bytes) {
+    void randomBytesDecodeOrAreRejectedAsMalformed(@ForAll byte[] bytes) {
         byte[] versioned = bytes.clone();
         if (versioned.length > 0) {
             versioned[0] = 1;
@@ -85,7 +85,7 @@ class MessageCodecTest {
     }
 
     @Property
-    void refusesAnotherVersion(@ForAll @IntRange(max = 255) int version) {
+    void rejectsUnknownFormatVersion(@ForAll @IntRange(max = 255) int version) {
         byte[] bytes = MessageCodec.encode(Message.to(TopicName.of("a")).build());
         if (version == bytes[0]) {
             return;
@@ -109,7 +109,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void refusesAFieldOfANewerBroker() {
+    void rejectsUnknownFlagFromANewerBroker() {
         byte[] bytes = MessageCodec.encode(Message.to(TopicName.of("a"))
                 .publisher(new PublisherStamp("p", 1))
                 .build());
@@ -121,7 +121,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void refusesTextThatHasNoUtf8FormInsteadOfChangingIt() {
+    void rejectsUnpairedSurrogatesInsteadOfReplacingThem() {
         Message property =
                 Message.to(TopicName.of("a")).property("half", "x\uD800y").build();
 
@@ -135,7 +135,7 @@ class MessageCodecTest {
 
     /** Existing databases contain these bytes, so every future version must be able to read them. */
     @Test
-    void readsWhatFormat1Wrote() throws IOException {
+    void readsAndWritesFormat1GoldenBytes() throws IOException {
         Message message = goldenMessage();
 
         assertThat(MessageCodec.decode(golden())).usingRecursiveComparison().isEqualTo(message);

@@ -23,7 +23,7 @@ class ReplicationGroupMsgIdTest {
     }
 
     @Property
-    void parseGivesBackWhatFormatWrote(@ForAll long origin, @ForAll long msgId) {
+    void formattedIdParsesToTheSameId(@ForAll long origin, @ForAll long msgId) {
         ReplicationGroupMsgId id = new ReplicationGroupMsgId(origin, msgId);
 
         assertThat(ReplicationGroupMsgId.parse(id.format())).isEqualTo(id);
@@ -44,7 +44,7 @@ class ReplicationGroupMsgIdTest {
                 "rmid1:01234-56789abcdef-00000000-0000002",
                 "rmid1:012345-6789abcdef-00000000-0000002a"
             })
-    void refusesOtherText(String text) {
+    void rejectsMalformedText(String text) {
         assertThatThrownBy(() -> ReplicationGroupMsgId.parse(text))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER))
@@ -52,7 +52,7 @@ class ReplicationGroupMsgIdTest {
     }
 
     @Test
-    void ordersIdsOfOneOriginOnly() {
+    void comparesOnlyIdsOfTheSameOrigin() {
         ReplicationGroupMsgId first = new ReplicationGroupMsgId(7, 1);
 
         assertThat(new ReplicationGroupMsgId(7, 2).isAfter(first)).isTrue();

@@ -29,7 +29,7 @@ class TypedValuesTest {
     }
 
     @Property
-    void eachValueComesBackWithItsOwnType(@ForAll("lists") List<Object> values) {
+    void valuesRoundTripWithTheirTypes(@ForAll("lists") List<Object> values) {
         WireWriter out = new WireWriter(16);
         TypedValues.writeList(out, values);
         WireReader in = new WireReader(out.toByteArray());
@@ -41,7 +41,7 @@ class TypedValuesTest {
     }
 
     @Property
-    void mapsComeBackInTheirOrder(@ForAll("maps") Map<String, Object> values) {
+    void mapsRoundTripInOrder(@ForAll("maps") Map<String, Object> values) {
         WireWriter out = new WireWriter(16);
         TypedValues.writeMap(out, values);
 
@@ -52,7 +52,7 @@ class TypedValuesTest {
     }
 
     @Property(tries = 200)
-    void damageIsAValueOrIsRefusedAsMalformed(@ForAll("lists") List<Object> values) {
+    void corruptBytesDecodeOrAreRejectedAsMalformed(@ForAll("lists") List<Object> values) {
         WireWriter out = new WireWriter(16);
         TypedValues.writeList(out, values);
         byte[] bytes = out.toByteArray();
@@ -60,12 +60,12 @@ class TypedValuesTest {
         for (int bit = 0; bit < bytes.length * 8; bit++) {
             byte[] damaged = bytes.clone();
             damaged[bit / 8] ^= (byte) (1 << bit % 8);
-            readsOrRefuses(damaged);
-            readsOrRefuses(Arrays.copyOf(damaged, bit / 8));
+            assertDecodesOrRejects(damaged);
+            assertDecodesOrRejects(Arrays.copyOf(damaged, bit / 8));
         }
     }
 
-    private static void readsOrRefuses(byte[] bytes) {
+    private static void assertDecodesOrRejects(byte[] bytes) {
         try {
             TypedValues.readList(new WireReader(bytes));
             TypedValues.readMap(new WireReader(bytes));
@@ -77,7 +77,7 @@ class TypedValuesTest {
     /** Each input is a type tag followed by a number just outside the type's range, or an unknown tag. */
     @ParameterizedTest
     @ValueSource(strings = {"short", "char", "int", "tag"})
-    void refusesWhatDoesNotFitItsType(String type) {
+    void rejectsOutOfRangeValueOrUnknownTag(String type) {
         WireWriter out = new WireWriter(16).writeVarInt(1);
         switch (type) {
             case "short" -> out.writeByte(4).writeSigned(Short.MAX_VALUE + 1);
@@ -91,7 +91,7 @@ class TypedValuesTest {
     }
 
     @Test
-    void refusesAMapThatNamesAnEntryTwice() {
+    void rejectsMapWithDuplicateKey() {
         WireWriter out = new WireWriter(16).writeVarInt(2);
         out.writeString("a").writeByte(1).writeString("a").writeByte(2);
 
@@ -100,14 +100,14 @@ class TypedValuesTest {
     }
 
     @Test
-    void refusesACountThatCannotBeTrueBeforeMakingRoomForIt() {
+    void rejectsImpossibleCountBeforeAllocating() {
         byte[] huge = new WireWriter(16).writeVarInt(Integer.MAX_VALUE).toByteArray();
 
         assertThatThrownBy(() -> TypedValues.readList(new WireReader(huge))).isInstanceOf(MalformedWireException.class);
     }
 
     @Test
-    void refusesToWriteAnotherType() {
+    void writeRejectsUnsupportedType() {
         assertThatThrownBy(() -> TypedValues.writeList(new WireWriter(16), List.of(BigDecimal.ONE)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("BigDecimal");

@@ -20,7 +20,7 @@ class WireFormatTest {
     }
 
     @Property
-    void readsWhatWasWritten(@ForAll long any, @ForAll int small, @ForAll byte[] bytes, @ForAll("texts") String text) {
+    void everyTypeRoundTrips(@ForAll long any, @ForAll int small, @ForAll byte[] bytes, @ForAll("texts") String text) {
         WireWriter out = new WireWriter(0)
                 .writeVarLong(any)
                 .writeVarInt(small)
@@ -45,7 +45,7 @@ class WireFormatTest {
     }
 
     @Property
-    void readsOnlyItsOwnPartOfAnArray(@ForAll long any) {
+    void readsOnlyTheGivenArrayRange(@ForAll long any) {
         byte[] value = new WireWriter(16).writeLong(any).toByteArray();
         byte[] inside = new byte[value.length + 20];
         System.arraycopy(value, 0, inside, 10, value.length);
@@ -57,14 +57,14 @@ class WireFormatTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ffffffffffffffffff02", "ffffffffffffffffffff01", "80", ""})
-    void refusesAVarintOfMoreThan64BitsOrWithoutItsEnd(String hex) {
+    void rejectsOversizedOrTruncatedVarLong(String hex) {
         WireReader in = reader(hex);
 
         assertThatThrownBy(in::readVarLong).isInstanceOf(MalformedWireException.class);
     }
 
     @Test
-    void refusesA32BitVarintOfMore() {
+    void rejectsVarIntOfMoreThan32Bits() {
         WireReader in = new WireReader(new WireWriter(16).writeVarLong(1L << 32).toByteArray());
 
         assertThatThrownBy(in::readVarInt).isInstanceOf(MalformedWireException.class);
@@ -72,14 +72,14 @@ class WireFormatTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"02c328", "01ff", "03eda080", "02c080", "04f5808080"})
-    void refusesTextThatIsNotUtf8(String hex) {
+    void rejectsInvalidUtf8(String hex) {
         WireReader in = reader(hex);
 
         assertThatThrownBy(in::readString).isInstanceOf(MalformedWireException.class);
     }
 
     @Test
-    void takesTheReplacementCharacterForItself() {
+    void acceptsTheUnicodeReplacementCharacter() {
         WireReader in = new WireReader(new WireWriter(16).writeString("\uFFFD").toByteArray());
 
         assertThat(in.readString()).isEqualTo("\uFFFD");
@@ -87,7 +87,7 @@ class WireFormatTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, Integer.MIN_VALUE, Integer.MAX_VALUE, 4})
-    void refusesALengthBeyondTheEnd(int length) {
+    void rejectsLengthBeyondTheEnd(int length) {
         byte[] bytes = Arrays.copyOf(new WireWriter(16).writeVarInt(length).toByteArray(), 8);
         WireReader in = new WireReader(bytes, 0, 4);
 

@@ -28,7 +28,7 @@ class RestConsumerAttributesTest {
     }
 
     @Test
-    void aReplacementLeavesTheSecretsAndNothingElse() {
+    void resettingSettingsKeepsOnlyTheSecrets() {
         AttributeValues values = DEFAULTS.with(Map.of(PASSWORD, "hush", "remoteHost", "a.example"));
 
         assertThat(values.withoutSettings()).isEqualTo(DEFAULTS.with(Map.of(PASSWORD, "hush")));
@@ -36,14 +36,14 @@ class RestConsumerAttributesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "hooks.example.com", "10.1.2.3", "::1", "fd00::12:3", "my_host.svc"})
-    void takesAHost(String host) {
+    void acceptsValidHost(String host) {
         assertThat(DEFAULTS.with(Map.of("remoteHost", host)).get(RestConsumerAttributes.REMOTE_HOST))
                 .isEqualTo(host);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a b", "http://a", "a/b", "a:80", "user@a", "a..b", "-a", "a\r\nb", "[::1]", "ä.example"})
-    void refusesWhatIsNoHost(String host) {
+    void rejectsInvalidHost(String host) {
         assertThatThrownBy(() -> DEFAULTS.with(Map.of("remoteHost", host)))
                 .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContaining("a DNS name or IP address");
@@ -62,7 +62,7 @@ class RestConsumerAttributesTest {
                 "a:b",
                 "a\r\nb"
             })
-    void refusesAHeaderThatTheRequestHasAUseFor(String header) {
+    void rejectsReservedOrMalformedHeaderName(String header) {
         assertThatThrownBy(() -> DEFAULTS.with(Map.of("authenticationHttpHeaderName", header)))
                 .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContaining("a header name");
@@ -78,14 +78,14 @@ class RestConsumerAttributesTest {
         "maxPostWaitTime,301",
         "retryDelay,0",
     })
-    void refusesANumberOutOfRange(String attribute, long value) {
+    void rejectsNumberOutOfRange(String attribute, long value) {
         assertThatThrownBy(() -> DEFAULTS.with(Map.of(attribute, value)))
                 .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContaining(attribute + " = " + value);
     }
 
     @Test
-    void takesForeignAttributesAtTheirDefaultsAlone() {
+    void unsupportedAttributesAreAcceptedOnlyAtTheirDefault() {
         assertThat(DEFAULTS.with(Map.of("httpMethod", "post", "tlsCipherSuiteList", "default", "proxyName", "")))
                 .isEqualTo(DEFAULTS);
         assertThatThrownBy(() -> DEFAULTS.with(Map.of("httpMethod", "put")))
@@ -95,7 +95,7 @@ class RestConsumerAttributesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hook", "//a b", "/a#b", "/%zz", "/a\r\nX: y", "http://elsewhere/"})
-    void refusesATargetThatIsNoPath(String target) {
+    void rejectsTargetThatIsNotAPath(String target) {
         assertThatThrownBy(() -> QueueBindingAttributes.ALL.defaults().with(Map.of("postRequestTarget", target)))
                 .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContaining("a URL-encoded path");

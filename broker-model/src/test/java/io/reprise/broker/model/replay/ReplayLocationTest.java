@@ -30,18 +30,18 @@ class ReplayLocationTest {
         "-PT0.25S,                       2026-11-30T09:59:59.750Z",
         "-PT0S,                          2026-11-30T10:00:00Z"
     })
-    void beginsAtATime(String text, Instant time) {
+    void parsesAbsoluteAndRelativeTimes(String text, Instant time) {
         assertThat(ReplayLocation.parse("replayFrom", text).start(CLOCK)).isEqualTo(new ReplayStart.FromTime(time));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"beginning", "Beginning", "BEGINNING"})
-    void beginsWithTheLog(String text) {
+    void parsesBeginningIgnoringCase(String text) {
         assertThat(ReplayLocation.parse("replayFrom", text).start(CLOCK)).isEqualTo(new ReplayStart.Beginning());
     }
 
     @Test
-    void beginsAfterAMessage() {
+    void parsesMessageIdAsStartAfterThatMessage() {
         ReplicationGroupMsgId id = new ReplicationGroupMsgId(7, 42);
 
         assertThat(ReplayLocation.parse("replayFrom", id.format()).start(CLOCK))
@@ -49,7 +49,7 @@ class ReplayLocationTest {
     }
 
     @Test
-    void countsBackFromWhenItIsUsed() {
+    void relativeTimeIsResolvedWhenUsed() {
         ReplayLocation location = ReplayLocation.parse("replayFrom", "-PT1M");
 
         assertThat(location.start(InstantSource.fixed(NOW.plusSeconds(600))))
@@ -86,7 +86,7 @@ class ReplayLocationTest {
                 "rmid1:00000-00000000007-00000000-0000002",
                 "RMID1:00000-00000000007-00000000-0000002a"
             })
-    void refusesOtherTextAndNamesParameterValueAndWhatIsAllowed(String text) {
+    void rejectsInvalidTextNamingParameterValueAndAllowedForms(String text) {
         assertThatThrownBy(() -> ReplayLocation.parse("replayFrom", text))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER))
@@ -97,7 +97,7 @@ class ReplayLocationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"beginning", "rmid1:00000-00000000007-00000000-0000002a", "soon"})
-    void isNoTime(String text) {
+    void replayTimeRejectsTextThatIsNotATime(String text) {
         assertThatThrownBy(() -> ReplayTime.parse("toTime", text))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class LikePatternTest {
     private final Random random = new Random(8);
 
-    private String text(String alphabet) {
+    private String randomText(String alphabet) {
         StringBuilder text = new StringBuilder();
         for (int length = random.nextInt(8); length > 0; length--) {
             text.append(alphabet.charAt(random.nextInt(alphabet.length())));
@@ -32,11 +32,11 @@ class LikePatternTest {
     }
 
     @Test
-    void matchesWhatTheRegularExpressionMatches() {
+    void agreesWithTheEquivalentRegularExpression() {
         int matching = 0;
         for (int i = 0; i < 50_000; i++) {
-            String pattern = text("ab%%_!") + "a";
-            String text = text("ab%\n");
+            String pattern = randomText("ab%%_!") + "a";
+            String text = randomText("ab%\n");
             boolean expected = regex(pattern).matcher(text).matches();
 
             assertThat(LikePattern.of(pattern, "!").matches(text))

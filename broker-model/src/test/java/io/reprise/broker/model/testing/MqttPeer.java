@@ -43,7 +43,7 @@ public final class MqttPeer implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
     private final OutputStream out;
-    private final Deque<Packet> overtaking = new ArrayDeque<>();
+    private final Deque<Packet> bufferedPublishes = new ArrayDeque<>();
 
     /**
      * A received packet. Its text is like {@code a/b q1 dup retain payload}, {@code SUBACK 0180}, or {@code CLOSED}.
@@ -197,14 +197,14 @@ public final class MqttPeer implements AutoCloseable {
     public Packet reply() throws IOException {
         Packet next = readSocket();
         while (next.type().equals("PUBLISH")) {
-            overtaking.add(next);
+            bufferedPublishes.add(next);
             next = readSocket();
         }
         return next;
     }
 
     public Packet read() throws IOException {
-        return overtaking.isEmpty() ? readSocket() : overtaking.remove();
+        return bufferedPublishes.isEmpty() ? readSocket() : bufferedPublishes.remove();
     }
 
     private Packet readSocket() throws IOException {

@@ -115,7 +115,7 @@ class TopicFilterTest {
     }
 
     @Test
-    void patternIsHeldToTheLimitsOfATopic() {
+    void patternHasTheSameLimitsAsATopic() {
         assertThatThrownBy(() -> TopicFilter.of("")).isInstanceOf(BrokerException.class);
         assertThatThrownBy(() -> TopicFilter.of("!")).isInstanceOf(BrokerException.class);
         assertThatThrownBy(() -> TopicFilter.of("x".repeat(251))).isInstanceOf(BrokerException.class);
@@ -128,20 +128,20 @@ class TopicFilterTest {
                 List.of(TopicFilter.of("a/>"), TopicFilter.of("!a/b")),
                 List.of(TopicFilter.of("!a/b"), TopicFilter.of("a/>")))) {
             FilterSet filters = FilterSet.of(order);
-            assertThat(filters.attracts(TopicName.of("a/b"))).isFalse();
-            assertThat(filters.attracts(TopicName.of("a/c"))).isTrue();
+            assertThat(filters.matches(TopicName.of("a/b"))).isFalse();
+            assertThat(filters.matches(TopicName.of("a/c"))).isTrue();
         }
     }
 
     @Test
-    void onlyExceptionsAttractNothing() {
-        assertThat(FilterSet.of(List.of(TopicFilter.of("!a"))).attracts(TopicName.of("b")))
+    void filterSetWithOnlyExceptionsMatchesNothing() {
+        assertThat(FilterSet.of(List.of(TopicFilter.of("!a"))).matches(TopicName.of("b")))
                 .isFalse();
-        assertThat(FilterSet.of(List.of()).attracts(TopicName.of("b"))).isFalse();
+        assertThat(FilterSet.of(List.of()).matches(TopicName.of("b"))).isFalse();
     }
 
     @Property(tries = 20_000)
-    void agreesWithARegularExpressionMadeFromTheSpecification(
+    void agreesWithTheEquivalentRegularExpression(
             @ForAll("filters") String filter, @ForAll("topics") String topic) {
         boolean expected = Pattern.matches(regex(filter), topic);
 
@@ -177,8 +177,8 @@ class TopicFilterTest {
      */
     private static String regex(String filter) {
         String[] levels = filter.split("/", -1);
-        boolean alone = levels[0].equals("*") || filter.equals(">");
-        String guard = (levels[0].endsWith("*") || alone ? "(?!#P2P)" : "") + (alone ? "(?!\\$)" : "");
+        boolean bareWildcard = levels[0].equals("*") || filter.equals(">");
+        String guard = (levels[0].endsWith("*") || bareWildcard ? "(?!#P2P)" : "") + (bareWildcard ? "(?!\\$)" : "");
         return guard
                 + IntStream.range(0, levels.length)
                         .mapToObj(i -> levelRegex(levels[i], i == levels.length - 1))

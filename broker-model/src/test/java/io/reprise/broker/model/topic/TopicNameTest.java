@@ -23,27 +23,27 @@ class TopicNameTest {
     }
 
     @Test
-    void countsBytesNotCharacters() {
+    void lengthLimitCountsUtf8Bytes() {
         assertThat(TopicName.of("é".repeat(125)).utf8Length()).isEqualTo(250);
-        assertRefused("é".repeat(125) + "x", "251 bytes", "1–250");
+        assertRejected("é".repeat(125) + "x", "251 bytes", "1–250");
         assertThat(TopicName.of("😀".repeat(62)).utf8Length()).isEqualTo(248);
-        assertRefused("😀".repeat(63), "252 bytes", "1–250");
+        assertRejected("😀".repeat(63), "252 bytes", "1–250");
     }
 
     @Test
-    void refusesEmptyAndTooLongAndTooDeep() {
-        assertRefused("", "0 characters", "1–250");
-        assertRefused("x".repeat(251), "251 characters", "1–250");
+    void rejectsEmptyTooLongAndTooDeepTopics() {
+        assertRejected("", "0 characters", "1–250");
+        assertRejected("x".repeat(251), "251 characters", "1–250");
         assertThat(TopicName.of("/".repeat(127))).isNotNull();
-        assertRefused("/".repeat(128), "129 levels", "at most 128");
+        assertRejected("/".repeat(128), "129 levels", "at most 128");
     }
 
     @Test
-    void refusesNulAndHalvesOfSurrogatePairs() {
-        assertRefused("a\0b", "NUL at index 1", "no NUL");
-        assertRefused("a\ud83d", "unpaired surrogate", "UTF-8");
-        assertRefused("\ude00a", "unpaired surrogate", "UTF-8");
-        assertRefused("\ud83d\ud83d\ude00", "unpaired surrogate", "UTF-8");
+    void rejectsNulAndUnpairedSurrogates() {
+        assertRejected("a\0b", "NUL at index 1", "no NUL");
+        assertRejected("a\ud83d", "unpaired surrogate", "UTF-8");
+        assertRejected("\ude00a", "unpaired surrogate", "UTF-8");
+        assertRejected("\ud83d\ud83d\ude00", "unpaired surrogate", "UTF-8");
     }
 
     @Test
@@ -57,17 +57,17 @@ class TopicNameTest {
     }
 
     @Test
-    void queueTopicMayBeAsLongAsAQueueNameMayBe() {
+    void queueTopicHasTheLimitsOfAQueueName() {
         assertThat(TopicName.queueTopic("日".repeat(200)).utf8Length()).isEqualTo(609);
         assertThat(TopicName.queueTopic("a" + "/".repeat(198) + "a").isQueueTopic())
                 .isTrue();
-        assertRefused("#P2P/QUE/" + "q".repeat(201), "201 characters of queue name", "1–200");
-        assertRefused("#P2P/QUE/", "0 characters of queue name", "1–200");
-        assertRefused("#P2P/QUE/a\0", "NUL", "no NUL");
+        assertRejected("#P2P/QUE/" + "q".repeat(201), "201 characters of queue name", "1–200");
+        assertRejected("#P2P/QUE/", "0 characters of queue name", "1–200");
+        assertRejected("#P2P/QUE/a\0", "NUL", "no NUL");
     }
 
     @Test
-    void otherTopicsAddressNoQueue() {
+    void otherTopicsHaveNoQueueName() {
         TopicName topic = TopicName.of("#P2P/TEMP/x");
 
         assertThat(topic.isQueueTopic()).isFalse();
@@ -75,7 +75,7 @@ class TopicNameTest {
     }
 
     @Property
-    void isValidExactlyWhenTheUtf8FormFitsAndComesBack(@ForAll @StringLength(max = 300) String text) {
+    void isValidExactlyWhenUtf8FormFitsAndRoundTrips(@ForAll @StringLength(max = 300) String text) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         boolean valid = utf8.length >= 1
                 && utf8.length <= 250
@@ -90,7 +90,7 @@ class TopicNameTest {
         }
     }
 
-    private static void assertRefused(String text, String actual, String allowed) {
+    private static void assertRejected(String text, String actual, String allowed) {
         assertThatThrownBy(() -> TopicName.of(text))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_TOPIC))

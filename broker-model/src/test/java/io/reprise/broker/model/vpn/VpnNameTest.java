@@ -13,12 +13,12 @@ class VpnNameTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"default", "Orders 2", "#x", "a.b-c_d", "grün"})
-    void takesWhatSpecAllows(String name) {
+    void acceptsValidNames(String name) {
         assertThat(VpnName.of(name).text()).isEqualTo(name);
     }
 
     @Test
-    void countsCharactersAndNotTheirHalves() {
+    void lengthLimitCountsCodePoints() {
         assertThat(VpnName.of(EMOJI.repeat(32)).text()).hasSize(64);
         assertThatThrownBy(() -> VpnName.of(EMOJI.repeat(33)))
                 .isInstanceOf(BrokerException.class)
@@ -27,7 +27,7 @@ class VpnNameTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a*", "a?", "a'", "<a", "a>", "a&b", "a;", "a/b", "a\0", "a\uD83D"})
-    void refusesTheRestByName(String name) {
+    void rejectsInvalidNames(String name) {
         assertThatThrownBy(() -> VpnName.of(name))
                 .isInstanceOf(BrokerException.class)
                 .hasMessageContaining("VPN name '");

@@ -8,60 +8,60 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 class SerialWorkTest {
-    private final Deque<Runnable> handedOver = new ArrayDeque<>();
+    private final Deque<Runnable> submittedTasks = new ArrayDeque<>();
     private int runs;
-    private int refusals;
+    private int rejections;
 
     @Test
-    void runsOnTheExecutorAndNotOnTheAskersThread() {
-        SerialWork work = new SerialWork(handedOver::add, () -> runs++, () -> refusals++);
+    void runsOnTheExecutorNotOnTheCallersThread() {
+        SerialWork work = new SerialWork(submittedTasks::add, () -> runs++, () -> rejections++);
 
         work.signal();
 
         assertThat(runs).isZero();
-        handedOver.remove().run();
+        submittedTasks.remove().run();
         assertThat(runs).isEqualTo(1);
-        assertThat(handedOver).isEmpty();
+        assertThat(submittedTasks).isEmpty();
     }
 
     @Test
-    void runsOnceMoreWhateverItWasAskedMeanwhile() {
+    void signalsDuringARunCauseExactlyOneMoreRun() {
         SerialWork[] work = new SerialWork[1];
         work[0] = new SerialWork(
-                handedOver::add,
+                submittedTasks::add,
                 () -> {
                     if (runs++ == 0) {
                         work[0].signal();
                         work[0].signal();
-                        assertThat(handedOver).isEmpty();
+                        assertThat(submittedTasks).isEmpty();
                     }
                 },
-                () -> refusals++);
+                () -> rejections++);
 
         work[0].signal();
-        handedOver.remove().run();
+        submittedTasks.remove().run();
 
-        assertThat(handedOver).hasSize(1);
-        handedOver.remove().run();
+        assertThat(submittedTasks).hasSize(1);
+        submittedTasks.remove().run();
         assertThat(runs).isEqualTo(2);
-        assertThat(handedOver).isEmpty();
+        assertThat(submittedTasks).isEmpty();
         work[0].signal();
-        assertThat(handedOver).hasSize(1);
+        assertThat(submittedTasks).hasSize(1);
     }
 
     @Test
-    void tellsWhenTheExecutorTakesNothingAnyMore() {
+    void callsRejectionHandlerWhenTheExecutorRejects() {
         SerialWork work = new SerialWork(
                 task -> {
                     throw new RejectedExecutionException();
                 },
                 () -> runs++,
-                () -> refusals++);
+                () -> rejections++);
 
         work.signal();
         work.signal();
 
         assertThat(runs).isZero();
-        assertThat(refusals).isEqualTo(2);
+        assertThat(rejections).isEqualTo(2);
     }
 }

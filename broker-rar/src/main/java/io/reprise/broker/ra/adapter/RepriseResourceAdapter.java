@@ -6,8 +6,8 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
-import io.reprise.broker.ra.environment.AdapterEnvironments;
-import io.reprise.broker.ra.environment.ContainerWorks;
+import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
+import io.reprise.broker.ra.environment.WorkManagerExecutor;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.ServerNaming;
 import io.reprise.broker.ra.environment.ServerTransactions;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * object that they provide [WILDFLY.md 16]. It is called on container threads. Each start creates all state anew and
  * nothing is static, so that a server reload works [WILDFLY.md 23].
  */
-public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironments {
+public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironmentProvider {
     private static final Logger LOG = SafeLogger.of(RepriseResourceAdapter.class);
 
     private String drainTimeout = "PT30S";
@@ -45,28 +45,28 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
 
     /** The state that exists between start and stop. */
     private record Running(
-            ContainerWorks works, AdapterEnvironment environment, InboundDelivery inbound, ActivationWatch watch) {}
+            WorkManagerExecutor executor, AdapterEnvironment environment, InboundDelivery inbound, ActivationWatch watch) {}
 
     @Override
     public synchronized void start(BootstrapContext context) throws ResourceAdapterInternalException {
-        drain();
+        parseDrainTimeout();
         WireSettings wire = wireSettings();
         try {
-            ContainerWorks works = new ContainerWorks(context);
-            EngineAccess engine = new EngineAccess(works, RepriseResourceAdapter::locator);
+            WorkManagerExecutor executor = new WorkManagerExecutor(context);
+            EngineAccess engine = new EngineAccess(executor, RepriseResourceAdapter::locator);
             ServerTransactions transactions = ServerTransactions.of(context.getTransactionSynchronizationRegistry());
             AdapterEnvironment environment =
-                    new AdapterEnvironment(engine, works, transactions, InstantSource.system());
+                    new AdapterEnvironment(engine, executor, transactions, InstantSource.system());
             InboundDelivery inbound = new InboundDelivery(environment, ServerNaming::lookup);
             running = new Running(
-                    works, environment, inbound, new ActivationWatch(inbound, works, ArtemisServer::snapshot));
+                    executor, environment, inbound, new ActivationWatch(inbound, executor, ArtemisServer::snapshot));
             if (!wire.listeners().isEmpty()) {
-                engine.whenThere(commons -> works.execute(() ->
-                        commons.startListeners(() -> WireProtocols.start(engine.broker(), wire, WildFlyHost.find()))));
+                engine.whenAvailable(shared -> executor.execute(() ->
+                        shared.startListeners(() -> WireProtocols.start(engine.broker(), wire, WildFlyHost.find()))));
             }
-            engine.whenThere(commons -> commons.branches()
+            engine.whenAvailable(shared -> shared.branches()
                     .onePhaseCommits()
-                    .runIn(new WildFlyTransactions(commons.alarms(), works, environment.clock())));
+                    .setHostIfAbsent(new WildFlyTransactions(shared.alarms(), executor, environment.clock())));
             engine.open();
         } catch (UnavailableException e) {
             throw new ResourceAdapterInternalException("the server provides no timer", e);
@@ -86,43 +86,43 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         }
         stopping.inbound().stopAll();
         stopping.environment().engine().close(Duration.parse(drainTimeout));
-        stopping.works().stop();
+        stopping.executor().stop();
         LOG.log(Level.INFO, "the adapter has stopped");
     }
 
     @Override
     public void endpointActivation(MessageEndpointFactory factory, ActivationSpec spec) throws ResourceException {
-        if (!(spec instanceof RepriseActivationSpec ours)) {
+        if (!(spec instanceof RepriseActivationSpec repriseSpec)) {
             throw new NotSupportedException("activation spec " + spec.getClass().getName() + ", allowed: "
                     + RepriseActivationSpec.class.getName());
         }
-        Running now = required();
-        now.inbound().activateOrReport(factory, ours);
-        now.watch().restart();
+        Running current = requireRunning();
+        current.inbound().activateOrReport(factory, repriseSpec);
+        current.watch().restart();
     }
 
     @Override
     public void endpointDeactivation(MessageEndpointFactory factory, ActivationSpec spec) {
-        Running now = now();
-        if (now != null) {
-            now.inbound().deactivate(factory, spec);
+        Running current = runningOrNull();
+        if (current != null) {
+            current.inbound().deactivate(factory, spec);
         }
     }
 
     /** Returns one resource for each VPN, for XA recovery. An adapter that has not started returns none. */
     @Override
     public XAResource[] getXAResources(ActivationSpec[] specs) throws ResourceException {
-        Running now = now();
-        return now == null ? new XAResource[0] : now.inbound().recoveryResources(specs);
+        Running current = runningOrNull();
+        return current == null ? new XAResource[0] : current.inbound().recoveryResources(specs);
     }
 
     @Override
     public AdapterEnvironment environment() {
-        Running now = now();
-        if (now == null) {
+        Running current = runningOrNull();
+        if (current == null) {
             throw new BrokerException(ErrorCode.VPN_STARTING, "the adapter has not started");
         }
-        return now.environment();
+        return current.environment();
     }
 
     /** Returns how long a stop waits for running deliveries, as an ISO 8601 duration. */
@@ -145,19 +145,19 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         return drainTimeout.hashCode();
     }
 
-    private synchronized @Nullable Running now() {
+    private synchronized @Nullable Running runningOrNull() {
         return running;
     }
 
-    private Running required() throws ResourceException {
-        Running now = now();
-        if (now == null) {
+    private Running requireRunning() throws ResourceException {
+        Running current = runningOrNull();
+        if (current == null) {
             throw new UnavailableException("the adapter has not started");
         }
-        return now;
+        return current;
     }
 
-    private Duration drain() throws ResourceAdapterInternalException {
+    private Duration parseDrainTimeout() throws ResourceAdapterInternalException {
         try {
             return Duration.parse(drainTimeout);
         } catch (DateTimeParseException e) {

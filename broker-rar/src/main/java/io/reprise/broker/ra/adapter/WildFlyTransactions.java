@@ -4,7 +4,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.ra.environment.Works;
+import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.xa.TransactionHost;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -30,16 +30,16 @@ final class WildFlyTransactions implements TransactionHost {
     private static final int MAX_ALARMS = 1_000;
 
     private final Alarms alarms;
-    private final Works works;
+    private final AdapterExecutor executor;
     private final InstantSource clock;
     private final Map<String, Raised> byRecord = new HashMap<>();
 
     /** @param checked false until the first check, at which the record may not have been written yet */
     private record Raised(String vpnName, boolean checked) {}
 
-    WildFlyTransactions(Alarms alarms, Works works, InstantSource clock) {
+    WildFlyTransactions(Alarms alarms, AdapterExecutor executor, InstantSource clock) {
         this.alarms = alarms;
-        this.works = works;
+        this.executor = executor;
         this.clock = clock;
     }
 
@@ -73,7 +73,7 @@ final class WildFlyTransactions implements TransactionHost {
         }
         alarms.raise(AlarmCode.COMMIT_OUTCOME_UNKNOWN, vpnName, record, detail, clock.instant());
         if (byRecord.isEmpty()) {
-            works.after(CHECK_INTERVAL, this::check);
+            executor.schedule(CHECK_INTERVAL, this::check);
         }
         byRecord.put(record, new Raised(vpnName, false));
     }
@@ -98,7 +98,7 @@ final class WildFlyTransactions implements TransactionHost {
                 }
             });
             if (!byRecord.isEmpty()) {
-                works.after(CHECK_INTERVAL, this::check);
+                executor.schedule(CHECK_INTERVAL, this::check);
             }
         }
     }

@@ -48,9 +48,9 @@ final class AmqpConnection {
         wire = transport.wire();
         vpn = wire.opened(containerId);
         nodes = new Nodes(wire.context(), client, vpn, containerId);
-        publisher = new QueuedPublisher(vpn, wire.context().blocking());
+        publisher = new QueuedPublisher(vpn, wire.context().blockingPool());
         consumers =
-                vpn.openRemoteConnection(wire.outbound().whenRoom(wire.context().blocking()));
+                vpn.openRemoteConnection(wire.outbound().whenRoom(wire.context().blockingPool()));
         commits = new Commits(wire, transport.reader());
     }
 
@@ -143,7 +143,7 @@ final class AmqpConnection {
             default -> consumers.end(ConnectionEnd.LOST);
         }
         transactions.clear();
-        wire.blocking(stopLinks());
+        wire.runBlocking(stopLinks());
     }
 
     /** Returns the blocking part of the clean-up. */
@@ -164,7 +164,7 @@ final class AmqpConnection {
         transport.reader().hold();
         commits.afterAll(() -> {
             if (wire.isOpen()) {
-                wire.blocking(
+                wire.runBlocking(
                         () -> {
                             work.run();
                             return then;

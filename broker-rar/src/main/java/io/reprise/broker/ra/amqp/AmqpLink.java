@@ -72,7 +72,7 @@ abstract class AmqpLink<L extends Link<L>> {
     /** Closes the link with an error. An attach that is still unanswered gets no terminus [AMQP 1.0 §2.6.3]. */
     final void fail(ErrorCondition error) {
         stop();
-        wire.blocking(this::unbind);
+        wire.runBlocking(this::unbind);
         if (proton.getState() == LinkState.IDLE) {
             proton.open();
         }

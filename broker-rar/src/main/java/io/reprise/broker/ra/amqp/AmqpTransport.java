@@ -175,14 +175,14 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
         }
         String containerId = proton.getRemoteContainerId();
         reader.hold();
-        wire.blocking(
+        wire.runBlocking(
                 () -> reserve(admitted.vpnName(), containerId),
                 freeId -> {
                     if (wire.isOpen()) {
                         open(proton, admitted, freeId);
                         reader.resume();
                     } else {
-                        wire.blocking(freeId);
+                        wire.runBlocking(freeId);
                     }
                 },
                 this::refuseContainerId);
@@ -191,7 +191,7 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
     private Runnable reserve(String vpnName, String containerId) {
         try {
             return ClientIds.of(wire.context().broker())
-                    .take(vpnName, containerId, displaced -> wire.execute(() -> refuseContainerId(displaced)));
+                    .reserve(vpnName, containerId, displaced -> wire.execute(() -> refuseContainerId(displaced)));
         } catch (InvalidClientIDException e) {
             throw new BrokerException(ErrorCode.ALREADY_EXISTS, String.valueOf(e.getMessage()), e);
         }
@@ -214,7 +214,7 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
         try {
             connection = new AmqpConnection(this, admitted, proton.getRemoteContainerId(), freeId);
         } catch (BrokerException e) {
-            wire.blocking(freeId);
+            wire.runBlocking(freeId);
             wire.disconnect(CloseReason.UNAVAILABLE, String.valueOf(e.getMessage()));
             return;
         }
@@ -245,7 +245,7 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
     }
 
     @Override
-    public void sayGoodbye(CloseReason reason, String detail) {
+    public void writeClosingPacket(CloseReason reason, String detail) {
         if (amqpStarted) {
             if (connection == null) {
                 writer.writeDirectly(new Open()

@@ -70,7 +70,7 @@ final class BrowserLink extends OutgoingLink {
         }
         fetching = true;
         int count = revoke();
-        wire.blocking(() -> read(count), batch -> fetched(batch, count), failure -> {
+        wire.runBlocking(() -> read(count), batch -> fetched(batch, count), failure -> {
             if (isActive()) {
                 fail(failure);
             }

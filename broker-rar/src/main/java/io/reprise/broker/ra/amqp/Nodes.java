@@ -105,7 +105,7 @@ final class Nodes {
             return new ConsumerRequest(ConsumerRequest.Kind.QUEUE, destination, "", selector, containerId, false);
         }
         if (Termini.isNoLocal(source)) {
-            selector = ConsumerRequest.narrowed(
+            selector = ConsumerRequest.narrowSelector(
                     vpn, selector, "JMS_Reprise_Origin IS NULL OR JMS_Reprise_Origin <> '" + origin + "'");
         }
         boolean durable = source.getDurable() != null && source.getDurable() != TerminusDurability.NONE;

@@ -12,10 +12,10 @@ public final class AdapterHealth {
     /** The name of the check. */
     public static final String NAME = "adapter";
 
-    private final Map<String, String> troubles = new TreeMap<>();
+    private final Map<String, String> problems = new TreeMap<>();
     private final Map<String, String> pauses = new TreeMap<>();
     /** The VPN of each activation whose problem is that it cannot bind. */
-    private final Map<String, String> unboundIn = new TreeMap<>();
+    private final Map<String, String> vpnOfUnbound = new TreeMap<>();
 
     private final BrokerSpi broker;
     private int activations;
@@ -32,59 +32,59 @@ public final class AdapterHealth {
 
     public synchronized void deactivated(String activation) {
         activations--;
-        troubles.remove(activation);
+        problems.remove(activation);
         pauses.remove(activation);
         report();
     }
 
     /** Records an activation's problem, replacing any earlier one. */
-    public synchronized void troubled(String activation, String why) {
+    public synchronized void reportProblem(String activation, String reason) {
         pauses.remove(activation);
-        unboundIn.remove(activation);
-        troubles.put(activation, why);
+        vpnOfUnbound.remove(activation);
+        problems.put(activation, reason);
         report();
     }
 
     /**
      * Records that an activation cannot bind. While its VPN is not served, that does not make the whole server unready.
      */
-    public synchronized void unbound(String activation, String vpn, String why) {
+    public synchronized void reportUnbound(String activation, String vpn, String reason) {
         pauses.remove(activation);
-        unboundIn.put(activation, vpn);
-        troubles.put(activation, why);
+        vpnOfUnbound.put(activation, vpn);
+        problems.put(activation, reason);
         report();
     }
 
     /** Records that an activation was paused on purpose. This appears in the detail text, but the check stays up. */
-    public synchronized void paused(String activation, String why) {
-        troubles.remove(activation);
-        pauses.put(activation, "paused " + why);
+    public synchronized void reportPaused(String activation, String reason) {
+        problems.remove(activation);
+        pauses.put(activation, "paused " + reason);
         report();
     }
 
     /** Records that an activation is working normally. */
-    public synchronized void well(String activation) {
-        troubles.remove(activation);
+    public synchronized void reportHealthy(String activation) {
+        problems.remove(activation);
         pauses.remove(activation);
         report();
     }
 
     private void report() {
-        unboundIn.keySet().retainAll(troubles.keySet());
-        Set<String> vpns = unboundIn.size() == troubles.size() ? Set.copyOf(unboundIn.values()) : Set.of();
-        broker.reportHealth(new HealthCheck(NAME, troubles.isEmpty(), detail(), vpns));
+        vpnOfUnbound.keySet().retainAll(problems.keySet());
+        Set<String> vpns = vpnOfUnbound.size() == problems.size() ? Set.copyOf(vpnOfUnbound.values()) : Set.of();
+        broker.reportHealth(new HealthCheck(NAME, problems.isEmpty(), detail(), vpns));
     }
 
     private String detail() {
-        if (troubles.isEmpty()) {
-            String rest = pauses.isEmpty() ? "" : "; " + listed(pauses);
-            return "started, " + activations + " activations" + rest;
+        if (problems.isEmpty()) {
+            String pausedText = pauses.isEmpty() ? "" : "; " + format(pauses);
+            return "started, " + activations + " activations" + pausedText;
         }
-        return listed(troubles);
+        return format(problems);
     }
 
-    private static String listed(Map<String, String> about) {
-        return about.entrySet().stream()
+    private static String format(Map<String, String> reasonByActivation) {
+        return reasonByActivation.entrySet().stream()
                 .map(entry -> entry.getKey() + ": " + entry.getValue())
                 .collect(Collectors.joining("; "));
     }

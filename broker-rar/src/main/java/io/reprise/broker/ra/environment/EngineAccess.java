@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
 public final class EngineAccess {
     private static final Logger LOG = SafeLogger.of(EngineAccess.class);
     private static final Duration LOOKUP_INTERVAL = Duration.ofMillis(200);
-    private static final int COMPLAIN_AFTER_ATTEMPTS = 150;
+    private static final int WARN_AFTER_ATTEMPTS = 150;
 
-    private final Works works;
+    private final AdapterExecutor executor;
     private final Lookup lookup;
-    private final List<Consumer<AdapterCommons>> waiting = new ArrayList<>();
-    private volatile @Nullable Found found;
+    private final List<Consumer<SharedAdapterState>> pendingListeners = new ArrayList<>();
+    private volatile @Nullable ConnectedEngine connected;
     private volatile boolean closed;
     private int attempts;
 
-    public EngineAccess(Works works, Lookup lookup) {
-        this.works = works;
+    public EngineAccess(AdapterExecutor executor, Lookup lookup) {
+        this.executor = executor;
         this.lookup = lookup;
     }
 
-    private record Found(BrokerSpi broker, AdapterCommons commons) {}
+    private record ConnectedEngine(BrokerSpi broker, SharedAdapterState sharedState) {}
 
     /** Looks up the locator EJB, and throws while it is not available. */
     public interface Lookup {
@@ -45,12 +45,12 @@ public final class EngineAccess {
 
     /** Starts looking for the engine in the background. */
     public void open() {
-        works.execute(this::attempt);
+        executor.execute(this::tryLookup);
     }
 
     /** Returns whether the engine has been found. */
-    public boolean isThere() {
-        return found != null;
+    public boolean isAvailable() {
+        return connected != null;
     }
 
     /**
@@ -60,52 +60,52 @@ public final class EngineAccess {
      *     stopped
      */
     public BrokerSpi broker() {
-        return required().broker();
+        return requireConnected().broker();
     }
 
     /** Returns the state shared with the broker's other adapters. Throws like {@link #broker}. */
-    public AdapterCommons commons() {
-        return required().commons();
+    public SharedAdapterState sharedState() {
+        return requireConnected().sharedState();
     }
 
     /** Waits for the {@link PendingSubscriptions}, if the engine has been found. */
     public void awaitSubscriptions() {
-        Found there = found;
-        if (there != null) {
-            there.commons().pendingSubscriptions().await();
+        ConnectedEngine current = connected;
+        if (current != null) {
+            current.sharedState().pendingSubscriptions().await();
         }
     }
 
-    private Found required() {
-        Found there = found;
+    private ConnectedEngine requireConnected() {
+        ConnectedEngine current = connected;
         if (closed) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "the broker has stopped");
         }
-        if (there == null) {
+        if (current == null) {
             throw new BrokerException(ErrorCode.VPN_STARTING, "the broker has not started yet");
         }
-        return there;
+        return current;
     }
 
     /**
      * Calls the listener on a server thread once the engine is found. If it has been found already, the listener runs
      * at once on the calling thread.
      */
-    public void whenThere(Consumer<AdapterCommons> listener) {
-        Found there;
+    public void whenAvailable(Consumer<SharedAdapterState> listener) {
+        ConnectedEngine current;
         synchronized (this) {
-            there = found;
-            if (there == null) {
-                waiting.add(listener);
+            current = connected;
+            if (current == null) {
+                pendingListeners.add(listener);
                 return;
             }
         }
-        listener.accept(there.commons());
+        listener.accept(current.sharedState());
     }
 
     /** Returns a handle that looks the VPN up at each use. */
     public VpnAccess vpn(String name) {
-        return new BrokerVpnAccess(this::broker, () -> commons().branches(), name);
+        return new BrokerVpnAccess(this::broker, () -> sharedState().branches(), name);
     }
 
     /**
@@ -113,49 +113,49 @@ public final class EngineAccess {
      * {@code drain} to settle [LOG.md L29].
      */
     public void close(Duration drain) {
-        if (found == null) {
-            lastAttempt();
+        if (connected == null) {
+            lookUpBeforeClose();
         }
         closed = true;
-        Found there = found;
-        if (there != null && there.commons().leave()) {
-            there.broker().close(drain);
+        ConnectedEngine current = connected;
+        if (current != null && current.sharedState().unregisterAdapter()) {
+            current.broker().close(drain);
         }
     }
 
-    private void attempt() {
+    private void tryLookup() {
         if (closed) {
             return;
         }
         try {
-            enter(lookup.locator().engine());
+            onEngineFound(lookup.locator().engine());
         } catch (Exception e) {
-            complain(e);
-            works.after(LOOKUP_INTERVAL, this::attempt);
+            onLookupFailure(e);
+            executor.schedule(LOOKUP_INTERVAL, this::tryLookup);
         }
     }
 
-    private void enter(BrokerSpi there) {
-        AdapterCommons commons = there.shared(AdapterCommons.class, () -> new AdapterCommons(there));
-        List<Consumer<AdapterCommons>> listeners;
+    private void onEngineFound(BrokerSpi broker) {
+        SharedAdapterState sharedState = broker.shared(SharedAdapterState.class, () -> new SharedAdapterState(broker));
+        List<Consumer<SharedAdapterState>> listeners;
         synchronized (this) {
-            if (closed || found != null) {
+            if (closed || connected != null) {
                 return;
             }
-            commons.enter();
-            found = new Found(there, commons);
-            listeners = List.copyOf(waiting);
-            waiting.clear();
+            sharedState.registerAdapter();
+            connected = new ConnectedEngine(broker, sharedState);
+            listeners = List.copyOf(pendingListeners);
+            pendingListeners.clear();
         }
         LOG.log(Level.INFO, "the adapter has found the broker");
-        for (Consumer<AdapterCommons> listener : listeners) {
-            listener.accept(commons);
+        for (Consumer<SharedAdapterState> listener : listeners) {
+            listener.accept(sharedState);
         }
     }
 
-    private void complain(Exception e) {
+    private void onLookupFailure(Exception e) {
         attempts++;
-        if (attempts == COMPLAIN_AFTER_ATTEMPTS) {
+        if (attempts == WARN_AFTER_ATTEMPTS) {
             LOG.log(
                     Level.WARNING,
                     "the adapter has not found the broker at " + EngineLocator.JNDI_NAME + " for "
@@ -167,9 +167,9 @@ public final class EngineAccess {
      * A deployment that failed half-way may have started an engine that no adapter has found yet, and that must be
      * closed too.
      */
-    private void lastAttempt() {
+    private void lookUpBeforeClose() {
         try {
-            enter(lookup.locator().engine());
+            onEngineFound(lookup.locator().engine());
         } catch (Exception e) {
             LOG.log(Level.DEBUG, "no broker to close", e);
         }

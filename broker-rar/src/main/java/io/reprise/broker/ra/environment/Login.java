@@ -19,7 +19,7 @@ public record Login(String username, String password) {
      * @throws io.reprise.broker.model.error.BrokerException {@code UNAUTHORIZED} if the password is wrong, {@code
      *     VPN_STARTING} if it cannot be verified yet
      */
-    public ClientIdentity identity(BrokerSpi broker) {
+    public ClientIdentity authenticate(BrokerSpi broker) {
         return broker.shared(Credentials.class, Credentials::new).login(username, password);
     }
 

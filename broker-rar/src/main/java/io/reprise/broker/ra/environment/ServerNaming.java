@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerNaming {
     /** JCA defines no JNDI name for the transaction manager. These are the names that servers use. */
-    private static final List<String> TRANSACTION_MANAGER = List.of(
+    private static final List<String> TRANSACTION_MANAGER_NAMES = List.of(
             "java:jboss/TransactionManager",
             "java:/TransactionManager",
             "java:appserver/TransactionManager",
@@ -35,7 +35,7 @@ public final class ServerNaming {
     }
 
     static @Nullable TransactionManager transactionManager() {
-        for (String name : TRANSACTION_MANAGER) {
+        for (String name : TRANSACTION_MANAGER_NAMES) {
             try {
                 if (lookup(name) instanceof TransactionManager manager) {
                     return manager;

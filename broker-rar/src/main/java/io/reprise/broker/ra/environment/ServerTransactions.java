@@ -22,10 +22,10 @@ public final class ServerTransactions {
      * Its scan lists the branches of all VPNs or fails. The server therefore cannot forget its decision on one VPN's
      * branch merely because it reached another VPN.
      */
-    private static final String RECOVERED_BY = "java:/jms/RepriseConnectionFactory";
+    private static final String RECOVERY_JNDI_NAME = "java:/jms/RepriseConnectionFactory";
 
     /** The interface is an optional dependency. A server without it does not identify XA resources by name. */
-    private static final boolean NAMES_ARE_KNOWN = isPresent("org.jboss.tm.XAResourceWrapper");
+    private static final boolean SUPPORTS_RESOURCE_NAMES = isPresent("org.jboss.tm.XAResourceWrapper");
 
     private final @Nullable TransactionSynchronizationRegistry registry;
     private final @Nullable TransactionManager manager;
@@ -46,7 +46,7 @@ public final class ServerTransactions {
      * branches.
      */
     public XAResource recoverable(XAResource resource) {
-        return NAMES_ARE_KNOWN ? new NamedResource(resource, RECOVERED_BY) : resource;
+        return SUPPORTS_RESOURCE_NAMES ? new NamedResource(resource, RECOVERY_JNDI_NAME) : resource;
     }
 
     /** Returns whether a timeout can be set for the transactions that the container begins. */

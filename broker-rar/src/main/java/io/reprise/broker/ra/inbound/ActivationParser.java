@@ -21,9 +21,9 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
-import io.reprise.broker.ra.jms.options.ReplayWish;
+import io.reprise.broker.ra.jms.options.ReplayOptions;
 import io.reprise.broker.ra.jms.options.SelectorSyntax;
-import io.reprise.broker.ra.live.LiveWish;
+import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -57,8 +57,8 @@ final class ActivationParser {
             "dups_ok_acknowledge", true);
     private static final Map<String, Boolean> DURABLE = Map.of("durable", true, "nondurable", false);
 
-    private static final Map<String, Boolean> DIRECT = Map.of(LiveWish.DIRECT, true, LiveWish.GUARANTEED, false);
-    private static final List<ActivationProperty> OF_ENDPOINTS = List.of(
+    private static final Map<String, Boolean> DIRECT = Map.of(LiveSubscriptionSpec.DIRECT, true, LiveSubscriptionSpec.GUARANTEED, false);
+    private static final List<ActivationProperty> ENDPOINT_ONLY_PROPERTIES = List.of(
             SUBSCRIPTION_NAME,
             SHARE_SUBSCRIPTIONS,
             SUBSCRIPTIONS,
@@ -70,18 +70,18 @@ final class ActivationParser {
             REDELIVERY_DELAY_MULTIPLIER,
             REPLAY_FROM);
 
-    private final GivenProperties given;
+    private final RawActivationProperties rawProperties;
 
-    private ActivationParser(GivenProperties given) {
-        this.given = given;
+    private ActivationParser(RawActivationProperties rawProperties) {
+        this.rawProperties = rawProperties;
     }
 
     static ActivationSettings parse(Map<String, String> properties) throws InvalidPropertyException {
-        GivenProperties given = new GivenProperties(properties);
-        ArtemisSettings.tolerate(given);
-        ActivationSettings settings = new ActivationParser(given).settings();
-        if (!given.problems().isEmpty()) {
-            throw new InvalidPropertyException("activation properties: " + String.join("; ", given.problems()));
+        RawActivationProperties rawProperties = new RawActivationProperties(properties);
+        ArtemisSettings.tolerate(rawProperties);
+        ActivationSettings settings = new ActivationParser(rawProperties).settings();
+        if (!rawProperties.problems().isEmpty()) {
+            throw new InvalidPropertyException("activation properties: " + String.join("; ", rawProperties.problems()));
         }
         return settings;
     }
@@ -98,58 +98,58 @@ final class ActivationParser {
                 delivery(sessions),
                 pause(),
                 setup(),
-                given.remarks());
+                rawProperties.remarks());
     }
 
     private ActivationSettings.Identity identity() {
         return new ActivationSettings.Identity(
-                given.parsed(VPN, VpnName::of).map(VpnName::text).orElse(null),
-                given.text(CLIENT_ID).orElse(""),
-                given.text(CONNECTION_FACTORY_LOOKUP).orElse(""),
+                rawProperties.parse(VPN, VpnName::of).map(VpnName::text).orElse(null),
+                rawProperties.text(CLIENT_ID).orElse(""),
+                rawProperties.text(CONNECTION_FACTORY_LOOKUP).orElse(""),
                 login(),
-                ArtemisSettings.remoteProperty(given));
+                ArtemisSettings.remoteProperty(rawProperties));
     }
 
     private Login login() {
-        Optional<String> user = given.text(USER);
-        Optional<String> password = given.text(PASSWORD);
+        Optional<String> user = rawProperties.text(USER);
+        Optional<String> password = rawProperties.text(PASSWORD);
         if (user.isPresent() && password.isEmpty()) {
-            given.contradiction(PASSWORD, USER, "a user requires a password");
+            rawProperties.addConflict(PASSWORD, USER, "a user requires a password");
         }
         if (user.isEmpty() && password.isPresent()) {
-            given.contradiction(USER, PASSWORD, "a password requires a user");
+            rawProperties.addConflict(USER, PASSWORD, "a password requires a user");
         }
         return user.isEmpty() ? Login.NONE : new Login(user.get(), password.orElse(""));
     }
 
     private ActivationSettings.Destination destination() {
-        String plain = given.text(DESTINATION).orElse("");
-        String lookup = given.text(DESTINATION_LOOKUP).orElse("");
-        boolean lookedUp = given.flag(USE_JNDI, true);
-        if (plain.isEmpty() && lookup.isEmpty()) {
-            given.problem(DESTINATION, "", "missing; allowed: this or " + DESTINATION_LOOKUP.key());
+        String plainName = rawProperties.text(DESTINATION).orElse("");
+        String lookup = rawProperties.text(DESTINATION_LOOKUP).orElse("");
+        boolean useJndi = rawProperties.flag(USE_JNDI, true);
+        if (plainName.isEmpty() && lookup.isEmpty()) {
+            rawProperties.addProblem(DESTINATION, "", "missing; allowed: this or " + DESTINATION_LOOKUP.key());
         }
-        return new ActivationSettings.Destination(lookup.isEmpty() ? plain : lookup, kind(), lookedUp);
+        return new ActivationSettings.Destination(lookup.isEmpty() ? plainName : lookup, kind(), useJndi);
     }
 
     private @Nullable EndpointKind kind() {
-        return given.oneOf(DESTINATION_TYPE, KINDS).orElse(null);
+        return rawProperties.oneOf(DESTINATION_TYPE, KINDS).orElse(null);
     }
 
     private ActivationSettings.Subscription subscription() {
-        boolean durable = given.oneOf(SUBSCRIPTION_DURABILITY, DURABLE).orElse(false);
-        boolean shared = given.flag(SHARE_SUBSCRIPTIONS, false);
+        boolean durable = rawProperties.oneOf(SUBSCRIPTION_DURABILITY, DURABLE).orElse(false);
+        boolean shared = rawProperties.flag(SHARE_SUBSCRIPTIONS, false);
         List<TopicFilter> filters =
-                given.parsed(SUBSCRIPTIONS, ActivationParser::filters).orElse(List.of());
-        String name = durable || shared ? given.text(SUBSCRIPTION_NAME).orElse("") : "";
-        return new ActivationSettings.Subscription(durable, name, shared, filters, given.flag(AUTO_CREATE, false));
+                rawProperties.parse(SUBSCRIPTIONS, ActivationParser::filters).orElse(List.of());
+        String name = durable || shared ? rawProperties.text(SUBSCRIPTION_NAME).orElse("") : "";
+        return new ActivationSettings.Subscription(durable, name, shared, filters, rawProperties.flag(AUTO_CREATE, false));
     }
 
     private ActivationSettings.Endpoint endpoint() {
-        Optional<String> deadMessageQueue = given.text(DLQ_JNDI_NAME);
+        Optional<String> deadMessageQueue = rawProperties.text(DLQ_JNDI_NAME);
         return new ActivationSettings.Endpoint(
-                given.attribute(ACCESS_TYPE, EndpointAttributes.ACCESS_TYPE),
-                given.flag(USE_DLQ, deadMessageQueue.isPresent()),
+                rawProperties.attribute(ACCESS_TYPE, EndpointAttributes.ACCESS_TYPE),
+                rawProperties.flag(USE_DLQ, deadMessageQueue.isPresent()),
                 deadMessageQueue);
     }
 
@@ -164,69 +164,69 @@ final class ActivationParser {
 
     private ActivationSettings.Flow flow() {
         RedeliveryOverride redelivery = new RedeliveryOverride(
-                given.attribute(MAX_REDELIVERY, EndpointAttributes.MAX_REDELIVERY)
+                rawProperties.attribute(MAX_REDELIVERY, EndpointAttributes.MAX_REDELIVERY)
                         .map(Math::toIntExact)
-                        .or(() -> given.parsed(DLQ_MAX_RESENT, count -> Integer.parseInt(count) + 1)),
-                given.attribute(REDELIVERY_DELAY_ENABLED, EndpointAttributes.REDELIVERY_DELAY_ENABLED),
-                given.attribute(
+                        .or(() -> rawProperties.parse(DLQ_MAX_RESENT, count -> Integer.parseInt(count) + 1)),
+                rawProperties.attribute(REDELIVERY_DELAY_ENABLED, EndpointAttributes.REDELIVERY_DELAY_ENABLED),
+                rawProperties.attribute(
                         REDELIVERY_DELAY_INITIAL_INTERVAL, EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL),
-                given.attribute(REDELIVERY_DELAY_MAX_INTERVAL, EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL),
-                given.attribute(REDELIVERY_DELAY_MULTIPLIER, EndpointAttributes.REDELIVERY_DELAY_MULTIPLIER)
+                rawProperties.attribute(REDELIVERY_DELAY_MAX_INTERVAL, EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL),
+                rawProperties.attribute(REDELIVERY_DELAY_MULTIPLIER, EndpointAttributes.REDELIVERY_DELAY_MULTIPLIER)
                         .map(Math::toIntExact));
         return new ActivationSettings.Flow(
-                given.parsed(MESSAGE_SELECTOR, SelectorSyntax::checked).orElse(""),
-                given.attribute(PREFETCH, EndpointAttributes.PREFETCH).orElse(Prefetch.INHERIT),
+                rawProperties.parse(MESSAGE_SELECTOR, SelectorSyntax::validate).orElse(""),
+                rawProperties.attribute(PREFETCH, EndpointAttributes.PREFETCH).orElse(Prefetch.INHERIT),
                 redelivery,
                 replay(),
                 live());
     }
 
     /** Returns the live subscription, if any. Setting any live property makes the bean a live subscriber. */
-    private Optional<LiveWish> live() {
-        boolean asked = given.text(SNAPSHOT).isPresent()
-                || given.text(HISTORY).isPresent()
-                || given.text(CONFLATE).isPresent();
-        Optional<Boolean> direct = given.oneOf(TOPIC_DELIVERY, DIRECT);
-        if (asked && direct.equals(Optional.of(false))) {
-            given.contradiction(TOPIC_DELIVERY, asked(), "it applies only to live subscribers");
+    private Optional<LiveSubscriptionSpec> live() {
+        boolean liveOptionSet = rawProperties.text(SNAPSHOT).isPresent()
+                || rawProperties.text(HISTORY).isPresent()
+                || rawProperties.text(CONFLATE).isPresent();
+        Optional<Boolean> direct = rawProperties.oneOf(TOPIC_DELIVERY, DIRECT);
+        if (liveOptionSet && direct.equals(Optional.of(false))) {
+            rawProperties.addConflict(TOPIC_DELIVERY, firstLiveOption(), "it applies only to live subscribers");
         }
-        boolean snapshot = given.flag(SNAPSHOT, true);
-        int history = given.number(HISTORY, 0, Integer.MAX_VALUE, 0);
-        Duration conflation = given.duration(CONFLATE, Duration.ofMillis(1)).orElse(Duration.ZERO);
+        boolean snapshot = rawProperties.flag(SNAPSHOT, true);
+        int history = rawProperties.number(HISTORY, 0, Integer.MAX_VALUE, 0);
+        Duration conflation = rawProperties.duration(CONFLATE, Duration.ofMillis(1)).orElse(Duration.ZERO);
         if (history > 0 && !snapshot) {
-            given.contradiction(SNAPSHOT, HISTORY, "history falls back to the snapshot");
+            rawProperties.addConflict(SNAPSHOT, HISTORY, "history falls back to the snapshot");
         }
-        if (!asked && !direct.orElse(false)) {
+        if (!liveOptionSet && !direct.orElse(false)) {
             return Optional.empty();
         }
-        refuseOfEndpoints();
-        return Optional.of(LiveWish.of(history, snapshot, conflation));
+        rejectEndpointOnlyProperties();
+        return Optional.of(LiveSubscriptionSpec.of(history, snapshot, conflation));
     }
 
-    private ActivationProperty asked() {
-        return given.text(SNAPSHOT).isPresent() ? SNAPSHOT : given.text(HISTORY).isPresent() ? HISTORY : CONFLATE;
+    private ActivationProperty firstLiveOption() {
+        return rawProperties.text(SNAPSHOT).isPresent() ? SNAPSHOT : rawProperties.text(HISTORY).isPresent() ? HISTORY : CONFLATE;
     }
 
     /** Reports each property that applies only to consumers of an endpoint. */
-    private void refuseOfEndpoints() {
-        for (ActivationProperty property : OF_ENDPOINTS) {
-            if (given.text(property).isPresent()) {
-                given.contradiction(property, TOPIC_DELIVERY, "a live subscriber has no endpoint");
+    private void rejectEndpointOnlyProperties() {
+        for (ActivationProperty property : ENDPOINT_ONLY_PROPERTIES) {
+            if (rawProperties.text(property).isPresent()) {
+                rawProperties.addConflict(property, TOPIC_DELIVERY, "a live subscriber has no endpoint");
             }
         }
     }
 
-    private Optional<ReplayWish> replay() {
-        Optional<String> from = given.text(REPLAY_FROM);
-        Optional<ReplayLocation> location = given.parsed(REPLAY_FROM, ActivationParser::location);
-        Optional<String> id = given.parsed(REPLAY_ID, ActivationParser::replayId);
-        if (from.isPresent() && given.text(REPLAY_ID).isEmpty()) {
-            given.contradiction(REPLAY_FROM, REPLAY_ID, "a replay needs an id so that it runs only once");
+    private Optional<ReplayOptions> replay() {
+        Optional<String> from = rawProperties.text(REPLAY_FROM);
+        Optional<ReplayLocation> location = rawProperties.parse(REPLAY_FROM, ActivationParser::location);
+        Optional<String> id = rawProperties.parse(REPLAY_ID, ActivationParser::replayId);
+        if (from.isPresent() && rawProperties.text(REPLAY_ID).isEmpty()) {
+            rawProperties.addConflict(REPLAY_FROM, REPLAY_ID, "a replay needs an id so that it runs only once");
         }
         if (from.isEmpty() && id.isPresent()) {
-            given.contradiction(REPLAY_ID, REPLAY_FROM, "no replay is requested");
+            rawProperties.addConflict(REPLAY_ID, REPLAY_FROM, "no replay is requested");
         }
-        return from.flatMap(text -> location.flatMap(found -> id.map(name -> new ReplayWish(text, found, name))));
+        return from.flatMap(text -> location.flatMap(found -> id.map(name -> new ReplayOptions(text, found, name))));
     }
 
     private static ReplayLocation location(String text) {
@@ -238,7 +238,7 @@ final class ActivationParser {
     }
 
     private static String replayId(String text) {
-        if (!ReplayWish.isId(text)) {
+        if (!ReplayOptions.isValidId(text)) {
             throw new IllegalArgumentException("too long");
         }
         return text;
@@ -247,36 +247,36 @@ final class ActivationParser {
     /**
      * @param defaultSessions the default of {@code maxSession}, before the limit per processor is applied
      */
-    private ActivationSettings.Delivery delivery(int sessions) {
+    private ActivationSettings.Delivery delivery(int defaultSessions) {
         int processors = Runtime.getRuntime().availableProcessors();
         return new ActivationSettings.Delivery(
-                given.oneOf(ACKNOWLEDGE_MODE, DUPS_OK).orElse(false),
-                given.number(MAX_SESSION, 1, MAX_SESSIONS, Math.min(sessions, BEANS_PER_PROCESSOR * processors)),
-                given.number(MAX_MESSAGES_PER_TRANSACTION, 1, MAX_BATCH_MESSAGES, 1),
-                given.duration(TRANSACTION_TIMEOUT, Duration.ofSeconds(1)).orElse(Duration.ZERO),
-                given.duration(STOP_TIMEOUT, Duration.ofMillis(1)).orElse(DEFAULT_STOP_TIMEOUT),
-                given.parsed(DESERIALIZATION_ALLOW_LIST, DeserializationAllowList::parse)
+                rawProperties.oneOf(ACKNOWLEDGE_MODE, DUPS_OK).orElse(false),
+                rawProperties.number(MAX_SESSION, 1, MAX_SESSIONS, Math.min(defaultSessions, BEANS_PER_PROCESSOR * processors)),
+                rawProperties.number(MAX_MESSAGES_PER_TRANSACTION, 1, MAX_BATCH_MESSAGES, 1),
+                rawProperties.duration(TRANSACTION_TIMEOUT, Duration.ofSeconds(1)).orElse(Duration.ZERO),
+                rawProperties.duration(STOP_TIMEOUT, Duration.ofMillis(1)).orElse(DEFAULT_STOP_TIMEOUT),
+                rawProperties.parse(DESERIALIZATION_ALLOW_LIST, DeserializationAllowList::parse)
                         .orElse(DeserializationAllowList.EVERYTHING));
     }
 
     private ActivationSettings.Pause pause() {
-        int failures = given.number(MAX_SEQUENTIAL_DELIVERY_FAILURES, 0, Integer.MAX_VALUE, 0);
+        int failures = rawProperties.number(MAX_SEQUENTIAL_DELIVERY_FAILURES, 0, Integer.MAX_VALUE, 0);
         Duration interval =
-                given.duration(FAILURE_PAUSE_INTERVAL, Duration.ofMillis(1)).orElse(Duration.ZERO);
+                rawProperties.duration(FAILURE_PAUSE_INTERVAL, Duration.ofMillis(1)).orElse(Duration.ZERO);
         if (failures == 0 && !interval.isZero()) {
-            given.contradiction(
+            rawProperties.addConflict(
                     FAILURE_PAUSE_INTERVAL, MAX_SEQUENTIAL_DELIVERY_FAILURES, "pausing after failures is not enabled");
         }
         return new ActivationSettings.Pause(failures, interval);
     }
 
     private ActivationSettings.Setup setup() {
-        Duration interval = given.duration(SETUP_INTERVAL, Duration.ofMillis(1))
-                .or(() -> given.duration(RECONNECT_INTERVAL, Duration.ofSeconds(1)))
+        Duration interval = rawProperties.duration(SETUP_INTERVAL, Duration.ofMillis(1))
+                .or(() -> rawProperties.duration(RECONNECT_INTERVAL, Duration.ofSeconds(1)))
                 .orElse(DEFAULT_SETUP_INTERVAL);
         if (interval.isZero()) {
-            given.problem(SETUP_INTERVAL, "0", "allowed: more than 0");
+            rawProperties.addProblem(SETUP_INTERVAL, "0", "allowed: more than 0");
         }
-        return new ActivationSettings.Setup(given.number(SETUP_ATTEMPTS, -1, Integer.MAX_VALUE, -1), interval);
+        return new ActivationSettings.Setup(rawProperties.number(SETUP_ATTEMPTS, -1, Integer.MAX_VALUE, -1), interval);
     }
 }

@@ -4,8 +4,8 @@ import io.reprise.broker.model.endpoint.EndpointAttribute;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.replay.ReplayLocation;
-import io.reprise.broker.ra.jms.options.ReplayWish;
-import io.reprise.broker.ra.live.LiveWish;
+import io.reprise.broker.ra.jms.options.ReplayOptions;
+import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -165,37 +165,37 @@ public enum ActivationProperty {
             "Time after which a bean that was paused by failures resumes."),
 
     REPLAY_FROM(
-            ReplayWish.FROM,
+            ReplayOptions.FROM,
             ReplayLocation.ALLOWED,
             "",
             "Start position of a replay to the bean's exclusive endpoint, requested before the first "
                     + "delivery. A rejected replay fails the activation."),
     REPLAY_ID(
-            ReplayWish.ID,
-            ReplayWish.ID_ALLOWED,
+            ReplayOptions.ID,
+            ReplayOptions.ID_ALLOWED,
             "",
             "Identifies the replay; required with `replayFrom`. Each id starts one replay, however often "
                     + "the bean is deployed."),
 
     TOPIC_DELIVERY(
-            LiveWish.TOPIC_DELIVERY,
+            LiveSubscriptionSpec.TOPIC_DELIVERY,
             "`guaranteed`, `direct`",
             "guaranteed; direct with `snapshot`, `history` or `conflate`",
             "`guaranteed` uses a temporary endpoint. `direct` makes the bean a live subscriber, with "
                     + "snapshots and recovery but no acknowledgement or redelivery."),
     SNAPSHOT(
-            LiveWish.SNAPSHOT,
+            LiveSubscriptionSpec.SNAPSHOT,
             "`true`, `false`",
             "true",
             "Whether a live subscriber first gets the newest retained message of each subject."),
     HISTORY(
-            LiveWish.HISTORY,
+            LiveSubscriptionSpec.HISTORY,
             "0–2147483647",
             "0",
             "Number of recent guaranteed messages per subject that a live subscriber receives first, "
                     + "instead of the snapshot."),
     CONFLATE(
-            LiveWish.CONFLATE,
+            LiveSubscriptionSpec.CONFLATE,
             "milliseconds, or an ISO 8601 duration such as `PT0.5S`; 0 disables it",
             "0",
             "A live subscriber gets at most the newest message of each subject in each such interval."),

@@ -6,7 +6,7 @@ import io.reprise.broker.model.error.ErrorKind;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
-import io.reprise.broker.ra.jms.options.ReplayWish;
+import io.reprise.broker.ra.jms.options.ReplayOptions;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.InstantSource;
@@ -36,19 +36,19 @@ final class ActivationReplay {
      * @throws ReplayRefusedException if the engine rejects it
      * @throws BrokerException if the outcome is unknown, for example because the engine stopped meanwhile
      */
-    void ask(ReplayWish wish, ConsumerFlow flow) {
+    void request(ReplayOptions options, ConsumerFlow flow) {
         try {
-            tell(wish, wish.ask(flow, clock));
+            logResult(options, options.startReplay(flow, clock));
         } catch (BrokerException e) {
             throw isRefusal(e.code()) && flow.end().isEmpty() ? new ReplayRefusedException(e) : e;
         }
     }
 
-    private void tell(ReplayWish wish, Optional<ReplayRange> granted) {
-        String what = granted.map(range -> "replays the matching messages among the " + range.loggedMsgs()
+    private void logResult(ReplayOptions options, Optional<ReplayRange> startedRange) {
+        String result = startedRange.map(range -> "replays the matching messages among the " + range.loggedMsgs()
                         + " logged from " + range.firstMsgId() + " to " + range.lastMsgId())
                 .orElse("has already started this replay, and continues from its position");
-        LOG.log(Level.INFO, "{0} asks for {1}: {2}", name, wish, what);
+        LOG.log(Level.INFO, "{0} asks for {1}: {2}", name, options, result);
     }
 
     private static boolean isRefusal(ErrorCode code) {

@@ -9,8 +9,8 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
-import io.reprise.broker.ra.jms.options.ReplayWish;
-import io.reprise.broker.ra.live.LiveWish;
+import io.reprise.broker.ra.jms.options.ReplayOptions;
+import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,16 +31,16 @@ public record ActivationSettings(
 
     /** Returns the bean's redelivery settings on an endpoint that has, or lacks, its own delivery limit. */
     RedeliveryOverride redelivery(boolean endpointHasLimit) {
-        RedeliveryOverride own = flow.redelivery();
-        if (endpointHasLimit || !endpoint.deadLettering() || own.maxRedelivery().isPresent()) {
-            return own;
+        RedeliveryOverride configured = flow.redelivery();
+        if (endpointHasLimit || !endpoint.deadLettering() || configured.maxRedelivery().isPresent()) {
+            return configured;
         }
         return new RedeliveryOverride(
                 Optional.of(EndpointSettings.STANDARD_DELIVERIES),
-                own.delayEnabled(),
-                own.initialIntervalMillis(),
-                own.maxIntervalMillis(),
-                own.multiplierPercent());
+                configured.delayEnabled(),
+                configured.initialIntervalMillis(),
+                configured.maxIntervalMillis(),
+                configured.multiplierPercent());
     }
 
     /** Returns the remarks, and one more for settings that do not apply to this kind of destination. */
@@ -58,7 +58,7 @@ public record ActivationSettings(
     }
 
     /** Returns the effective values, for the log. */
-    String shown() {
+    String describe() {
         return "acknowledgeMode=" + (delivery.dupsOk() ? "Dups-ok-acknowledge" : "Auto-acknowledge")
                 + ", maxSession=" + delivery.maxSession()
                 + ", transactionTimeout=" + delivery.transactionTimeout()
@@ -73,10 +73,10 @@ public record ActivationSettings(
                 + ", subscriptionName=" + subscription.name()
                 + ", shareSubscriptions=" + subscription.shared()
                 + ", messageSelector=" + flow.selector()
-                + ", prefetch=" + flow.prefetchShown()
-                + ", redelivery=" + flow.redeliveryShown()
-                + flow.replay().map(wish -> ", " + wish).orElse("")
-                + flow.live().map(wish -> ", " + wish).orElse("")
+                + ", prefetch=" + flow.describePrefetch()
+                + ", redelivery=" + flow.describeRedelivery()
+                + flow.replay().map(options -> ", " + options).orElse("")
+                + flow.live().map(options -> ", " + options).orElse("")
                 + ", maxSequentialDeliveryFailures=" + pause.failures()
                 + ", failurePauseInterval=" + pause.interval()
                 + ", deserializationAllowList="
@@ -108,7 +108,7 @@ public record ActivationSettings(
      * @param kind null if not given; the type of the bound object then decides, and the default is a queue
      * @param useJndi false if the name is used literally, without a lookup
      */
-    public record Destination(String name, @Nullable EndpointKind kind, boolean lookedUp) {}
+    public record Destination(String name, @Nullable EndpointKind kind, boolean useJndi) {}
 
     /**
      * The subscription settings, which decide the messages that reach the endpoint.
@@ -143,13 +143,13 @@ public record ActivationSettings(
             String selector,
             Prefetch prefetch,
             RedeliveryOverride redelivery,
-            Optional<ReplayWish> replay,
-            Optional<LiveWish> live) {
-        private Object prefetchShown() {
+            Optional<ReplayOptions> replay,
+            Optional<LiveSubscriptionSpec> live) {
+        private Object describePrefetch() {
             return EndpointAttributes.PREFETCH.required(EndpointKind.QUEUE).write(prefetch);
         }
 
-        private String redeliveryShown() {
+        private String describeRedelivery() {
             return redelivery.equals(RedeliveryOverride.NONE) ? "the endpoint's" : redelivery.toString();
         }
     }

@@ -36,11 +36,11 @@ final class ActivationStatus {
     }
 
     /** Moves a bound activation between running and standby. */
-    void standBy(boolean standby) {
+    void setStandby(boolean standby) {
         if (standby && is(ActivationState.RUNNING)) {
-            move(ActivationState.STANDBY, STANDBY_REASON);
+            transitionTo(ActivationState.STANDBY, STANDBY_REASON);
         } else if (!standby && is(ActivationState.STANDBY)) {
-            move(ActivationState.RUNNING, "");
+            transitionTo(ActivationState.RUNNING, "");
             LOG.log(Level.INFO, "{0} is now an active consumer", name);
         }
     }
@@ -58,20 +58,20 @@ final class ActivationStatus {
     }
 
     /** Changes the state. Returns false, and changes nothing, if the transition is not allowed. */
-    boolean move(ActivationState next, String why) {
+    boolean transitionTo(ActivationState next, String newReason) {
         if (!state.next().contains(next)) {
             return false;
         }
         Level level = next == ActivationState.PAUSED || next == ActivationState.STANDBY ? Level.WARNING : Level.DEBUG;
-        LOG.log(level, "{0}: {1} -> {2} {3}", name, state, next, why);
+        LOG.log(level, "{0}: {1} -> {2} {3}", name, state, next, newReason);
         state = next;
-        reason = why;
+        reason = newReason;
         since = clock.instant();
         return true;
     }
 
     /** Replaces the reason without changing the state. */
-    void explain(String why) {
-        reason = why;
+    void updateReason(String newReason) {
+        reason = newReason;
     }
 }

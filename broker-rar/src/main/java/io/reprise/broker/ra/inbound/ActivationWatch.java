@@ -2,7 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
-import io.reprise.broker.ra.environment.Works;
+import io.reprise.broker.ra.environment.AdapterExecutor;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -20,14 +20,14 @@ public final class ActivationWatch {
     private static final long LONGEST_DELAY_MILLIS = 10_000;
 
     private final InboundDelivery inbound;
-    private final Works works;
+    private final AdapterExecutor executor;
     private final Supplier<ArtemisSnapshot> artemis;
     private long delayMillis;
-    private Works.@Nullable Delayed next;
+    private AdapterExecutor.@Nullable ScheduledTask next;
 
-    public ActivationWatch(InboundDelivery inbound, Works works, Supplier<ArtemisSnapshot> artemis) {
+    public ActivationWatch(InboundDelivery inbound, AdapterExecutor executor, Supplier<ArtemisSnapshot> artemis) {
         this.inbound = inbound;
-        this.works = works;
+        this.executor = executor;
         this.artemis = artemis;
     }
 
@@ -41,7 +41,7 @@ public final class ActivationWatch {
         if (next != null) {
             next.cancel();
         }
-        next = works.after(Duration.ofMillis(delayMillis), this::runOnce);
+        next = executor.schedule(Duration.ofMillis(delayMillis), this::runOnce);
         delayMillis = Math.min(2 * delayMillis, LONGEST_DELAY_MILLIS);
     }
 

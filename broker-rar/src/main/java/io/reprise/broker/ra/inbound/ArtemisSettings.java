@@ -27,7 +27,7 @@ final class ArtemisSettings {
     private ArtemisSettings() {}
 
     /** Corrects, with a warning, the mistakes that Artemis tolerates. */
-    static void tolerate(GivenProperties given) {
+    static void tolerate(RawActivationProperties given) {
         given.replace(SUBSCRIPTION_DURABILITY, "(?!(non)?durable$).*", "NonDurable");
         given.replace(MAX_SESSION, NOT_POSITIVE, "1");
         given.replace(SETUP_INTERVAL, NOT_POSITIVE, "100");
@@ -44,7 +44,7 @@ final class ArtemisSettings {
         tolerateDeadLettering(given);
     }
 
-    private static void tolerateDeadLettering(GivenProperties given) {
+    private static void tolerateDeadLettering(RawActivationProperties given) {
         if (!given.flag(USE_DLQ, true)) {
             given.ignore(DLQ_MAX_RESENT, "useDLQ is false");
             given.ignore(DLQ_JNDI_NAME, "useDLQ is false");
@@ -52,13 +52,13 @@ final class ArtemisSettings {
         if (given.text(MAX_REDELIVERY).isPresent()) {
             given.ignore(DLQ_MAX_RESENT, "maxRedelivery is set");
         }
-        given.parsed(DLQ_MAX_RESENT, Integer::valueOf)
+        given.parse(DLQ_MAX_RESENT, Integer::valueOf)
                 .filter(count -> count < 0 || count > 255)
                 .ifPresent(count -> given.ignore(DLQ_MAX_RESENT, "allowed: " + DLQ_MAX_RESENT.allowed()));
     }
 
     /** Returns the property that points at a remote Artemis, if any. */
-    static Optional<ActivationProperty> remoteProperty(GivenProperties given) {
+    static Optional<ActivationProperty> remoteProperty(RawActivationProperties given) {
         if (given.text(CONNECTOR_CLASS_NAME)
                 .filter(name -> !name.contains("InVM"))
                 .isPresent()) {

@@ -24,19 +24,19 @@ final class AutoSettlement implements Settlement {
     }
 
     @Override
-    public Ending end(Delivery delivery, Attempt attempt) {
+    public DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt) {
         if (attempt.wasRefused()) {
             receiver.settle(delivery.token(), Outcome.RELEASE);
-            return Ending.REFUSED;
+            return DeliveryOutcome.REFUSED;
         }
-        if (attempt.failure() == null && acknowledged(delivery)) {
-            return Ending.DONE;
+        if (attempt.failure() == null && tryAcknowledge(delivery)) {
+            return DeliveryOutcome.DONE;
         }
         receiver.settle(delivery.token(), Outcome.FAIL);
-        return Ending.FAILED;
+        return DeliveryOutcome.FAILED;
     }
 
-    private boolean acknowledged(Delivery delivery) {
+    private boolean tryAcknowledge(Delivery delivery) {
         try {
             CommitOutcome outcome = access.vpn().commit(WorkUnit.acknowledging(delivery));
             if (outcome instanceof CommitOutcome.Stored) {

@@ -8,29 +8,29 @@ import java.time.Duration;
  * thread-safe.
  */
 final class Backoff {
-    private static final Duration FIRST_AFTER_FAILURE = Duration.ofMillis(10);
-    private static final Duration LONGEST_AFTER_FAILURE = Duration.ofSeconds(1);
-    private static final Duration FIRST_AFTER_REFUSAL = Duration.ofMillis(100);
-    private static final Duration LONGEST_AFTER_REFUSAL = Duration.ofSeconds(5);
+    private static final Duration INITIAL_FAILURE_DELAY = Duration.ofMillis(10);
+    private static final Duration MAX_FAILURE_DELAY = Duration.ofSeconds(1);
+    private static final Duration INITIAL_REFUSAL_DELAY = Duration.ofMillis(100);
+    private static final Duration MAX_REFUSAL_DELAY = Duration.ofSeconds(5);
     private static final int MAX_DOUBLINGS = 20;
 
     private int failures;
     private int refusals;
 
-    Duration after(Ending ending) {
-        return switch (ending) {
+    Duration delayAfter(DeliveryOutcome outcome) {
+        return switch (outcome) {
             case DONE, IN_DOUBT -> {
                 failures = 0;
                 refusals = 0;
                 yield Duration.ZERO;
             }
             case BATCH_FAILED -> Duration.ZERO;
-            case FAILED -> doubled(FIRST_AFTER_FAILURE, failures++ - 1, LONGEST_AFTER_FAILURE);
-            case REFUSED -> doubled(FIRST_AFTER_REFUSAL, refusals++, LONGEST_AFTER_REFUSAL);
+            case FAILED -> exponentialDelay(INITIAL_FAILURE_DELAY, failures++ - 1, MAX_FAILURE_DELAY);
+            case REFUSED -> exponentialDelay(INITIAL_REFUSAL_DELAY, refusals++, MAX_REFUSAL_DELAY);
         };
     }
 
-    private static Duration doubled(Duration first, int doublings, Duration longest) {
+    private static Duration exponentialDelay(Duration first, int doublings, Duration longest) {
         if (doublings < 0) {
             return Duration.ZERO;
         }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class BeanEndpoint {
     private static final Logger LOG = SafeLogger.of(BeanEndpoint.class);
     private static final Method ON_MESSAGE = onMessage();
-    private static final int MAX_REASONS = 5;
+    private static final int MAX_CAUSE_DEPTH = 5;
 
     private final MessageEndpointFactory factory;
     private final ServerTransactions transactions;
@@ -75,61 +75,61 @@ final class BeanEndpoint {
      *
      * @param voteRollback called if the delivery fails, before the transaction ends
      */
-    Attempt deliver(Messages messages, Runnable voteRollback) {
-        MessageEndpoint to = endpoint;
-        if (to == null) {
-            return Attempt.refused(new UnavailableException("no endpoint"));
+    DeliveryAttempt deliver(Messages messages, Runnable voteRollback) {
+        MessageEndpoint target = endpoint;
+        if (target == null) {
+            return DeliveryAttempt.refused(new UnavailableException("no endpoint"));
         }
         Thread thread = Thread.currentThread();
-        ClassLoader own = thread.getContextClassLoader();
+        ClassLoader originalLoader = thread.getContextClassLoader();
         try {
-            return deliver(to, messages, voteRollback);
+            return deliver(target, messages, voteRollback);
         } finally {
             transactions.clearThread();
-            thread.setContextClassLoader(own);
+            thread.setContextClassLoader(originalLoader);
             clearInterrupt();
         }
     }
 
     /** Releases the message endpoint. Must not be called during a delivery [WILDFLY.md 14]. */
     void close() {
-        MessageEndpoint leaving = endpoint;
+        MessageEndpoint current = endpoint;
         endpoint = null;
-        if (leaving != null) {
+        if (current != null) {
             try {
-                leaving.release();
+                current.release();
             } catch (RuntimeException e) {
                 LOG.log(Level.DEBUG, "an endpoint could not be released", e);
             }
         }
     }
 
-    private Attempt deliver(MessageEndpoint to, Messages messages, Runnable voteRollback) {
-        Throwable refusal = before(to);
+    private DeliveryAttempt deliver(MessageEndpoint target, Messages messages, Runnable voteRollback) {
+        Throwable refusal = beforeDelivery(target);
         if (refusal != null) {
             voteRollback.run();
             transactions.markRollbackOnly();
-            after(to);
+            afterDelivery(target);
             close();
-            return Attempt.refused(refusal);
+            return DeliveryAttempt.refused(refusal);
         }
-        Attempt attempt = present((MessageListener) to, messages);
+        DeliveryAttempt attempt = present((MessageListener) target, messages);
         if (attempt.failure() != null) {
             voteRollback.run();
             transactions.markRollbackOnly();
         }
-        if (!after(to)) {
+        if (!afterDelivery(target)) {
             close();
         }
         return attempt;
     }
 
-    private @Nullable Throwable before(MessageEndpoint to) {
+    private @Nullable Throwable beforeDelivery(MessageEndpoint target) {
         try {
             if (!transactionTimeout.isZero()) {
                 transactions.setTimeout(transactionTimeout);
             }
-            to.beforeDelivery(ON_MESSAGE);
+            target.beforeDelivery(ON_MESSAGE);
             return null;
         } catch (Exception | Error e) {
             return e;
@@ -144,15 +144,15 @@ final class BeanEndpoint {
      * Catches any Throwable, because an undeploying container throws without marking the transaction for rollback, and
      * would then commit it [WILDFLY.md 2].
      */
-    private Attempt present(MessageListener listener, Messages messages) {
+    private DeliveryAttempt present(MessageListener listener, Messages messages) {
         Message message;
         try {
             message = messages.first();
         } catch (BrokerException e) {
-            return Attempt.refused(e);
+            return DeliveryAttempt.refused(e);
         }
         if (message == null) {
-            return Attempt.refused(new UnavailableException("the delivery was revoked or is stopping"));
+            return DeliveryAttempt.refused(new UnavailableException("the delivery was revoked or is stopping"));
         }
         try {
             while (message != null) {
@@ -163,9 +163,9 @@ final class BeanEndpoint {
                         ? messages.next()
                         : null;
             }
-            return Attempt.returned();
+            return DeliveryAttempt.returned();
         } catch (Throwable e) {
-            return Refusals.isRefusal(e, factory.getEndpointClass()) ? Attempt.refused(e) : Attempt.threw(e);
+            return ContainerRefusals.isRefusal(e, factory.getEndpointClass()) ? DeliveryAttempt.refused(e) : DeliveryAttempt.threw(e);
         }
     }
 
@@ -173,20 +173,20 @@ final class BeanEndpoint {
      * Returns false if the container failed, in which case its endpoint is not used again. The result does not show the
      * transaction's outcome.
      */
-    private static boolean after(MessageEndpoint to) {
+    private static boolean afterDelivery(MessageEndpoint target) {
         try {
-            to.afterDelivery();
+            target.afterDelivery();
             return true;
         } catch (Exception | Error e) {
-            LOG.log(Level.WARNING, "a delivery was not committed: " + reasons(e));
+            LOG.log(Level.WARNING, "a delivery was not committed: " + describeCauses(e));
             return false;
         }
     }
 
-    private static String reasons(Throwable failure) {
+    private static String describeCauses(Throwable failure) {
         StringBuilder text = new StringBuilder(failure.toString());
         Throwable cause = failure.getCause();
-        for (int depth = 0; cause != null && depth < MAX_REASONS; depth++) {
+        for (int depth = 0; cause != null && depth < MAX_CAUSE_DEPTH; depth++) {
             text.append(" <- ").append(cause);
             for (Throwable suppressed : cause.getSuppressed()) {
                 text.append(" (").append(suppressed).append(')');

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.ra.environment.Works;
+import io.reprise.broker.ra.environment.AdapterExecutor;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,15 +24,15 @@ final class ContainerWait {
     /** Appears once for each bean call on a stack. */
     private static final String BEAN_CALL = "org.jboss.as.ee.component.ViewService$View";
 
-    private final Works works;
+    private final AdapterExecutor executor;
     private @Nullable Thread deliveryThread;
-    private Works.@Nullable Delayed sample;
+    private AdapterExecutor.@Nullable ScheduledTask sample;
     private boolean beanWasReached;
     private boolean waited;
     private boolean timedOut;
 
-    ContainerWait(Works works) {
-        this.works = works;
+    ContainerWait(AdapterExecutor executor) {
+        this.executor = executor;
     }
 
     /** The calling thread begins a delivery. */
@@ -41,7 +41,7 @@ final class ContainerWait {
         waited = false;
         timedOut = false;
         if (!beanWasReached) {
-            sample = works.after(SAMPLE_DELAY, this::sample);
+            sample = executor.schedule(SAMPLE_DELAY, this::sample);
         }
     }
 
@@ -60,7 +60,7 @@ final class ContainerWait {
     }
 
     /** Ends the delivery and returns whether it timed out after waiting for the container. */
-    synchronized boolean end(Attempt attempt) {
+    synchronized boolean end(DeliveryAttempt attempt) {
         deliveryThread = null;
         if (sample != null) {
             sample.cancel();

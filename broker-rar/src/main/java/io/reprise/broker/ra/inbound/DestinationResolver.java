@@ -11,8 +11,8 @@ import io.reprise.broker.ra.inbound.ResolvedDestination.Origin;
 import io.reprise.broker.ra.inbound.ResolvedDestination.Source;
 import io.reprise.broker.ra.jms.Destinations;
 import io.reprise.broker.ra.jms.SubscriptionEndpoint;
-import io.reprise.broker.ra.jms.options.ReplayWish;
-import io.reprise.broker.ra.live.LiveWish;
+import io.reprise.broker.ra.jms.options.ReplayOptions;
+import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import io.reprise.broker.ra.outbound.ManagedJmsConnectionFactory;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -34,7 +34,7 @@ public final class DestinationResolver {
             "java:jboss/DefaultJMSConnectionFactory",
             "java:comp/DefaultJMSConnectionFactory");
 
-    private static final Home DEFAULT_HOME = new Home(Broker.DEFAULT_VPN, "");
+    private static final ClientScope DEFAULT_SCOPE = new ClientScope(Broker.DEFAULT_VPN, "");
 
     private final Naming naming;
 
@@ -48,32 +48,32 @@ public final class DestinationResolver {
     }
 
     /** A destination's name, with its kind if that is known. */
-    record Named(String name, @Nullable EndpointKind kind, Origin origin) {}
+    record NamedDestination(String name, @Nullable EndpointKind kind, Origin origin) {}
 
     /** The VPN and client id that an activation uses. */
-    private record Home(String vpnName, String clientId) {}
+    private record ClientScope(String vpnName, String clientId) {}
 
     /**
      * @throws InvalidPropertyException if the bound object is not a destination, or its kind differs from the
      *     configured one or is unsupported
      */
     ResolvedDestination resolve(ActivationSettings settings) throws InvalidPropertyException {
-        Home home = home(settings.identity());
-        ActivationSettings.Destination wanted = settings.destination();
-        Named found = wanted.lookedUp() ? lookedUp(wanted) : new Named(wanted.name(), wanted.kind(), Origin.NAMED);
+        ClientScope scope = resolveScope(settings.identity());
+        ActivationSettings.Destination configured = settings.destination();
+        NamedDestination found = configured.useJndi() ? lookUp(configured) : new NamedDestination(configured.name(), configured.kind(), Origin.NAMED);
         EndpointKind kind = found.kind() == null ? EndpointKind.QUEUE : found.kind();
-        refuseOptions(kind, found.name());
-        refuseOptions(EndpointKind.TOPIC_ENDPOINT, wanted.name()); // a guessed name may have lost its options
+        rejectOptions(kind, found.name());
+        rejectOptions(EndpointKind.TOPIC_ENDPOINT, configured.name()); // a guessed name may have lost its options
         try {
-            return kind == EndpointKind.QUEUE ? queue(found, settings, home) : topic(found, settings, home);
+            return kind == EndpointKind.QUEUE ? resolveQueue(found, settings, scope) : resolveTopic(found, settings, scope);
         } catch (BrokerException e) {
-            throw new InvalidPropertyException("destination = '" + wanted.name() + "': " + e.getMessage(), e);
+            throw new InvalidPropertyException("destination = '" + configured.name() + "': " + e.getMessage(), e);
         }
     }
 
     /** Resolves the queue that {@code dLQJNDIName} names. */
-    Named deadMessageQueue(String name) throws InvalidPropertyException {
-        return lookedUp(new ActivationSettings.Destination(name, EndpointKind.QUEUE, true));
+    NamedDestination deadMessageQueue(String name) throws InvalidPropertyException {
+        return lookUp(new ActivationSettings.Destination(name, EndpointKind.QUEUE, true));
     }
 
     /** Returns the property by which the bean asks for another broker, if any. */
@@ -92,76 +92,76 @@ public final class DestinationResolver {
     }
 
     /** Activation properties take precedence over the connection factory, which takes precedence over the default. */
-    private Home home(ActivationSettings.Identity identity) throws InvalidPropertyException {
-        Home otherwise = identity.connectionFactoryLookup().isEmpty()
-                ? DEFAULT_HOME
-                : homeOf(identity.connectionFactoryLookup());
+    private ClientScope resolveScope(ActivationSettings.Identity identity) throws InvalidPropertyException {
+        ClientScope fallback = identity.connectionFactoryLookup().isEmpty()
+                ? DEFAULT_SCOPE
+                : scopeOfFactory(identity.connectionFactoryLookup());
         String vpn = identity.vpn();
-        return new Home(
-                vpn == null ? otherwise.vpnName() : vpn,
-                identity.clientId().isEmpty() ? otherwise.clientId() : identity.clientId());
+        return new ClientScope(
+                vpn == null ? fallback.vpnName() : vpn,
+                identity.clientId().isEmpty() ? fallback.clientId() : identity.clientId());
     }
 
-    private Home homeOf(String connectionFactory) throws InvalidPropertyException {
+    private ClientScope scopeOfFactory(String connectionFactory) throws InvalidPropertyException {
         String problem = "connectionFactoryLookup = '" + connectionFactory + "': ";
         try {
             Object bound = naming.lookup(connectionFactory);
-            if (bound instanceof ManagedJmsConnectionFactory ours) {
-                return new Home(ours.vpnName(), ours.clientId());
+            if (bound instanceof ManagedJmsConnectionFactory repriseFactory) {
+                return new ClientScope(repriseFactory.vpnName(), repriseFactory.clientId());
             }
             if (bound instanceof ConnectionFactory) {
-                return DEFAULT_HOME;
+                return DEFAULT_SCOPE;
             }
             throw new InvalidPropertyException(
                     problem + "bound to a " + bound.getClass().getName() + ", allowed: a connection factory");
         } catch (NamingException e) {
             if (STANDARD_FACTORIES.contains(connectionFactory)) {
-                return DEFAULT_HOME;
+                return DEFAULT_SCOPE;
             }
             throw new InvalidPropertyException(problem + "nothing is bound there", e);
         }
     }
 
-    private Named lookedUp(ActivationSettings.Destination wanted) throws InvalidPropertyException {
+    private NamedDestination lookUp(ActivationSettings.Destination configured) throws InvalidPropertyException {
         Object bound;
         try {
-            bound = naming.lookup(wanted.name());
+            bound = naming.lookup(configured.name());
         } catch (NamingException e) {
-            return unbound(wanted);
+            return guessFromUnboundName(configured);
         }
-        Named named = named(bound, wanted.name());
-        if (wanted.kind() != null && wanted.kind() != named.kind()) {
+        NamedDestination named = fromBoundObject(bound, configured.name());
+        if (configured.kind() != null && configured.kind() != named.kind()) {
             throw new InvalidPropertyException("destinationType: expected a "
-                    + wanted.kind().text() + ", but '" + wanted.name() + "' is bound to " + bound);
+                    + configured.kind().text() + ", but '" + configured.name() + "' is bound to " + bound);
         }
         return named;
     }
 
-    private static Named unbound(ActivationSettings.Destination wanted) {
-        String name = wanted.name().substring(wanted.name().lastIndexOf('/') + 1);
-        return new Named(name, wanted.kind(), Origin.GUESSED);
+    private static NamedDestination guessFromUnboundName(ActivationSettings.Destination configured) {
+        String name = configured.name().substring(configured.name().lastIndexOf('/') + 1);
+        return new NamedDestination(name, configured.kind(), Origin.GUESSED);
     }
 
     /**
      * Destination options are meant for consumers that an application creates. A bean uses activation properties
      * instead.
      */
-    private static void refuseOptions(EndpointKind kind, String name) throws InvalidPropertyException {
-        if (Destinations.haveOptions(kind == EndpointKind.QUEUE, name)) {
+    private static void rejectOptions(EndpointKind kind, String name) throws InvalidPropertyException {
+        if (Destinations.hasOptions(kind == EndpointKind.QUEUE, name)) {
             throw new InvalidPropertyException("destination: '" + name
-                    + "' has options; allowed: a name alone, and the properties " + ReplayWish.FROM + " and "
-                    + ReplayWish.ID);
+                    + "' has options; allowed: a name alone, and the properties " + ReplayOptions.FROM + " and "
+                    + ReplayOptions.ID);
         }
     }
 
-    private static Named named(Object bound, String jndiName) throws InvalidPropertyException {
+    private static NamedDestination fromBoundObject(Object bound, String jndiName) throws InvalidPropertyException {
         Origin origin = Destinations.isDeclared(bound) ? Origin.DECLARED : Origin.NAMED;
         try {
             if (bound instanceof Queue queue) {
-                return new Named(queue.getQueueName(), EndpointKind.QUEUE, origin);
+                return new NamedDestination(queue.getQueueName(), EndpointKind.QUEUE, origin);
             }
             if (bound instanceof Topic topic) {
-                return new Named(topic.getTopicName(), EndpointKind.TOPIC_ENDPOINT, origin);
+                return new NamedDestination(topic.getTopicName(), EndpointKind.TOPIC_ENDPOINT, origin);
             }
         } catch (JMSException e) {
             throw new InvalidPropertyException("destination = '" + jndiName + "': its name cannot be read", e);
@@ -170,46 +170,46 @@ public final class DestinationResolver {
                 + bound.getClass().getName() + ", allowed: a jakarta.jms.Queue or Topic");
     }
 
-    private static ResolvedDestination queue(Named found, ActivationSettings settings, Home home)
+    private static ResolvedDestination resolveQueue(NamedDestination found, ActivationSettings settings, ClientScope scope)
             throws InvalidPropertyException {
-        ActivationSettings.Subscription wanted = settings.subscription();
+        ActivationSettings.Subscription configured = settings.subscription();
         if (settings.flow().live().isPresent()) {
             throw new InvalidPropertyException(
-                    LiveWish.TOPIC_DELIVERY + ": contradicts the destination, which is a queue");
+                    LiveSubscriptionSpec.TOPIC_DELIVERY + ": contradicts the destination, which is a queue");
         }
         return new ResolvedDestination(
-                home.vpnName(),
+                scope.vpnName(),
                 EndpointKind.QUEUE,
                 EndpointName.of(found.name()).text(),
-                wanted.filters(),
-                wanted.autoCreate(),
+                configured.filters(),
+                configured.autoCreate(),
                 Source.ENDPOINT,
                 found.origin());
     }
 
-    private static ResolvedDestination topic(Named found, ActivationSettings settings, Home home)
+    private static ResolvedDestination resolveTopic(NamedDestination found, ActivationSettings settings, ClientScope scope)
             throws InvalidPropertyException {
-        ActivationSettings.Subscription wanted = settings.subscription();
-        if (!wanted.filters().isEmpty()) {
+        ActivationSettings.Subscription configured = settings.subscription();
+        if (!configured.filters().isEmpty()) {
             throw new InvalidPropertyException(
                     "subscriptions: contradicts the destination, which is a topic; allowed: with a queue");
         }
         Source source = source(settings);
-        if (wanted.durable() && wanted.name().isEmpty()) {
+        if (configured.durable() && configured.name().isEmpty()) {
             throw new InvalidPropertyException("subscriptionName is required for a durable subscription");
         }
-        if (wanted.shared() && settings.endpoint().accessType().equals(Optional.of(AccessType.EXCLUSIVE))) {
+        if (configured.shared() && settings.endpoint().accessType().equals(Optional.of(AccessType.EXCLUSIVE))) {
             throw new InvalidPropertyException("accessType = 'exclusive': contradicts shareSubscriptions = 'true'");
         }
         if (source != Source.ENDPOINT && settings.flow().replay().isPresent()) {
-            throw new InvalidPropertyException(ReplayWish.FROM
+            throw new InvalidPropertyException(ReplayOptions.FROM
                     + ": contradicts subscriptionDurability, which is NonDurable: a temporary endpoint has no replay");
         }
         String name = ArtemisNames.topic(found.name());
         TopicFilter topic = source == Source.LIVE ? TopicFilter.ofDirectSubscriber(name) : TopicFilter.of(name);
-        String endpoint = wanted.name().isEmpty() ? "" : SubscriptionEndpoint.nameOf(home.clientId(), wanted.name());
+        String endpoint = configured.name().isEmpty() ? "" : SubscriptionEndpoint.nameOf(scope.clientId(), configured.name());
         return new ResolvedDestination(
-                home.vpnName(),
+                scope.vpnName(),
                 EndpointKind.TOPIC_ENDPOINT,
                 endpoint,
                 List.of(topic),
@@ -222,7 +222,7 @@ public final class DestinationResolver {
         boolean durable = settings.subscription().durable();
         if (settings.flow().live().isPresent()) {
             if (durable) {
-                throw new InvalidPropertyException(LiveWish.TOPIC_DELIVERY
+                throw new InvalidPropertyException(LiveSubscriptionSpec.TOPIC_DELIVERY
                         + ": contradicts subscriptionDurability = 'Durable': a live subscriber cannot be durable");
             }
             return Source.LIVE;

@@ -22,17 +22,17 @@ final class DestinationSplit {
         List<String> causes = new ArrayList<>();
         otherBroker.ifPresent(property -> causes.add("Its " + property.key()
                 + " points at another broker: remove the property, or " + KEEP_ON_ARTEMIS + "."));
-        ArtemisSnapshot.Destination twin = (queue ? artemis.queues() : artemis.topics()).get(name);
-        if (twin != null && !twin.bridged()) {
-            causes.addAll(routesTo(twin, artemis));
+        ArtemisSnapshot.Destination artemisDestination = (queue ? artemis.queues() : artemis.topics()).get(name);
+        if (artemisDestination != null && !artemisDestination.bridged()) {
+            causes.addAll(routesTo(artemisDestination, artemis));
         }
         return causes.isEmpty()
                 ? ""
                 : "The bean consumes " + destination + " from Reprise. " + String.join(" ", causes);
     }
 
-    private static List<String> routesTo(ArtemisSnapshot.Destination twin, ArtemisSnapshot artemis) {
-        if (twin.remote()) {
+    private static List<String> routesTo(ArtemisSnapshot.Destination artemisDestination, ArtemisSnapshot artemis) {
+        if (artemisDestination.remote()) {
             return List.of("The server declares it on a remote Artemis: add a jms-bridge, or " + KEEP_ON_ARTEMIS + ".");
         }
         List<String> routes = new ArrayList<>();
@@ -45,8 +45,8 @@ final class DestinationSplit {
                     + String.join(", ", artemis.deploymentsWithFactories())
                     + ": remove the definition and use a Reprise connection factory.");
         }
-        if (twin.messages() > 0) {
-            routes.add("Messages waiting in Artemis: " + twin.messages() + "; move them with reprise-bridge.cli.");
+        if (artemisDestination.messages() > 0) {
+            routes.add("Messages waiting in Artemis: " + artemisDestination.messages() + "; move them with reprise-bridge.cli.");
         }
         return routes;
     }

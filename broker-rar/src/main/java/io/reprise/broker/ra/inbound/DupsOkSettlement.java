@@ -28,9 +28,9 @@ final class DupsOkSettlement implements Settlement {
     private final CreditReceiver receiver;
     private final VpnAccess access;
     private final LongSupplier nanoTime;
-    private WorkUnit gathered = new WorkUnit();
-    private long gatheredSinceNanos;
-    private @Nullable WorkUnit underWay;
+    private WorkUnit currentBatch = new WorkUnit();
+    private long batchStartNanos;
+    private @Nullable WorkUnit submittedBatch;
     private @Nullable PendingOutcome outcome;
 
     DupsOkSettlement(CreditReceiver receiver, VpnAccess access, LongSupplier nanoTime) {
@@ -42,23 +42,23 @@ final class DupsOkSettlement implements Settlement {
     /** Sends an overdue batch first, because the listener may take a long time. */
     @Override
     public void begin(Delivery delivery) {
-        if (!gathered.isEmpty() && nanoTime.getAsLong() - gatheredSinceNanos > MAX_AGE_NANOS) {
+        if (!currentBatch.isEmpty() && nanoTime.getAsLong() - batchStartNanos > MAX_AGE_NANOS) {
             flush();
         }
     }
 
     @Override
-    public Ending end(Delivery delivery, Attempt attempt) {
+    public DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt) {
         if (attempt.wasRefused()) {
             receiver.settle(delivery.token(), Outcome.RELEASE);
-            return Ending.REFUSED;
+            return DeliveryOutcome.REFUSED;
         }
         if (attempt.failure() != null) {
             receiver.settle(delivery.token(), Outcome.FAIL);
-            return Ending.FAILED;
+            return DeliveryOutcome.FAILED;
         }
-        gather(delivery);
-        return Ending.DONE;
+        addToBatch(delivery);
+        return DeliveryOutcome.DONE;
     }
 
     @Override
@@ -72,48 +72,48 @@ final class DupsOkSettlement implements Settlement {
         idle();
     }
 
-    private void gather(Delivery delivery) {
-        if (gathered.isEmpty()) {
-            gatheredSinceNanos = nanoTime.getAsLong();
+    private void addToBatch(Delivery delivery) {
+        if (currentBatch.isEmpty()) {
+            batchStartNanos = nanoTime.getAsLong();
         }
-        gathered.acknowledge(delivery);
-        if (gathered.acknowledgements().size() >= MAX_BATCH) {
+        currentBatch.acknowledge(delivery);
+        if (currentBatch.acknowledgements().size() >= MAX_BATCH) {
             flush();
         }
     }
 
     private void flush() {
         awaitBatch();
-        if (gathered.isEmpty()) {
+        if (currentBatch.isEmpty()) {
             return;
         }
-        WorkUnit batch = gathered;
-        gathered = new WorkUnit();
+        WorkUnit batch = currentBatch;
+        currentBatch = new WorkUnit();
         try {
             outcome = access.vpn().submit(batch);
-            underWay = batch;
+            submittedBatch = batch;
         } catch (BrokerException e) {
-            comesAgain(batch, e);
+            failBatch(batch, e);
         }
     }
 
     private void awaitBatch() {
         PendingOutcome pending = outcome;
-        WorkUnit batch = underWay;
+        WorkUnit batch = submittedBatch;
         outcome = null;
-        underWay = null;
+        submittedBatch = null;
         if (pending != null && batch != null) {
             CommitOutcome settled = pending.await();
             if (!(settled instanceof CommitOutcome.Stored)) {
-                comesAgain(batch, settled);
+                failBatch(batch, settled);
             }
         }
     }
 
-    private void comesAgain(WorkUnit batch, Object why) {
+    private void failBatch(WorkUnit batch, Object cause) {
         LOG.log(
                 Level.WARNING,
-                batch.acknowledgements().size() + " messages were not acknowledged and will be redelivered: " + why);
+                batch.acknowledgements().size() + " messages were not acknowledged and will be redelivered: " + cause);
         batch.acknowledgements().forEach(delivery -> receiver.settle(delivery.token(), Outcome.FAIL));
     }
 }

@@ -13,10 +13,10 @@ import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.EventCode;
 import io.reprise.broker.model.vpn.Coordination;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
-import io.reprise.broker.ra.environment.AdapterCommons;
+import io.reprise.broker.ra.environment.SharedAdapterState;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterHealth;
-import io.reprise.broker.ra.environment.Works;
+import io.reprise.broker.ra.environment.AdapterExecutor;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -38,61 +38,61 @@ public final class EndpointActivation implements Activation {
     private static final Set<AlarmCode> ALARMS = EnumSet.of(AlarmCode.ACTIVATION_PAUSED, AlarmCode.ACTIVATION_UNBOUND);
 
     private final String name;
-    private final BeanSessions bean;
+    private final PresenterFactory presenters;
     private final ActivationSettings settings;
     private final EndpointBinding endpoint;
     private final AdapterEnvironment environment;
     private final ActivationStatus status;
-    private final ActivationTally tally;
+    private final ActivationCounters counters;
     private final StartupGrace grace = new StartupGrace();
-    private boolean binding;
+    private boolean bindInProgress;
     private volatile boolean clustered;
     private int attempts;
-    private int pauses;
-    private volatile @Nullable AdapterCommons commons;
-    private String listedAs = "";
+    private int pauseCount;
+    private volatile @Nullable SharedAdapterState sharedState;
+    private String registeredName = "";
     private @Nullable FlowDelivery delivery;
 
     /** The last flow that ended. After a failover, some of its deliveries may still be running. */
     private volatile @Nullable FlowDelivery previous;
 
     /** The next attempt to bind, or the end of a pause. */
-    private Works.@Nullable Delayed next;
+    private AdapterExecutor.@Nullable ScheduledTask scheduledTask;
 
     /**
      * @param name distinguishes it from the adapter's other activations
      */
     EndpointActivation(
             String name,
-            BeanSessions bean,
+            PresenterFactory presenters,
             EndpointBinding endpoint,
             ActivationSettings settings,
             AdapterEnvironment environment) {
         this.name = name;
-        this.bean = bean;
+        this.presenters = presenters;
         this.settings = settings;
         this.endpoint = endpoint;
         this.environment = environment;
         this.status = new ActivationStatus(name, environment.clock());
-        this.tally = new ActivationTally(new FailureStreak(settings.pause().failures()));
+        this.counters = new ActivationCounters(new FailureStreak(settings.pause().failures()));
     }
 
     /** Starts the activation without blocking. */
     @Override
     public void start() {
-        environment.engine().whenThere(there -> {
+        environment.engine().whenAvailable(shared -> {
             synchronized (this) {
                 if (status.is(ActivationState.STOPPED)) {
                     return;
                 }
-                commons = there;
-                listedAs = there.activations().enter(name, this);
+                sharedState = shared;
+                registeredName = shared.activations().register(name, this);
                 if (endpoint.destination().kind() == EndpointKind.TOPIC_ENDPOINT) {
-                    there.pendingSubscriptions().add(this);
+                    shared.pendingSubscriptions().add(this);
                 }
             }
-            there.health().activated();
-            environment.works().execute(this::bind);
+            shared.health().activated();
+            environment.executor().execute(this::bind);
         });
     }
 
@@ -100,31 +100,31 @@ public final class EndpointActivation implements Activation {
     @Override
     public void stop() {
         FlowDelivery stopping;
-        AdapterCommons told;
+        SharedAdapterState shared;
         synchronized (this) {
             awaitBinding();
-            if (!status.move(ActivationState.STOPPED, "deactivated")) {
+            if (!status.transitionTo(ActivationState.STOPPED, "deactivated")) {
                 return;
             }
             stopping = delivery == null && previous != null && previous.running() > 0 ? previous : delivery;
-            told = commons;
-            cancelNext();
+            shared = sharedState;
+            cancelScheduledTask();
         }
         if (stopping != null) {
             stop(stopping);
         }
         endpoint.release();
-        if (told != null) {
-            told.pendingSubscriptions().remove(this);
-            told.activations().leave(listedAs);
+        if (shared != null) {
+            shared.pendingSubscriptions().remove(this);
+            shared.activations().unregister(registeredName);
             clearAlarms();
-            told.alarms()
+            shared.alarms()
                     .clear(
                             AlarmCode.DESTINATION_SPLIT,
                             vpn(),
                             name,
                             environment.clock().instant());
-            told.health().deactivated(name);
+            shared.health().deactivated(name);
         }
         LOG.log(Level.INFO, "{0} is deactivated", name);
     }
@@ -142,33 +142,33 @@ public final class EndpointActivation implements Activation {
 
     @Override
     public void pause() {
-        String why = "by an administrator";
-        if (pause(EnumSet.complementOf(EnumSet.of(ActivationState.STOPPED)), why, Duration.ZERO)) {
-            health().paused(name, why);
-            tellPaused(why);
+        String reason = "by an administrator";
+        if (pause(EnumSet.complementOf(EnumSet.of(ActivationState.STOPPED)), reason, Duration.ZERO)) {
+            health().reportPaused(name, reason);
+            reportPaused(reason);
             clearAlarms();
         }
     }
 
-    private void ended(Delivery done, Ending ending) {
-        if (tally.note(done.msgId(), ending)) {
+    private void onDeliveryEnded(Delivery finished, DeliveryOutcome outcome) {
+        if (counters.recordOutcome(finished.msgId(), outcome)) {
             pauseAfterFailures();
         }
     }
 
     private void pauseAfterFailures() {
         Duration interval = settings.pause().interval();
-        String why = tally.streak().length() + " deliveries in a row failed; "
+        String reason = counters.streak().length() + " deliveries in a row failed; "
                 + (interval.isZero() ? "an administrator must resume it" : "it resumes after " + interval);
-        if (pause(EnumSet.of(ActivationState.RUNNING, ActivationState.STANDBY), why, interval)) {
-            health().troubled(name, "paused: " + why);
-            tellPaused(why);
-            there().alarms()
+        if (pause(EnumSet.of(ActivationState.RUNNING, ActivationState.STANDBY), reason, interval)) {
+            health().reportProblem(name, "paused: " + reason);
+            reportPaused(reason);
+            requireSharedState().alarms()
                     .raise(
                             AlarmCode.ACTIVATION_PAUSED,
                             vpn(),
                             name,
-                            why,
+                            reason,
                             environment.clock().instant());
         }
     }
@@ -176,29 +176,29 @@ public final class EndpointActivation implements Activation {
     /** Clears the alarms for a paused or unbound activation. */
     private void clearAlarms() {
         for (AlarmCode code : ALARMS) {
-            there().alarms().clear(code, vpn(), name, environment.clock().instant());
+            requireSharedState().alarms().clear(code, vpn(), name, environment.clock().instant());
         }
     }
 
     /** Reports through the health check and an alarm that the activation cannot consume. */
-    private void unbound(String why) {
-        health().unbound(name, vpn(), why);
-        there().alarms()
+    private void reportUnbound(String reason) {
+        health().reportUnbound(name, vpn(), reason);
+        requireSharedState().alarms()
                 .raise(
                         AlarmCode.ACTIVATION_UNBOUND,
                         vpn(),
                         name,
-                        why,
+                        reason,
                         environment.clock().instant());
     }
 
-    private void tellPaused(String why) {
-        there().events().happened(EventCode.ACTIVATION_PAUSED, vpn(), 1, name + " paused: " + why);
+    private void reportPaused(String reason) {
+        requireSharedState().events().record(EventCode.ACTIVATION_PAUSED, vpn(), 1, name + " paused: " + reason);
     }
 
-    private void tellResumed() {
+    private void reportResumed() {
         clearAlarms();
-        there().events().happened(EventCode.ACTIVATION_RESUMED, vpn(), 1, name + " resumed");
+        requireSharedState().events().record(EventCode.ACTIVATION_RESUMED, vpn(), 1, name + " resumed");
     }
 
     private String vpn() {
@@ -208,17 +208,17 @@ public final class EndpointActivation implements Activation {
     /**
      * @param interval the time after which it resumes automatically; zero to stay paused
      */
-    private boolean pause(Set<ActivationState> from, String why, Duration interval) {
+    private boolean pause(Set<ActivationState> from, String reason, Duration interval) {
         FlowDelivery stopping;
         synchronized (this) {
             awaitBinding();
-            if (!from.contains(status.state()) || !status.move(ActivationState.PAUSED, why)) {
+            if (!from.contains(status.state()) || !status.transitionTo(ActivationState.PAUSED, reason)) {
                 return false;
             }
-            cancelNext();
-            int pause = ++pauses;
+            cancelScheduledTask();
+            int pauseNumber = ++pauseCount;
             if (!interval.isZero()) {
-                next = environment.works().after(interval, () -> resume(pause));
+                scheduledTask = environment.executor().schedule(interval, () -> resume(pauseNumber));
             }
             stopping = delivery;
         }
@@ -232,81 +232,81 @@ public final class EndpointActivation implements Activation {
     public void resume() {
         int current;
         synchronized (this) {
-            current = pauses;
+            current = pauseCount;
         }
         resume(current);
     }
 
-    private void resume(int pause) {
+    private void resume(int pauseNumber) {
         boolean wasPaused;
         boolean bindsNow;
         synchronized (this) {
             boolean idle = status.is(ActivationState.PAUSED) || status.is(ActivationState.GIVEN_UP);
-            if (pause != pauses || !idle) {
+            if (pauseNumber != pauseCount || !idle) {
                 return;
             }
             wasPaused = status.is(ActivationState.PAUSED);
-            status.move(ActivationState.WAITING, "resumed");
-            cancelNext();
+            status.transitionTo(ActivationState.WAITING, "resumed");
+            cancelScheduledTask();
             attempts = 0;
             bindsNow = delivery == null; // otherwise it binds after the running deliveries, so that maxSession holds
         }
         if (wasPaused) {
-            tellResumed();
+            reportResumed();
         }
         if (bindsNow) {
-            environment.works().execute(this::bind);
+            environment.executor().execute(this::bind);
         }
     }
 
     @Override
-    public ActivationView view(String listed) {
-        ResolvedDestination there = endpoint.destination();
+    public ActivationView view(String displayName) {
+        ResolvedDestination destination = endpoint.destination();
         synchronized (this) {
             refreshStandby();
             return new ActivationView(
-                    listed,
-                    there.vpnName(),
-                    there.kind(),
-                    there.shownName(),
+                    displayName,
+                    destination.vpnName(),
+                    destination.kind(),
+                    destination.displayName(),
                     settings.delivery().maxSession(),
                     delivery == null ? 0 : delivery.running(),
                     status.state(),
                     status.reason(),
                     status.since(),
-                    tally.delivered(),
-                    tally.failed());
+                    counters.delivered(),
+                    counters.failed());
         }
     }
 
     private void bind() {
         synchronized (this) {
-            if (!status.is(ActivationState.WAITING) || binding || delivery != null) {
+            if (!status.is(ActivationState.WAITING) || bindInProgress || delivery != null) {
                 return;
             }
-            binding = true;
-            next = null;
+            bindInProgress = true;
+            scheduledTask = null;
         }
         boolean starting = false;
         try {
             BrokerSpi broker = environment.engine().broker();
             starting = grace.shouldWait(broker, vpn()) || !bindIfOwned(broker);
             if (starting) {
-                health().unbound(name, vpn(), endpoint.destination() + ": the VPN is starting");
+                health().reportUnbound(name, vpn(), endpoint.destination() + ": the VPN is starting");
                 return;
             }
         } catch (RuntimeException e) {
-            failed(e);
+            onBindFailure(e);
         } finally {
             synchronized (this) {
-                binding = false;
+                bindInProgress = false;
                 if (starting) {
-                    next = environment.works().after(StartupGrace.POLL_INTERVAL, this::bind);
+                    scheduledTask = environment.executor().schedule(StartupGrace.POLL_INTERVAL, this::bind);
                 }
                 notifyAll();
             }
         }
-        there().pendingSubscriptions().remove(this);
+        requireSharedState().pendingSubscriptions().remove(this);
     }
 
     /** Returns false while a cluster is replacing the VPN's owner. */
@@ -330,33 +330,33 @@ public final class EndpointActivation implements Activation {
     private void bind(BrokerSpi broker) {
         int sessions = settings.delivery().maxSession();
         ConsumerFlow flow = endpoint.bind(broker);
-        FlowDelivery made = new FlowDelivery(flow, sessions, this::sessionClosed);
+        FlowDelivery created = new FlowDelivery(flow, sessions, this::sessionClosed);
         synchronized (this) {
-            delivery = made;
+            delivery = created;
             attempts = 0;
-            tally.streak().end();
-            status.move(ActivationState.RUNNING, "");
+            counters.streak().reset();
+            status.transitionTo(ActivationState.RUNNING, "");
         }
         try {
             // Before the sessions start: one that ends at once reports a problem, which this must not overwrite.
-            bound();
-            made.start(
+            onBound();
+            created.start(
                     previous,
                     environment.engine().vpn(endpoint.destination().vpnName()).vpn(),
-                    receiver -> bean.presenter(receiver, endpoint.destination().vpnName(), this::ended),
-                    environment.works());
+                    receiver -> presenters.create(receiver, endpoint.destination().vpnName(), this::onDeliveryEnded),
+                    environment.executor());
         } catch (RuntimeException e) {
             synchronized (this) {
                 delivery = null;
-                status.move(ActivationState.WAITING, String.valueOf(e.getMessage()));
+                status.transitionTo(ActivationState.WAITING, String.valueOf(e.getMessage()));
             }
             flow.close();
             throw e;
         }
     }
 
-    private void bound() {
-        health().well(name);
+    private void onBound() {
+        health().reportHealthy(name);
         clearAlarms();
         LOG.log(
                 Level.INFO,
@@ -369,7 +369,7 @@ public final class EndpointActivation implements Activation {
 
     private synchronized void refreshStandby() {
         if (delivery != null) {
-            status.standBy(delivery.standsBy());
+            status.setStandby(delivery.isStandby());
         }
     }
 
@@ -386,23 +386,23 @@ public final class EndpointActivation implements Activation {
         FlowDelivery stopping;
         synchronized (this) {
             stopping = delivery;
-            if (stopping == null || binding || !status.isBound()) {
+            if (stopping == null || bindInProgress || !status.isBound()) {
                 return;
             }
-            status.move(ActivationState.WAITING, "Its JNDI name is now bound to another destination");
+            status.transitionTo(ActivationState.WAITING, "Its JNDI name is now bound to another destination");
         }
         stopping.stop();
     }
 
     private synchronized void reportSplit(String detail) {
-        if (commons == null || status.is(ActivationState.STOPPED)) {
+        if (sharedState == null || status.is(ActivationState.STOPPED)) {
             return;
         }
         Instant now = environment.clock().instant();
         if (detail.isEmpty()) {
-            there().alarms().clear(AlarmCode.DESTINATION_SPLIT, vpn(), name, now);
+            requireSharedState().alarms().clear(AlarmCode.DESTINATION_SPLIT, vpn(), name, now);
         } else {
-            there().alarms().raise(AlarmCode.DESTINATION_SPLIT, vpn(), name, detail, now);
+            requireSharedState().alarms().raise(AlarmCode.DESTINATION_SPLIT, vpn(), name, detail, now);
         }
     }
 
@@ -410,89 +410,89 @@ public final class EndpointActivation implements Activation {
      * Retrying cannot fix a rejected replay or a wrong password, and the server locks a user out after repeated failed
      * logins.
      */
-    private static boolean isHopeless(RuntimeException e) {
+    private static boolean isPermanentFailure(RuntimeException e) {
         return e instanceof ReplayRefusedException
                 || e instanceof BrokerException refusal && refusal.code() == ErrorCode.UNAUTHORIZED;
     }
 
-    private void failed(RuntimeException e) {
-        String why = endpoint.destination() + ": " + e.getMessage();
+    private void onBindFailure(RuntimeException e) {
+        String reason = endpoint.destination() + ": " + e.getMessage();
         synchronized (this) {
             attempts++;
-            boolean goesOn = !isHopeless(e) && settings.setup().allows(attempts);
-            if (!why.equals(status.reason())) {
-                String then = goesOn ? "retrying every " + settings.setup().interval() : "gives up";
-                LOG.log(Level.WARNING, name + " can't consume from " + why + "; " + then);
+            boolean willRetry = !isPermanentFailure(e) && settings.setup().allows(attempts);
+            if (!reason.equals(status.reason())) {
+                String nextStep = willRetry ? "retrying every " + settings.setup().interval() : "gives up";
+                LOG.log(Level.WARNING, name + " can't consume from " + reason + "; " + nextStep);
             }
             if (!status.is(ActivationState.WAITING)) {
                 return;
             }
-            if (goesOn) {
-                status.explain(why);
+            if (willRetry) {
+                status.updateReason(reason);
                 retryLater();
             } else {
-                status.move(ActivationState.GIVEN_UP, why);
+                status.transitionTo(ActivationState.GIVEN_UP, reason);
             }
         }
-        unbound(why);
+        reportUnbound(reason);
     }
 
     /** A flow is over when its last session has closed. After a failover the first is enough, so that a slow delivery delays no others. */
-    private void sessionClosed(FlowDelivery over) {
-        String why;
+    private void sessionClosed(FlowDelivery closedFlow) {
+        String reason;
         boolean failover = clustered
-                && over.end().filter(end -> Coordination.isFailover(end.code())).isPresent();
+                && closedFlow.end().filter(end -> Coordination.isFailover(end.code())).isPresent();
         synchronized (this) {
-            if (delivery != over || (over.running() > 0 && !(failover && status.isBound()))) {
+            if (delivery != closedFlow || (closedFlow.running() > 0 && !(failover && status.isBound()))) {
                 return;
             }
             delivery = null;
-            previous = over;
+            previous = closedFlow;
             if (status.is(ActivationState.WAITING)) {
-                environment.works().execute(this::bind);
+                environment.executor().execute(this::bind);
             }
             if (!status.isBound()) {
                 return;
             }
-            why = endpoint.destination() + ": " + over.endReason();
-            status.move(ActivationState.WAITING, why);
+            reason = endpoint.destination() + ": " + closedFlow.endReason();
+            status.transitionTo(ActivationState.WAITING, reason);
             if (!failover) {
                 retryLater();
             }
         }
-        over.stop();
+        closedFlow.stop();
         endpoint.release();
         if (failover) {
-            LOG.log(Level.INFO, name + " binds again to " + why);
-            environment.works().after(StartupGrace.POLL_INTERVAL, this::bind);
+            LOG.log(Level.INFO, name + " binds again to " + reason);
+            environment.executor().schedule(StartupGrace.POLL_INTERVAL, this::bind);
         } else {
-            LOG.log(Level.WARNING, name + " lost " + why);
-            unbound(why);
+            LOG.log(Level.WARNING, name + " lost " + reason);
+            reportUnbound(reason);
         }
     }
 
     private AdapterHealth health() {
-        return there().health();
+        return requireSharedState().health();
     }
 
-    private AdapterCommons there() {
-        return Objects.requireNonNull(commons, "not started");
+    private SharedAdapterState requireSharedState() {
+        return Objects.requireNonNull(sharedState, "not started");
     }
 
     private void retryLater() {
-        next = environment.works().after(settings.setup().interval(), this::bind);
+        scheduledTask = environment.executor().schedule(settings.setup().interval(), this::bind);
     }
 
-    private void cancelNext() {
-        if (next != null) {
-            next.cancel();
-            next = null;
+    private void cancelScheduledTask() {
+        if (scheduledTask != null) {
+            scheduledTask.cancel();
+            scheduledTask = null;
         }
     }
 
     private void awaitBinding() {
         boolean interrupted = false;
-        while (binding) {
+        while (bindInProgress) {
             try {
                 wait();
             } catch (InterruptedException e) {

@@ -13,7 +13,7 @@ import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.inbound.ResolvedDestination.Source;
 import io.reprise.broker.ra.jms.DeclaredQueues;
 import io.reprise.broker.ra.live.LiveFlow;
-import io.reprise.broker.ra.live.LivePlace;
+import io.reprise.broker.ra.live.ResumePosition;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -28,9 +28,9 @@ final class EndpointBinding {
     private final DestinationResolver resolver;
     private final String clientName;
     private final ActivationReplay replay;
-    private final LivePlace place;
+    private final ResumePosition livePosition;
     private volatile ResolvedDestination destination;
-    private volatile @Nullable TemporaryEndpoint held;
+    private volatile @Nullable TemporaryEndpoint temporaryEndpoint;
 
     /**
      * Creates a binding to an endpoint or a live stream.
@@ -44,12 +44,12 @@ final class EndpointBinding {
             ResolvedDestination destination,
             DestinationResolver resolver,
             InstantSource clock,
-            LivePlace place) {
+            ResumePosition livePosition) {
         this.settings = settings;
         this.destination = destination;
         this.resolver = resolver;
         this.clientName = clientName;
-        this.place = place;
+        this.livePosition = livePosition;
         this.replay = new ActivationReplay(clientName, clock);
     }
 
@@ -65,9 +65,9 @@ final class EndpointBinding {
      * @throws BrokerException if the flow cannot be bound now
      */
     ConsumerFlow bind(BrokerSpi broker) {
-        lookAgain();
+        resolveAgainIfGuessed();
         Caller caller =
-                Caller.client(destination.vpnName(), settings.identity().login().identity(broker));
+                Caller.client(destination.vpnName(), settings.identity().login().authenticate(broker));
         VpnSpi vpn = broker.routing().open(caller);
         DeclaredQueues queues = new DeclaredQueues(vpn, broker.routing().endpoints(caller));
         ConsumerFlow flow = switch (destination.source()) {
@@ -76,11 +76,11 @@ final class EndpointBinding {
                         .bind(
                                 clientName,
                                 settings.endpoint().deadMessageQueue().map(name -> deadMessageQueue(queues, name)));
-            case TEMPORARY, SHARED_TEMPORARY -> temporary(broker, caller);
-            case LIVE -> live(vpn);
+            case TEMPORARY, SHARED_TEMPORARY -> bindTemporary(broker, caller);
+            case LIVE -> bindLive(vpn);
         };
         try {
-            settings.flow().replay().ifPresent(wish -> replay.ask(wish, flow));
+            settings.flow().replay().ifPresent(options -> replay.request(options, flow));
             return flow;
         } catch (RuntimeException e) {
             flow.close();
@@ -89,24 +89,24 @@ final class EndpointBinding {
     }
 
     /** The temporary endpoint exists as long as the activation, so messages accumulate on it during a pause. */
-    private ConsumerFlow temporary(BrokerSpi broker, Caller caller) {
-        ActivationSettings.Flow wanted = settings.flow();
-        TemporaryEndpoint mine = held;
-        if (mine == null) {
+    private ConsumerFlow bindTemporary(BrokerSpi broker, Caller caller) {
+        ActivationSettings.Flow flowSettings = settings.flow();
+        TemporaryEndpoint current = temporaryEndpoint;
+        if (current == null) {
             TemporaryRequest request = destination.source() == Source.TEMPORARY
-                    ? new TemporaryRequest.Subscription(destination.topic(), wanted.selector(), destination.declared())
+                    ? new TemporaryRequest.Subscription(destination.topic(), flowSettings.selector(), destination.declared())
                     : new TemporaryRequest.SharedSubscription(
-                            destination.endpointName(), destination.topic(), wanted.selector(), destination.declared());
-            mine = broker.routing().createTemporary(caller, request);
-            held = mine;
+                            destination.endpointName(), destination.topic(), flowSettings.selector(), destination.declared());
+            current = broker.routing().createTemporary(caller, request);
+            temporaryEndpoint = current;
         }
         try {
             BindRequest request = new BindRequest(
-                    mine.kind(),
-                    mine.name(),
+                    current.kind(),
+                    current.name(),
                     clientName,
                     "",
-                    wanted.prefetch(),
+                    flowSettings.prefetch(),
                     settings.redelivery(destination.declared()));
             return broker.redelivery().bindFlow(caller, request);
         } catch (BrokerException e) {
@@ -117,18 +117,18 @@ final class EndpointBinding {
         }
     }
 
-    private ConsumerFlow live(VpnSpi vpn) {
-        ActivationSettings.Flow wanted = settings.flow();
+    private ConsumerFlow bindLive(VpnSpi vpn) {
+        ActivationSettings.Flow flowSettings = settings.flow();
         return LiveFlow.open(
-                vpn, destination.topic(), wanted.live().orElseThrow(), wanted.selector(), clientName, place);
+                vpn, destination.topic(), flowSettings.live().orElseThrow(), flowSettings.selector(), clientName, livePosition);
     }
 
     /** Closes the temporary endpoint, if any. Called when the activation stops or the broker ends its flow. */
     void release() {
-        TemporaryEndpoint mine = held;
-        held = null;
-        if (mine != null) {
-            mine.close();
+        TemporaryEndpoint current = temporaryEndpoint;
+        temporaryEndpoint = null;
+        if (current != null) {
+            current.close();
         }
     }
 
@@ -147,7 +147,7 @@ final class EndpointBinding {
         }
     }
 
-    private void lookAgain() {
+    private void resolveAgainIfGuessed() {
         if (!destination.guessed()) {
             return;
         }
@@ -164,10 +164,10 @@ final class EndpointBinding {
 
     private String deadMessageQueue(DeclaredQueues queues, String jndiName) {
         try {
-            DestinationResolver.Named queue = resolver.deadMessageQueue(jndiName);
+            DestinationResolver.NamedDestination queue = resolver.deadMessageQueue(jndiName);
             boolean declared = queue.origin() == ResolvedDestination.Origin.DECLARED
                     || queue.name().equals(ArtemisNames.DEAD_LETTER_QUEUE);
-            return queues.provide(queue.name(), declared);
+            return queues.resolveOrCreate(queue.name(), declared);
         } catch (InvalidPropertyException e) {
             throw new BrokerException(
                     ErrorCode.INVALID_PARAMETER, "dLQJNDIName = '" + jndiName + "' is not a queue", e);

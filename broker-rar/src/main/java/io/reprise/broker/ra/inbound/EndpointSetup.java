@@ -58,7 +58,7 @@ final class EndpointSetup {
      */
     ConsumerFlow bind(String clientName, Optional<String> deadMessageQueue) {
         boolean queue = destination.kind() == EndpointKind.QUEUE;
-        String name = queue ? provideQueue() : provideSubscription();
+        String name = queue ? ensureQueue() : ensureSubscription();
         Optional<EndpointView> endpoint = find(name);
         endpoint.ifPresent(view -> configure(view, clientName, deadMessageQueue));
         boolean limited =
@@ -91,7 +91,7 @@ final class EndpointSetup {
         }
     }
 
-    private String provideQueue() {
+    private String ensureQueue() {
         if (destination.createdIfMissing() && find(destination.endpointName()).isEmpty()) {
             Idempotent.create(() -> endpoints.createEndpoint(
                     EndpointKind.QUEUE,
@@ -99,7 +99,7 @@ final class EndpointSetup {
                     EndpointSettings.clientCreated(EndpointKind.QUEUE),
                     destination.subscriptions()));
         }
-        String name = declaredQueues.provide(destination.endpointName(), destination.declared());
+        String name = declaredQueues.resolveOrCreate(destination.endpointName(), destination.declared());
         find(name).ifPresent(this::addMissingSubscriptions);
         return name;
     }
@@ -112,7 +112,7 @@ final class EndpointSetup {
         }
     }
 
-    private String provideSubscription() {
+    private String ensureSubscription() {
         String name = destination.endpointName();
         find(name).ifPresent(this::refuseGuessedTopicChange);
         Sharing sharing = settings.subscription().shared() ? Sharing.SHARED : Sharing.ANY;
@@ -127,13 +127,13 @@ final class EndpointSetup {
      * yet.
      */
     private void refuseGuessedTopicChange(EndpointView existing) {
-        String given = settings.destination().name();
-        boolean unboundJndiName = destination.guessed() && (given.contains("/") || given.startsWith("java:"));
+        String configuredName = settings.destination().name();
+        boolean unboundJndiName = destination.guessed() && (configuredName.contains("/") || configuredName.startsWith("java:"));
         List<TopicFilter> topics = existing.subscriptions();
         if (unboundJndiName && !topics.isEmpty() && !topics.equals(destination.subscriptions())) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,
-                    "Nothing is bound to '" + given + "', so the subscription keeps its topic " + topics
+                    "Nothing is bound to '" + configuredName + "', so the subscription keeps its topic " + topics
                             + ". Bind the name, or give the topic's name with useJNDI=false");
         }
     }

@@ -10,7 +10,7 @@ final class FailureStreak {
     private final int limit;
     private volatile int failures;
     private long firstMsgId;
-    private boolean several;
+    private boolean multipleMessages;
 
     /**
      * @param limit the number of failures at which the streak is too long; 0 for no limit
@@ -20,7 +20,7 @@ final class FailureStreak {
     }
 
     /** Ends the streak, after a successful delivery or a new bind. */
-    void end() {
+    void reset() {
         if (failures != 0) {
             clear();
         }
@@ -28,7 +28,7 @@ final class FailureStreak {
 
     private synchronized void clear() {
         failures = 0;
-        several = false;
+        multipleMessages = false;
     }
 
     /**
@@ -36,13 +36,13 @@ final class FailureStreak {
      *
      * @return whether the streak is now too long
      */
-    synchronized boolean failed(long msgId) {
+    synchronized boolean recordFailure(long msgId) {
         if (failures == 0) {
             firstMsgId = msgId;
         }
-        several |= msgId != firstMsgId;
+        multipleMessages |= msgId != firstMsgId;
         failures = Math.incrementExact(failures);
-        return limit > 0 && several && failures >= limit;
+        return limit > 0 && multipleMessages && failures >= limit;
     }
 
     /** Returns the number of consecutive failures. */

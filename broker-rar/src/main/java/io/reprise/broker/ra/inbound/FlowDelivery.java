@@ -4,7 +4,7 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
-import io.reprise.broker.ra.environment.Works;
+import io.reprise.broker.ra.environment.AdapterExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ final class FlowDelivery {
     private final Consumer<FlowDelivery> onSessionClosed;
     private final List<CompletableFuture<Void>> closedSessions;
     private final List<SessionDelivery> sessions = new ArrayList<>();
-    private final AtomicInteger open;
+    private final AtomicInteger openSessions;
     private final CountDownLatch allClosed = new CountDownLatch(1);
 
     /** @param onSessionClosed called when each session has closed, after a stop, or because the broker ended the flow */
@@ -33,18 +33,18 @@ final class FlowDelivery {
         this.onSessionClosed = onSessionClosed;
         this.closedSessions =
                 Stream.generate(CompletableFuture<Void>::new).limit(count).toList();
-        this.open = new AtomicInteger(count);
+        this.openSessions = new AtomicInteger(count);
     }
 
     /** Opens the sessions. Each begins when its predecessor on the previous flow has closed, so that {@code maxSession} holds. */
     void start(
             @Nullable FlowDelivery previous,
             DeliverySettler vpn,
-            Function<CreditReceiver, Presenter> presenting,
-            Works works) {
+            Function<CreditReceiver, Presenter> presenterFactory,
+            AdapterExecutor executor) {
         for (CompletableFuture<Void> closed : closedSessions) {
 
-            sessions.add(new SessionDelivery(vpn, flow, presenting, works, () -> sessionClosed(closed)));
+            sessions.add(new SessionDelivery(vpn, flow, presenterFactory, executor, () -> sessionClosed(closed)));
         }
         for (int i = 0; i < sessions.size(); i++) {
             if (previous == null || previous.closedSessions.get(i).isDone()) {
@@ -56,7 +56,7 @@ final class FlowDelivery {
     }
 
     /** Whether the flow is bound but receives nothing. */
-    boolean standsBy() {
+    boolean isStandby() {
         return !flow.isActive() && endReason().isEmpty();
     }
 
@@ -100,12 +100,12 @@ final class FlowDelivery {
     }
 
     int running() {
-        return open.get();
+        return openSessions.get();
     }
 
     private void sessionClosed(CompletableFuture<Void> closed) {
         closed.complete(null);
-        if (open.decrementAndGet() == 0) {
+        if (openSessions.decrementAndGet() == 0) {
             allClosed.countDown();
         }
         onSessionClosed.accept(this);

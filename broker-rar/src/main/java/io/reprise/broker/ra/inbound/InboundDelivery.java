@@ -30,7 +30,7 @@ public final class InboundDelivery {
     private final AdapterEnvironment environment;
     private final DestinationResolver.Naming naming;
     private final Map<Key, Entry> activations = new LinkedHashMap<>();
-    private final AtomicInteger numbers = new AtomicInteger();
+    private final AtomicInteger activationCounter = new AtomicInteger();
 
     public InboundDelivery(AdapterEnvironment environment, DestinationResolver.Naming naming) {
         this.environment = environment;
@@ -65,7 +65,7 @@ public final class InboundDelivery {
         ResolvedDestination destination = resolver.resolve(settings);
         String name = name(factory);
         EndpointBinding endpoint =
-                new EndpointBinding(name, settings, destination, resolver, environment.clock(), spec.place());
+                new EndpointBinding(name, settings, destination, resolver, environment.clock(), spec.livePosition());
         Activation activation = activation(name, factory, settings, endpoint);
         if (add(new Key(factory, spec), new Entry(activation, destination.vpnName()))) {
             logEffective(name, settings, destination);
@@ -114,12 +114,12 @@ public final class InboundDelivery {
 
     /** Stops the activations that the container has not deactivated. */
     public void stopAll() {
-        List<Entry> left;
+        List<Entry> remaining;
         synchronized (activations) {
-            left = List.copyOf(activations.values());
+            remaining = List.copyOf(activations.values());
             activations.clear();
         }
-        left.forEach(entry -> entry.activation().stop());
+        remaining.forEach(entry -> entry.activation().stop());
     }
 
     /**
@@ -136,7 +136,7 @@ public final class InboundDelivery {
             });
         }
         EngineAccess engine = environment.engine();
-        if (!vpns.isEmpty() && engine.isThere()) {
+        if (!vpns.isEmpty() && engine.isAvailable()) {
             vpns.addAll(engine.broker().vpnNames());
         }
         return vpns.stream()
@@ -148,8 +148,8 @@ public final class InboundDelivery {
             String name, MessageEndpointFactory factory, ActivationSettings settings, EndpointBinding endpoint)
             throws ResourceException {
         try {
-            BeanSessions bean = new BeanSessions(factory, settings, environment);
-            return new EndpointActivation(name, bean, endpoint, settings, environment);
+            PresenterFactory presenters = new PresenterFactory(factory, settings, environment);
+            return new EndpointActivation(name, presenters, endpoint, settings, environment);
         } catch (NoSuchMethodException e) {
             throw new ResourceAdapterInternalException("the bean does not implement jakarta.jms.MessageListener", e);
         }
@@ -166,12 +166,12 @@ public final class InboundDelivery {
 
     private String name(MessageEndpointFactory factory) {
         Class<?> bean = factory.getEndpointClass();
-        return (bean == null ? "bean" : bean.getName()) + "#" + numbers.incrementAndGet();
+        return (bean == null ? "bean" : bean.getName()) + "#" + activationCounter.incrementAndGet();
     }
 
     /** Logs the effective settings, because WildFly drops unknown properties with only a warning. */
     private static void logEffective(String name, ActivationSettings settings, ResolvedDestination destination) {
-        LOG.log(Level.INFO, "{0} is activated on {1}: {2}", name, destination, settings.shown());
+        LOG.log(Level.INFO, "{0} is activated on {1}: {2}", name, destination, settings.describe());
         if (destination.guessed()) {
             LOG.log(
                     Level.INFO,

@@ -8,7 +8,7 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.ra.environment.AdapterCommons;
+import io.reprise.broker.ra.environment.SharedAdapterState;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -27,8 +27,8 @@ final class InvalidActivation implements Activation {
     private final String problem;
     private final AdapterEnvironment environment;
     private final Instant since;
-    private @Nullable AdapterCommons commons;
-    private String listedAs = "";
+    private @Nullable SharedAdapterState sharedState;
+    private String registeredName = "";
     private boolean stopped;
 
     InvalidActivation(String name, String problem, AdapterEnvironment environment) {
@@ -41,40 +41,40 @@ final class InvalidActivation implements Activation {
     @Override
     public void start() {
         LOG.log(Level.ERROR, "{0} will receive no messages until it is corrected and redeployed: {1}", name, problem);
-        environment.engine().whenThere(this::report);
+        environment.engine().whenAvailable(this::report);
     }
 
-    private synchronized void report(AdapterCommons shared) {
+    private synchronized void report(SharedAdapterState shared) {
         if (stopped) {
             return;
         }
-        commons = shared;
-        listedAs = shared.activations().enter(name, this);
+        sharedState = shared;
+        registeredName = shared.activations().register(name, this);
         shared.health().activated();
-        shared.health().troubled(name, problem);
+        shared.health().reportProblem(name, problem);
         shared.alarms().raise(AlarmCode.ACTIVATION_INVALID, Broker.DEFAULT_VPN, name, problem, since);
     }
 
     @Override
     public synchronized void stop() {
         stopped = true;
-        if (commons != null) {
-            commons.activations().leave(listedAs);
-            commons.health().deactivated(name);
-            commons.alarms()
+        if (sharedState != null) {
+            sharedState.activations().unregister(registeredName);
+            sharedState.health().deactivated(name);
+            sharedState.alarms()
                     .clear(
                             AlarmCode.ACTIVATION_INVALID,
                             Broker.DEFAULT_VPN,
                             name,
                             environment.clock().instant());
-            commons = null;
+            sharedState = null;
         }
     }
 
     @Override
-    public ActivationView view(String listed) {
+    public ActivationView view(String displayName) {
         return new ActivationView(
-                listed,
+                displayName,
                 Broker.DEFAULT_VPN,
                 EndpointKind.QUEUE,
                 "",

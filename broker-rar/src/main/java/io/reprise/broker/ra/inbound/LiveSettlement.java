@@ -17,11 +17,11 @@ final class LiveSettlement implements Settlement {
     }
 
     @Override
-    public Ending end(Delivery delivery, Attempt attempt) {
+    public DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt) {
         if (attempt.wasRefused()) {
             receiver.settle(delivery.token(), Outcome.RELEASE);
-            return Ending.REFUSED;
+            return DeliveryOutcome.REFUSED;
         }
-        return attempt.failure() == null ? Ending.DONE : Ending.FAILED;
+        return attempt.failure() == null ? DeliveryOutcome.DONE : DeliveryOutcome.FAILED;
     }
 }

@@ -27,11 +27,11 @@ final class Presenter {
     private final Settlement settlement;
     private final DeserializationAllowList allowList;
     private final BatchLimit limit;
-    private final Outcomes outcomes;
+    private final OutcomeListener outcomes;
 
     /** Receives the outcome of each delivery, on the delivery thread. */
-    interface Outcomes {
-        void ended(Delivery delivery, Ending ending);
+    interface OutcomeListener {
+        void onOutcome(Delivery delivery, DeliveryOutcome outcome);
     }
 
     Presenter(
@@ -40,7 +40,7 @@ final class Presenter {
             Settlement settlement,
             DeserializationAllowList allowList,
             BatchLimit limit,
-            Outcomes outcomes) {
+            OutcomeListener outcomes) {
         this.receiver = receiver;
         this.endpoint = endpoint;
         this.settlement = settlement;
@@ -55,23 +55,23 @@ final class Presenter {
     }
 
     /** Runs one transaction, which begins with this delivery. */
-    Ending present(Delivery delivery) {
+    DeliveryOutcome present(Delivery delivery) {
         settlement.begin(delivery);
         List<Delivery> deliveries = new ArrayList<>();
         deliveries.add(delivery);
-        Attempt attempt;
+        DeliveryAttempt attempt;
         try {
             attempt = endpoint.deliver(new Batch(deliveries), settlement::voteRollback);
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "message " + delivery.msgId() + " could not be handed to the bean", e);
-            attempt = Attempt.threw(e);
+            attempt = DeliveryAttempt.threw(e);
         }
         if (deliveries.size() == 1 && attempt.failure() != null && !attempt.wasRefused()) {
             delivery.recordFailure(BeanFailures.describe(attempt.failure()));
         }
-        Ending ending = settlement.end(delivery, attempt);
-        deliveries.forEach(each -> outcomes.ended(each, ending));
-        return ending;
+        DeliveryOutcome outcome = settlement.end(delivery, attempt);
+        deliveries.forEach(each -> outcomes.onOutcome(each, outcome));
+        return outcome;
     }
 
     /** Sends any batched acknowledgements, because the session is becoming idle. */

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.ra.live.LivePlace;
+import io.reprise.broker.ra.live.ResumePosition;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.ResourceAdapter;
@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * each property. It keeps identity equality, by which activations are distinguished [WILDFLY.md 10]. Used only by the
  * container's deployment thread.
  */
-public class RepriseActivationSpec extends OtherNames implements ActivationSpec {
-    private final LivePlace place = new LivePlace();
+public class RepriseActivationSpec extends LegacyActivationProperties implements ActivationSpec {
+    private final ResumePosition livePosition = new ResumePosition();
     private @Nullable ResourceAdapter resourceAdapter;
 
     /** Never throws, because that would abort WildFly's boot. The activation validates instead; see {@link InvalidActivation}. */
@@ -26,15 +26,15 @@ public class RepriseActivationSpec extends OtherNames implements ActivationSpec 
      *     supported
      */
     public ActivationSettings settings() throws InvalidPropertyException {
-        return ActivationParser.parse(given());
+        return ActivationParser.parse(rawValues());
     }
 
     /**
      * Returns a live subscriber's position. It is kept here because the container reuses this object when delivery is
      * stopped and restarted [WILDFLY.md 11].
      */
-    LivePlace place() {
-        return place;
+    ResumePosition livePosition() {
+        return livePosition;
     }
 
     @Override
@@ -48,154 +48,154 @@ public class RepriseActivationSpec extends OtherNames implements ActivationSpec 
     }
 
     public void setDestination(String value) {
-        give("destination", value);
+        putProperty("destination", value);
     }
 
     public void setDestinationLookup(String value) {
-        give("destinationLookup", value);
+        putProperty("destinationLookup", value);
     }
 
     public void setDestinationType(String value) {
-        give("destinationType", value);
+        putProperty("destinationType", value);
     }
 
     public void setMessageSelector(String value) {
-        give("messageSelector", value);
+        putProperty("messageSelector", value);
     }
 
     public void setAcknowledgeMode(String value) {
-        give("acknowledgeMode", value);
+        putProperty("acknowledgeMode", value);
     }
 
     public void setSubscriptionDurability(String value) {
-        give("subscriptionDurability", value);
+        putProperty("subscriptionDurability", value);
     }
 
     public void setSubscriptionName(String value) {
-        give("subscriptionName", value);
+        putProperty("subscriptionName", value);
     }
 
     public void setClientId(String value) {
-        give("clientId", value);
+        putProperty("clientId", value);
     }
 
     public void setConnectionFactoryLookup(String value) {
-        give("connectionFactoryLookup", value);
+        putProperty("connectionFactoryLookup", value);
     }
 
     public void setMaxSession(String value) {
-        give("maxSession", value);
+        putProperty("maxSession", value);
     }
 
     public void setSetupAttempts(String value) {
-        give("setupAttempts", value);
+        putProperty("setupAttempts", value);
     }
 
     public void setSetupInterval(String value) {
-        give("setupInterval", value);
+        putProperty("setupInterval", value);
     }
 
     public void setUser(String value) {
-        give("user", value);
+        putProperty("user", value);
     }
 
     public void setPassword(String value) {
-        give("password", value);
+        putProperty("password", value);
     }
 
     public void setVpn(String value) {
-        give("vpn", value);
+        putProperty("vpn", value);
     }
 
     public void setPrefetch(String value) {
-        give("prefetch", value);
+        putProperty("prefetch", value);
     }
 
     public void setSubscriptions(String value) {
-        give("subscriptions", value);
+        putProperty("subscriptions", value);
     }
 
     public void setAccessType(String value) {
-        give("accessType", value);
+        putProperty("accessType", value);
     }
 
     public void setAutoCreate(String value) {
-        give("autoCreate", value);
+        putProperty("autoCreate", value);
     }
 
     public void setMaxMessagesPerTransaction(String value) {
-        give("maxMessagesPerTransaction", value);
+        putProperty("maxMessagesPerTransaction", value);
     }
 
     public void setTransactionTimeout(String value) {
-        give("transactionTimeout", value);
+        putProperty("transactionTimeout", value);
     }
 
     public void setStopTimeout(String value) {
-        give("stopTimeout", value);
+        putProperty("stopTimeout", value);
     }
 
     public void setDeserializationAllowList(String value) {
-        give("deserializationAllowList", value);
+        putProperty("deserializationAllowList", value);
     }
 
     public void setMaxRedelivery(String value) {
-        give("maxRedelivery", value);
+        putProperty("maxRedelivery", value);
     }
 
     public void setRedeliveryDelayEnabled(String value) {
-        give("redeliveryDelayEnabled", value);
+        putProperty("redeliveryDelayEnabled", value);
     }
 
     public void setRedeliveryDelayInitialInterval(String value) {
-        give("redeliveryDelayInitialInterval", value);
+        putProperty("redeliveryDelayInitialInterval", value);
     }
 
     public void setRedeliveryDelayMaxInterval(String value) {
-        give("redeliveryDelayMaxInterval", value);
+        putProperty("redeliveryDelayMaxInterval", value);
     }
 
     public void setRedeliveryDelayMultiplier(String value) {
-        give("redeliveryDelayMultiplier", value);
+        putProperty("redeliveryDelayMultiplier", value);
     }
 
     public void setMaxSequentialDeliveryFailures(String value) {
-        give("maxSequentialDeliveryFailures", value);
+        putProperty("maxSequentialDeliveryFailures", value);
     }
 
     public void setFailurePauseInterval(String value) {
-        give("failurePauseInterval", value);
+        putProperty("failurePauseInterval", value);
     }
 
     public void setShareSubscriptions(String value) {
-        give("shareSubscriptions", value);
+        putProperty("shareSubscriptions", value);
     }
 
     public void setTopicDelivery(String value) {
-        give("topicDelivery", value);
+        putProperty("topicDelivery", value);
     }
 
     public void setSnapshot(String value) {
-        give("snapshot", value);
+        putProperty("snapshot", value);
     }
 
     public void setHistory(String value) {
-        give("history", value);
+        putProperty("history", value);
     }
 
     public void setConflate(String value) {
-        give("conflate", value);
+        putProperty("conflate", value);
     }
 
     public void setReplayFrom(String value) {
-        give("replayFrom", value);
+        putProperty("replayFrom", value);
     }
 
     public void setReplayId(String value) {
-        give("replayId", value);
+        putProperty("replayId", value);
     }
 
     public void setPartitionCount(String value) {
-        give("partitionCount", value);
+        putProperty("partitionCount", value);
     }
 }

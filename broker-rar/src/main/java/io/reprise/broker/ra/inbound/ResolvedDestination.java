@@ -61,7 +61,7 @@ public record ResolvedDestination(
     }
 
     /** Returns the name that administrators see. */
-    String shownName() {
+    String displayName() {
         return endpointName.isEmpty() ? topic().text() : endpointName;
     }
 
@@ -72,12 +72,12 @@ public record ResolvedDestination(
 
     @Override
     public String toString() {
-        String what = switch (source) {
+        String description = switch (source) {
             case ENDPOINT -> kind.text() + " '" + endpointName + "'";
             case TEMPORARY -> "topic '" + topic().text() + "'";
             case SHARED_TEMPORARY -> "topic '" + topic().text() + "' with shared subscription '" + endpointName + "'";
             case LIVE -> "topic '" + topic().text() + "' live";
         };
-        return what + " of VPN '" + vpnName + "'";
+        return description + " of VPN '" + vpnName + "'";
     }
 }

@@ -9,7 +9,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.consumer.WaitPolicy;
-import io.reprise.broker.ra.environment.Works;
+import io.reprise.broker.ra.environment.AdapterExecutor;
 import jakarta.resource.spi.UnavailableException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -29,12 +29,12 @@ final class SessionDelivery implements ConsumerHandler {
     /** How long the session may keep its thread while other tasks wait for one. */
     private static final long SLICE_NANOS = Duration.ofMillis(100).toNanos();
 
-    private static final Duration AFTER_A_FAULT = Duration.ofSeconds(1);
+    private static final Duration ERROR_DELAY = Duration.ofSeconds(1);
 
     private final CreditReceiver receiver;
     private final Presenter presenter;
-    private final Works works;
-    private final Runnable ended;
+    private final AdapterExecutor executor;
+    private final Runnable onClosed;
     private final Backoff backoff = new Backoff();
 
     /** Starts at one, so that a flow that ends at once cannot close the session before {@link #start}. */
@@ -49,14 +49,14 @@ final class SessionDelivery implements ConsumerHandler {
     SessionDelivery(
             DeliverySettler vpn,
             ConsumerFlow flow,
-            Function<CreditReceiver, Presenter> presenting,
-            Works works,
-            Runnable ended) {
-        this.works = works;
-        this.ended = ended;
+            Function<CreditReceiver, Presenter> presenterFactory,
+            AdapterExecutor executor,
+            Runnable onClosed) {
+        this.executor = executor;
+        this.onClosed = onClosed;
         this.receiver = CreditReceiver.of(
                 vpn, flow, flow.openSession(), this::execute, this, WaitPolicy.lingering(this::linger));
-        this.presenter = presenting.apply(receiver);
+        this.presenter = presenterFactory.apply(receiver);
     }
 
     void start() {
@@ -85,13 +85,13 @@ final class SessionDelivery implements ConsumerHandler {
             receiver.settle(delivery.token(), Outcome.RELEASE);
             return;
         }
-        Duration pause = AFTER_A_FAULT;
+        Duration pause = ERROR_DELAY;
         try {
-            pause = backoff.after(presenter.present(delivery));
+            pause = backoff.delayAfter(presenter.present(delivery));
         } catch (RuntimeException e) {
             onError(e);
         } finally {
-            if (pause.isZero() && (System.nanoTime() - sliceEndNanos <= 0 || works.waiting() == 0)) {
+            if (pause.isZero() && (System.nanoTime() - sliceEndNanos <= 0 || executor.waitingTasks() == 0)) {
                 request();
             } else {
                 presenter.idle();
@@ -106,7 +106,7 @@ final class SessionDelivery implements ConsumerHandler {
     }
 
     private Duration linger() {
-        return works.waiting() == 0 ? LINGER : Duration.ZERO;
+        return executor.waitingTasks() == 0 ? LINGER : Duration.ZERO;
     }
 
     @Override
@@ -127,10 +127,10 @@ final class SessionDelivery implements ConsumerHandler {
             presenter.open();
             receiver.requestOne();
         } catch (UnavailableException e) {
-            requestAfter(backoff.after(Ending.REFUSED));
+            requestAfter(backoff.delayAfter(DeliveryOutcome.REFUSED));
         } catch (RuntimeException | Error e) {
             LOG.log(Level.ERROR, "Cannot create a message endpoint; retrying", e);
-            requestAfter(AFTER_A_FAULT);
+            requestAfter(ERROR_DELAY);
         }
     }
 
@@ -138,12 +138,12 @@ final class SessionDelivery implements ConsumerHandler {
         if (pause.isZero()) {
             execute(this::request);
         } else if (!stopping) {
-            works.after(pause, () -> run(this::request));
+            executor.schedule(pause, () -> run(this::request));
         }
     }
 
     private void execute(Runnable task) {
-        works.execute(() -> run(task));
+        executor.execute(() -> run(task));
     }
 
     private void run(Runnable task) {
@@ -174,7 +174,7 @@ final class SessionDelivery implements ConsumerHandler {
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "a delivery session was not closed cleanly", e);
         } finally {
-            ended.run();
+            onClosed.run();
         }
     }
 }

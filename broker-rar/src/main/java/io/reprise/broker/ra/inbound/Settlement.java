@@ -23,7 +23,7 @@ interface Settlement {
     default void voteRollback() {}
 
     /** The container is done with it: it is acknowledged, failed or released. On the delivery thread [WILDFLY.md 7]. */
-    Ending end(Delivery delivery, Attempt attempt);
+    DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt);
 
     /** Sends any batched acknowledgements. Called when no message is waiting. */
     default void idle() {}

@@ -3,7 +3,7 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
-import io.reprise.broker.ra.environment.Works;
+import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchParticipant;
 import io.reprise.broker.ra.xa.BranchState;
@@ -28,8 +28,8 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     private @Nullable Branch branch;
     private boolean mustRollBack;
 
-    TransactedSettlement(CreditReceiver receiver, VpnAccess access, Works works) {
-        this.containerWait = new ContainerWait(works);
+    TransactedSettlement(CreditReceiver receiver, VpnAccess access, AdapterExecutor executor) {
+        this.containerWait = new ContainerWait(executor);
         this.receiver = receiver;
         this.resource = VpnXaResource.of(access, this);
     }
@@ -65,15 +65,15 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     }
 
     @Override
-    public Ending end(Delivery done, Attempt attempt) {
-        BranchState outcome = branch == null ? BranchState.ROLLED_BACK : branch.conclude();
+    public DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt) {
+        BranchState outcome = branch == null ? BranchState.ROLLED_BACK : branch.rollBackIfAbandoned();
         List<Delivery> ended = List.copyOf(deliveries);
         deliveries.clear();
         boolean uncounted = containerWait.end(attempt) || attempt.wasRefused();
         return switch (outcome) {
-            case COMMITTED -> Ending.DONE;
-            case PREPARED -> Ending.IN_DOUBT;
-            default -> ended.size() > 1 ? failBatch(ended, uncounted) : releaseOrFail(done, uncounted);
+            case COMMITTED -> DeliveryOutcome.DONE;
+            case PREPARED -> DeliveryOutcome.IN_DOUBT;
+            default -> ended.size() > 1 ? failBatch(ended, uncounted) : releaseOrFail(delivery, uncounted);
         };
     }
 
@@ -104,17 +104,17 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     }
 
     /** The engine counts none of these failures. */
-    private Ending failBatch(List<Delivery> batch, boolean refused) {
+    private DeliveryOutcome failBatch(List<Delivery> batch, boolean refused) {
         batch.forEach(member -> receiver.settle(member.token(), Outcome.FAIL));
-        return refused ? Ending.REFUSED : Ending.BATCH_FAILED;
+        return refused ? DeliveryOutcome.REFUSED : DeliveryOutcome.BATCH_FAILED;
     }
 
-    private Ending releaseOrFail(Delivery done, boolean uncounted) {
+    private DeliveryOutcome releaseOrFail(Delivery delivery, boolean uncounted) {
         if (uncounted) {
-            receiver.settle(done.token(), Outcome.RELEASE);
-            return Ending.REFUSED;
+            receiver.settle(delivery.token(), Outcome.RELEASE);
+            return DeliveryOutcome.REFUSED;
         }
-        receiver.settle(done.token(), Outcome.FAIL);
-        return Ending.FAILED;
+        receiver.settle(delivery.token(), Outcome.FAIL);
+        return DeliveryOutcome.FAILED;
     }
 }

@@ -20,7 +20,7 @@ public final class ClientIds {
     private final Set<Key> inUse = ConcurrentHashMap.newKeySet();
 
     private record Key(String vpnName, String clientId) {
-        String conflict() {
+        String conflictMessage() {
             return "client id '" + clientId + "' is in use by another connection";
         }
     }
@@ -39,13 +39,13 @@ public final class ClientIds {
      * @param onDisplaced called if a connection on another node took the id during a change of owner
      * @throws BrokerException if the VPN has no owner
      */
-    public Runnable take(String vpnName, String clientId, Consumer<BrokerException> displaced)
+    public Runnable reserve(String vpnName, String clientId, Consumer<BrokerException> onDisplaced)
             throws InvalidClientIDException {
         Key key = new Key(vpnName, clientId);
         if (!inUse.add(key)) {
-            throw new InvalidClientIDException(key.conflict());
+            throw new InvalidClientIDException(key.conflictMessage());
         }
-        Reservation reservation = new Reservation(key, displaced);
+        Reservation reservation = new Reservation(key, onDisplaced);
         boolean reserved = false;
         try {
             reserved = broker.coordination().isEmpty() || reservation.lock();
@@ -55,7 +55,7 @@ public final class ClientIds {
             }
         }
         if (!reserved) {
-            throw new InvalidClientIDException(key.conflict());
+            throw new InvalidClientIDException(key.conflictMessage());
         }
         return reservation::free;
     }
@@ -63,13 +63,13 @@ public final class ClientIds {
     /** A reserved client id. In a cluster it holds a lock, which it acquires again when the VPN's owner changes. */
     private final class Reservation {
         private final Key key;
-        private final Consumer<BrokerException> displaced;
+        private final Consumer<BrokerException> onDisplaced;
         private @Nullable LockSpi lock;
         private volatile boolean freed;
 
-        Reservation(Key key, Consumer<BrokerException> displaced) {
+        Reservation(Key key, Consumer<BrokerException> onDisplaced) {
             this.key = key;
-            this.displaced = displaced;
+            this.onDisplaced = onDisplaced;
         }
 
         synchronized boolean lock() {
@@ -88,7 +88,7 @@ public final class ClientIds {
 
         private synchronized void renew() {
             if (!freed && !lock()) {
-                displaced.accept(new BrokerException(ErrorCode.ALREADY_EXISTS, key.conflict()));
+                onDisplaced.accept(new BrokerException(ErrorCode.ALREADY_EXISTS, key.conflictMessage()));
             }
         }
 

@@ -21,7 +21,7 @@ public record ClientMessageContext(DeserializationAllowList allowList) implement
 
     @Override
     public JmsDestination canonical(JmsDestination destination) {
-        return Destinations.ours(destination);
+        return Destinations.canonical(destination);
     }
 
     @Override

@@ -100,7 +100,7 @@ final class ConsumerBinding {
             return selector;
         }
         noLocalUsed = true;
-        return ConsumerRequest.narrowed(vpn, selector, MessageIds.notFrom(connection, info.isDurable()));
+        return ConsumerRequest.narrowSelector(vpn, selector, MessageIds.noLocalSelector(connection, info.isDurable()));
     }
 
     private @Nullable String explicitClientId() {

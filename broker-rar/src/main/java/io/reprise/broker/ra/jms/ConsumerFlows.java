@@ -18,10 +18,10 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.ConsumerRequest.Kind;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
-import io.reprise.broker.ra.jms.options.ReplayWish;
+import io.reprise.broker.ra.jms.options.ReplayOptions;
 import io.reprise.broker.ra.live.LiveFlow;
-import io.reprise.broker.ra.live.LivePlace;
-import io.reprise.broker.ra.live.LiveWish;
+import io.reprise.broker.ra.live.ResumePosition;
+import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -40,9 +40,9 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
     public ConsumerFlow open(ConsumerRequest request) {
         request.destination().replay().ifPresent(wish -> requireReplayable(request, wish));
         request.destination().live().ifPresent(wish -> requirePlainTopic(request, wish));
-        ConsumerFlow flow = flow(request);
+        ConsumerFlow flow = openFlow(request);
         try {
-            request.destination().replay().ifPresent(wish -> wish.ask(flow, clock));
+            request.destination().replay().ifPresent(wish -> wish.startReplay(flow, clock));
             return flow;
         } catch (RuntimeException e) {
             flow.close();
@@ -57,7 +57,7 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
                 : new RebindingFlow(() -> open(request), new OwnerRetry(broker, caller.vpnName()));
     }
 
-    private ConsumerFlow flow(ConsumerRequest request) {
+    private ConsumerFlow openFlow(ConsumerRequest request) {
         DestinationOptions destination = request.destination();
         return switch (request.kind()) {
             case QUEUE ->
@@ -68,24 +68,24 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
                         List.of());
             case DURABLE, SHARED_DURABLE -> durable(request);
             case TOPIC, SHARED ->
-                destination.live().map(wish -> live(request, wish)).orElseGet(() -> temporary(request));
+                destination.live().map(wish -> openLive(request, wish)).orElseGet(() -> openTemporary(request));
         };
     }
 
-    private ConsumerFlow live(ConsumerRequest request, LiveWish wish) {
+    private ConsumerFlow openLive(ConsumerRequest request, LiveSubscriptionSpec liveSpec) {
         TopicFilter topic = TopicFilter.ofDirectSubscriber(request.destination().name());
-        return LiveFlow.open(vpn, topic, wish, request.selector(), request.clientName(), new LivePlace());
+        return LiveFlow.open(vpn, topic, liveSpec, request.selector(), request.clientName(), new ResumePosition());
     }
 
-    private ConsumerFlow temporary(ConsumerRequest request) {
+    private ConsumerFlow openTemporary(ConsumerRequest request) {
         TopicFilter topic = TopicFilter.of(request.destination().name());
         TemporaryRequest wanted = request.shared()
                 ? new TemporaryRequest.SharedSubscription(
-                        request.subscription(), topic, request.selector(), request.standard())
-                : new TemporaryRequest.Subscription(topic, request.selector(), request.standard());
+                        request.subscription(), topic, request.selector(), request.jmsDefaults())
+                : new TemporaryRequest.Subscription(topic, request.selector(), request.jmsDefaults());
         TemporaryEndpoint endpoint = broker.routing().createTemporary(caller, wanted);
         try {
-            return new OwningFlow(bind(request, endpoint.kind(), endpoint.name(), List.of()), endpoint);
+            return new TemporaryEndpointFlow(bind(request, endpoint.kind(), endpoint.name(), List.of()), endpoint);
         } catch (RuntimeException e) {
             endpoint.close();
             throw e;
@@ -99,7 +99,7 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
                 .subscribe(
                         caller,
                         new DurableSubscription(
-                                request.subscription(), topic, request.selector(), sharing, request.standard()));
+                                request.subscription(), topic, request.selector(), sharing, request.jmsDefaults()));
         return bind(request, EndpointKind.TOPIC_ENDPOINT, request.subscription(), List.of(topic));
     }
 
@@ -120,25 +120,25 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
                                 request.clientSession()));
     }
 
-    private static void requireReplayable(ConsumerRequest request, ReplayWish wish) {
+    private static void requireReplayable(ConsumerRequest request, ReplayOptions replayOptions) {
         if (request.kind() != Kind.QUEUE && !request.durable()) {
             throw BrokerException.refused(
-                    ErrorCode.REPLAY_TEMPORARY_ENDPOINT, wish.toString(), "no durable subscription", "a durable one");
+                    ErrorCode.REPLAY_TEMPORARY_ENDPOINT, replayOptions.toString(), "no durable subscription", "a durable one");
         }
         if (request.shared()) {
             throw BrokerException.refused(
-                    ErrorCode.REPLAY_NOT_EXCLUSIVE, wish.toString(), "a shared subscription", "an unshared one");
+                    ErrorCode.REPLAY_NOT_EXCLUSIVE, replayOptions.toString(), "a shared subscription", "an unshared one");
         }
     }
 
     /**
      * Rejects live options on a queue or a durable or shared subscription, because a live subscriber has no endpoint.
      */
-    private static void requirePlainTopic(ConsumerRequest request, LiveWish wish) {
+    private static void requirePlainTopic(ConsumerRequest request, LiveSubscriptionSpec liveSpec) {
         if (request.kind() != Kind.TOPIC) {
             String actual = request.kind() == Kind.QUEUE ? "a queue" : "a durable or shared subscription";
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, wish.toString(), actual, "a topic, for this consumer alone");
+                    ErrorCode.INVALID_PARAMETER, liveSpec.toString(), actual, "a topic, for this consumer alone");
         }
     }
 }

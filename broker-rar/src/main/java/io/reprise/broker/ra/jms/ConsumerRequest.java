@@ -17,7 +17,7 @@ public record ConsumerRequest(
         String subscription,
         String selector,
         String clientName,
-        boolean standard,
+        boolean jmsDefaults,
         String clientSession) {
     /** Creates the request of a remote consumer, whose connection is known to the engine. */
     public ConsumerRequest(
@@ -26,8 +26,8 @@ public record ConsumerRequest(
             String subscription,
             String selector,
             String clientName,
-            boolean standard) {
-        this(kind, destination, subscription, selector, clientName, standard, "");
+            boolean jmsDefaults) {
+        this(kind, destination, subscription, selector, clientName, jmsDefaults, "");
     }
 
     /** A queue, or one of the four kinds of topic subscription [JMS 3.1 §8.3]. */
@@ -47,7 +47,7 @@ public record ConsumerRequest(
     }
 
     /** Adds a condition to a selector, which is checked first so that a syntax error refers to the application's own text. */
-    public static String narrowed(VpnSpi vpn, String selector, String condition) {
+    public static String narrowSelector(VpnSpi vpn, String selector, String condition) {
         vpn.selector(selector);
         return selector.isEmpty() ? condition : "(" + condition + ") AND (" + selector + ")";
     }

@@ -51,11 +51,11 @@ public final class DeclaredQueues {
      *
      * @param declared whether the name comes from another provider's destination object
      */
-    public String provide(String name, boolean declared) {
-        return provide(name, declared, false);
+    public String resolveOrCreate(String name, boolean declared) {
+        return resolveOrCreate(name, declared, false);
     }
 
-    private String provide(String name, boolean declared, boolean sending) {
+    private String resolveOrCreate(String name, boolean declared, boolean sending) {
         if (exists(name)) {
             return name;
         }
@@ -81,12 +81,12 @@ public final class DeclaredQueues {
      *
      * @param sending whether the client needs the right to publish to a queue in order to create it
      */
-    JmsDestination provide(JmsDestination destination, boolean sending) throws JMSException {
-        if (!(destination instanceof RepriseQueue queue) || Destinations.haveOptions(true, queue.getAddress())) {
+    JmsDestination resolveOrCreate(JmsDestination destination, boolean sending) throws JMSException {
+        if (!(destination instanceof RepriseQueue queue) || Destinations.hasOptions(true, queue.getAddress())) {
             return destination;
         }
         try {
-            Supplier<String> lookup = () -> provide(queue.getAddress(), queue.isDeclared(), sending);
+            Supplier<String> lookup = () -> resolveOrCreate(queue.getAddress(), queue.isDeclared(), sending);
             String name = sending && recent != null ? recent.resolve(queue, lookup) : lookup.get();
             return name.equals(queue.getAddress()) ? queue : new RepriseQueue(name);
         } catch (BrokerException e) {

@@ -16,7 +16,7 @@ public record DeserializationAllowList(boolean everything, List<String> prefixes
     /** Allows every class that the JVM's filter allows, so all senders must be trusted. */
     public static final DeserializationAllowList EVERYTHING = new DeserializationAllowList(true, List.of());
 
-    private static final List<String> ALWAYS = List.of(
+    private static final List<String> ALWAYS_ALLOWED = List.of(
             "java.lang.String",
             "java.lang.Number",
             "java.lang.Boolean",
@@ -57,20 +57,20 @@ public record DeserializationAllowList(boolean everything, List<String> prefixes
         String name = element.getName();
         return everything
                 || element.isPrimitive()
-                || ALWAYS.contains(name)
+                || ALWAYS_ALLOWED.contains(name)
                 || prefixes.stream().anyMatch(prefix -> covers(prefix, name));
     }
 
     ObjectInputFilter filter() {
-        ObjectInputFilter own = info -> {
+        ObjectInputFilter allowListFilter = info -> {
             Class<?> type = info.serialClass();
             if (type == null) {
                 return ObjectInputFilter.Status.UNDECIDED;
             }
             return allows(type) ? ObjectInputFilter.Status.ALLOWED : ObjectInputFilter.Status.REJECTED;
         };
-        ObjectInputFilter jvm = ObjectInputFilter.Config.getSerialFilter();
-        return jvm == null ? own : ObjectInputFilter.merge(jvm, own);
+        ObjectInputFilter jvmFilter = ObjectInputFilter.Config.getSerialFilter();
+        return jvmFilter == null ? allowListFilter : ObjectInputFilter.merge(jvmFilter, allowListFilter);
     }
 
     private static boolean covers(String prefix, String name) {

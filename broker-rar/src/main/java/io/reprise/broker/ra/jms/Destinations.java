@@ -22,15 +22,15 @@ public final class Destinations {
      *     the destination has options, which only consumers may use
      */
     public static TopicName topicOf(JmsDestination destination) {
-        DestinationOptions.refuse(destination, ErrorCode.INVALID_PARAMETER, "sending to");
+        DestinationOptions.requireNone(destination, ErrorCode.INVALID_PARAMETER, "sending to");
         return destination.isQueue()
                 ? TopicName.queueTopic(destination.getAddress())
                 : TopicName.of(destination.getAddress());
     }
 
     /** Returns whether the address of a queue or topic has options after the name. */
-    public static boolean haveOptions(boolean queue, String address) {
-        return DestinationOptions.mark(queue, address) >= 0;
+    public static boolean hasOptions(boolean queue, String address) {
+        return DestinationOptions.optionsIndex(queue, address) >= 0;
     }
 
     /**
@@ -62,7 +62,7 @@ public final class Destinations {
      * was sent with. The library's plain queue and topic classes result only from converting another provider's
      * objects.
      */
-    static JmsDestination ours(JmsDestination destination) {
+    static JmsDestination canonical(JmsDestination destination) {
         if (destination instanceof RepriseQueue
                 || destination instanceof RepriseTopic
                 || destination instanceof JmsTemporaryDestination) {

@@ -12,7 +12,7 @@ import io.reprise.broker.ra.jms.message.MessageContext;
 import io.reprise.broker.ra.jms.message.MessageFactory;
 import io.reprise.broker.ra.jms.message.OutboundMessages;
 import io.reprise.broker.ra.jms.session.AcknowledgeMode;
-import io.reprise.broker.ra.jms.session.BranchSeat;
+import io.reprise.broker.ra.jms.session.XaEnlistment;
 import io.reprise.broker.ra.jms.session.ClientDelivery;
 import io.reprise.broker.ra.jms.session.ClientSession;
 import io.reprise.broker.ra.jms.session.ConnectionResources;
@@ -44,13 +44,13 @@ import org.jspecify.annotations.Nullable;
  * The Qpid JMS provider of one connection. It implements the client library's requests by calling the broker's SPI in
  * the same JVM. Thread-safe.
  */
-final class InVmProvider extends ImmediateProvider implements ListenerDelivery.Failures {
+final class InVmProvider extends ImmediateProvider implements ListenerDelivery.FailureListener {
     private final VpnSpi vpn;
     private final ConsumerBinding binding;
     private final JmsConnectionInfo connection;
     private final Executor executor;
     private final ConnectionSettings settings;
-    private final BranchSeat branch = new BranchSeat();
+    private final XaEnlistment branch = new XaEnlistment();
     private final Map<JmsSessionId, ClientSession> sessions = new ConcurrentHashMap<>();
     private final ConnectionResources resources = new ConnectionResources();
     private final AtomicLong asyncSendIds = new AtomicLong();
@@ -80,7 +80,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
         return new ClientMessageContext(settings.allowList());
     }
 
-    BranchSeat branch() {
+    XaEnlistment branch() {
         return branch;
     }
 
@@ -114,9 +114,9 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
     }
 
     /** Registers a session that the library is about to create. */
-    void addSession(JmsSessionId id, AcknowledgeMode mode, BranchSeat seat) throws JMSException {
+    void addSession(JmsSessionId id, AcknowledgeMode mode, XaEnlistment enlistment) throws JMSException {
         try {
-            SessionWork work = new SessionWork(vpn.named(connection.getClientId()), seat, mode, executor);
+            SessionWork work = new SessionWork(vpn.named(connection.getClientId()), enlistment, mode, executor);
             sessions.put(id, new ClientSession(work, executor, this::dispatch, this));
         } catch (BrokerException e) {
             throw JmsErrors.of(e);
@@ -193,11 +193,11 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
         }
         // The library matches completions by this id, but numbers each producer's messages from 1.
         envelope.setDispatchId(asyncSendIds.incrementAndGet());
-        if (work.sendsAlone() || isDirect(envelope)) {
+        if (work.isAutoCommit() || isDirect(envelope)) {
             sendWithCompletion(envelope, work, request);
         } else {
             run(request, () -> work.send(message(envelope)));
-            if (isSuccess(envelope)) {
+            if (isEncoded(envelope)) {
                 listener().onCompletedMessageSend(envelope);
             }
         }
@@ -207,7 +207,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
      * Completes the request first, because the library must record the send as pending before its completion arrives.
      */
     private void sendWithCompletion(JmsOutboundMessageDispatch envelope, SessionWork work, AsyncResult request) {
-        if (!isSuccess(envelope)) {
+        if (!isEncoded(envelope)) {
             run(request, () -> message(envelope));
             return;
         }
@@ -226,7 +226,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
     }
 
     private boolean isDirect(JmsOutboundMessageDispatch envelope) {
-        return isSuccess(envelope) && message(envelope).deliveryMode() == DeliveryMode.DIRECT;
+        return isEncoded(envelope) && message(envelope).deliveryMode() == DeliveryMode.DIRECT;
     }
 
     private void complete(JmsOutboundMessageDispatch envelope, CommitOutcome outcome) {
@@ -237,17 +237,17 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
         }
     }
 
-    private static boolean isSuccess(JmsOutboundMessageDispatch envelope) {
+    private static boolean isEncoded(JmsOutboundMessageDispatch envelope) {
         return envelope.getPayload() instanceof Message;
     }
 
     private Message message(JmsOutboundMessageDispatch envelope) {
-        if (envelope.getPayload() instanceof BrokerException refused) {
-            throw refused;
+        if (envelope.getPayload() instanceof BrokerException encodingFailure) {
+            throw encodingFailure;
         }
         Message message = (Message) envelope.getPayload();
-        boolean byDefault = settings.sendsDirect() && !OutboundMessages.saysMode(envelope.getMessage());
-        return byDefault ? message.withDeliveryMode(DeliveryMode.DIRECT) : message;
+        boolean directByDefault = settings.sendsDirect() && !OutboundMessages.hasExplicitMode(envelope.getMessage());
+        return directByDefault ? message.withDeliveryMode(DeliveryMode.DIRECT) : message;
     }
 
     @Override
@@ -324,18 +324,18 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
         envelope.setConsumerId(consumer.getId());
         envelope.setConsumerInfo(consumer);
         envelope.setProviderHint(delivery);
-        envelope.setMessage(BodilessMessage.wrap(InboundMessages.unsealed(delivery.delivery(), messageContext())));
+        envelope.setMessage(BodilessMessage.wrap(InboundMessages.writable(delivery.delivery(), messageContext())));
         listener().onInboundMessage(envelope);
     }
 
     @Override
-    public void ended(ConsumerLink link, JMSException why) {
-        listener().onResourceClosed(link.info(), failure(why));
+    public void onConsumerEnded(ConsumerLink link, JMSException cause) {
+        listener().onResourceClosed(link.info(), failure(cause));
     }
 
     @Override
-    public void failed(BrokerException why) {
-        listener().onProviderException(failure(JmsErrors.of(why)));
+    public void onReadFailure(BrokerException cause) {
+        listener().onProviderException(failure(JmsErrors.of(cause)));
     }
 
     @Override

@@ -43,8 +43,8 @@ public final class JmsErrors {
     }
 
     /** Returns the exception for an unsupported feature. */
-    static JMSException notSupported(String what) {
-        return of(ErrorCode.NOT_SUPPORTED, what + ": not supported by this version", null);
+    static JMSException notSupported(String feature) {
+        return of(ErrorCode.NOT_SUPPORTED, feature + ": not supported by this version", null);
     }
 
     private static JMSException unknown(CommitOutcome outcome) {

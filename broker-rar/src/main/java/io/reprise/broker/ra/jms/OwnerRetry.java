@@ -23,18 +23,18 @@ record OwnerRetry(BrokerSpi broker, String vpnName) {
      * @param onFailure receives a failure that a new owner would not fix, including the deletion of the VPN and the
      *     shutdown of this broker
      */
-    void start(BooleanSupplier wanted, Runnable step, Consumer<BrokerException> failed) {
+    void start(BooleanSupplier stillNeeded, Runnable step, Consumer<BrokerException> onFailure) {
         Executor workers = broker.coordination().orElseThrow().workers();
         try {
-            workers.execute(() -> attempt(wanted, step, failed));
+            workers.execute(() -> attempt(stillNeeded, step, onFailure));
         } catch (RejectedExecutionException e) {
-            failed.accept(new BrokerException(ErrorCode.VPN_DOWN, "The broker has stopped", e));
+            onFailure.accept(new BrokerException(ErrorCode.VPN_DOWN, "The broker has stopped", e));
         }
     }
 
-    private void attempt(BooleanSupplier wanted, Runnable step, Consumer<BrokerException> failed) {
+    private void attempt(BooleanSupplier stillNeeded, Runnable step, Consumer<BrokerException> onFailure) {
         try {
-            if (wanted.getAsBoolean()) {
+            if (stillNeeded.getAsBoolean()) {
                 broker.requireStarted(vpnName);
                 step.run();
             }
@@ -43,9 +43,9 @@ record OwnerRetry(BrokerSpi broker, String vpnName) {
                     && !broker.shared(VpnEndListeners.class, VpnEndListeners::new)
                             .hasBrokerStopped()) {
                 CompletableFuture.delayedExecutor(INTERVAL_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(() -> start(wanted, step, failed));
+                        .execute(() -> start(stillNeeded, step, onFailure));
             } else {
-                failed.accept(e);
+                onFailure.accept(e);
             }
         }
     }

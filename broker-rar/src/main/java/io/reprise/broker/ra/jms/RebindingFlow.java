@@ -173,7 +173,7 @@ final class RebindingFlow implements ConsumerFlow {
             while (true) {
                 Binding binding = current;
                 Delivery next =
-                        from(binding, session -> session.take(Duration.ofNanos(deadlineNanos - System.nanoTime())));
+                        receiveFrom(binding, session -> session.take(Duration.ofNanos(deadlineNanos - System.nanoTime())));
                 if (next != null || !binding.hasEnded() || !awaitSuccessor(binding, deadlineNanos)) {
                     return next;
                 }
@@ -182,7 +182,7 @@ final class RebindingFlow implements ConsumerFlow {
 
         @Override
         public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
-            return from(current, session -> session.takeNow(timedOut));
+            return receiveFrom(current, session -> session.takeNow(timedOut));
         }
 
         @Override
@@ -190,7 +190,7 @@ final class RebindingFlow implements ConsumerFlow {
             return current.session().takeAhead();
         }
 
-        private @Nullable Delivery from(Binding binding, Function<ConsumerSession, @Nullable Delivery> source) {
+        private @Nullable Delivery receiveFrom(Binding binding, Function<ConsumerSession, @Nullable Delivery> source) {
             try {
                 return source.apply(binding.session());
             } catch (BrokerException e) {
@@ -230,36 +230,36 @@ final class RebindingFlow implements ConsumerFlow {
         }
 
         @Override
-        public boolean present(Delivery taken) {
-            return from(holder(taken.token()), session -> session.present(taken) ? taken : null) != null;
+        public boolean present(Delivery delivery) {
+            return receiveFrom(sessionHolding(delivery.token()), session -> session.present(delivery) ? delivery : null) != null;
         }
 
         @Override
-        public boolean beginBatch(Delivery taken) {
-            return holder(taken.token()).session().beginBatch(taken);
+        public boolean beginBatch(Delivery delivery) {
+            return sessionHolding(delivery.token()).session().beginBatch(delivery);
         }
 
         @Override
         public @Nullable Delivery extendBatch(Delivery previous) {
-            return from(holder(previous.token()), session -> session.extendBatch(previous));
+            return receiveFrom(sessionHolding(previous.token()), session -> session.extendBatch(previous));
         }
 
         @Override
-        public boolean joinBatch(Delivery taken, Delivery previous) {
-            return holder(taken.token()).session().joinBatch(taken, previous);
+        public boolean joinBatch(Delivery delivery, Delivery previous) {
+            return sessionHolding(delivery.token()).session().joinBatch(delivery, previous);
         }
 
         @Override
         public void apply(Delivery delivery, DeliveryAction action) {
-            holder(delivery.token()).session().apply(delivery, action);
+            sessionHolding(delivery.token()).session().apply(delivery, action);
         }
 
         @Override
         public @Nullable Delivery find(long token) {
-            return holder(token).session().find(token);
+            return sessionHolding(token).session().find(token);
         }
 
-        private Binding holder(long token) {
+        private Binding sessionHolding(long token) {
             Binding latest = current;
             Binding earlier = previous;
             return earlier != null && earlier.session().find(token) != null ? earlier : latest;

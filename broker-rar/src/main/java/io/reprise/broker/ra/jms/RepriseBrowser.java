@@ -53,19 +53,19 @@ final class RepriseBrowser implements QueueBrowser {
         closed = true;
     }
 
-    private boolean isOver() {
+    private boolean isClosed() {
         return closed || session.isClosed();
     }
 
     private void requireOpen() throws JMSException {
-        if (isOver()) {
+        if (isClosed()) {
             throw new IllegalStateException("browser of " + queue + " is closed");
         }
     }
 
     private final class Messages implements Enumeration<Message> {
         private final Browse browse;
-        private @Nullable StoredMessage ahead;
+        private @Nullable StoredMessage lookahead;
 
         Messages(Browse browse) {
             this.browse = browse;
@@ -73,20 +73,20 @@ final class RepriseBrowser implements QueueBrowser {
 
         @Override
         public boolean hasMoreElements() {
-            if (ahead == null && !isOver()) {
-                ahead = next();
+            if (lookahead == null && !isClosed()) {
+                lookahead = next();
             }
-            return ahead != null && !isOver();
+            return lookahead != null && !isClosed();
         }
 
         @Override
         public Message nextElement() {
-            StoredMessage next = hasMoreElements() ? ahead : null;
+            StoredMessage next = hasMoreElements() ? lookahead : null;
             if (next == null) {
                 throw new NoSuchElementException("no more messages on " + queue);
             }
-            ahead = null;
-            return session.received(next);
+            lookahead = null;
+            return session.toJmsMessage(next);
         }
 
         private @Nullable StoredMessage next() {

@@ -7,7 +7,7 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.message.MessageIds;
 import io.reprise.broker.ra.jms.session.AcknowledgeMode;
-import io.reprise.broker.ra.jms.session.BranchSeat;
+import io.reprise.broker.ra.jms.session.XaEnlistment;
 import io.reprise.broker.ra.jms.session.ConnectionBranch;
 import io.reprise.broker.ra.jms.session.ConnectionResources;
 import io.reprise.broker.ra.jms.session.StartGate;
@@ -55,7 +55,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
 
     /** Constructs a plain or an XA connection. */
     interface Constructor<C extends RepriseConnection> {
-        C over(InVmProvider provider) throws JMSException;
+        C create(InVmProvider provider) throws JMSException;
     }
 
     /**
@@ -80,7 +80,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
         ClassLoader loader = thread.getContextClassLoader();
         thread.setContextClassLoader(RepriseConnection.class.getClassLoader());
         try {
-            return constructor.over(provider);
+            return constructor.create(provider);
         } finally {
             thread.setContextClassLoader(loader);
         }
@@ -165,7 +165,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
      */
     public JmsSession createSession(int sessionMode, Domain domain, TemporaryDestinations owner) throws JMSException {
         JmsSessionId id = openSession(sessionMode, provider.branch());
-        return started(new RepriseSession(this, id, sessionMode, domain, owner));
+        return startIfNeeded(new RepriseSession(this, id, sessionMode, domain, owner));
     }
 
     @Override
@@ -194,14 +194,14 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
         return acknowledgeMode == Session.SESSION_TRANSACTED ? Session.AUTO_ACKNOWLEDGE : acknowledgeMode;
     }
 
-    JmsSessionId openSession(int sessionMode, BranchSeat seat) throws JMSException {
+    JmsSessionId openSession(int sessionMode, XaEnlistment enlistment) throws JMSException {
         establish();
         JmsSessionId id = getNextSessionId();
-        provider.addSession(id, AcknowledgeMode.of(sessionMode), seat);
+        provider.addSession(id, AcknowledgeMode.of(sessionMode), enlistment);
         return id;
     }
 
-    <S extends RepriseSession> S started(S session) throws JMSException {
+    <S extends RepriseSession> S startIfNeeded(S session) throws JMSException {
         if (isStarted()) {
             session.startDelivery();
         }
@@ -212,16 +212,16 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
     public void start() throws JMSException {
         establish();
         super.start();
-        gate.set(true);
+        gate.setOpen(true);
     }
 
     @Override
     public void stop() throws JMSException {
-        gate.set(false);
+        gate.setOpen(false);
         try {
             super.stop();
         } finally {
-            gate.set(isStarted());
+            gate.setOpen(isStarted());
         }
     }
 
@@ -254,7 +254,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
         if (clientIds != null) {
             try {
                 provider.resources()
-                        .add(clientIds.take(provider.vpn().name(), clientId, reportTo(new WeakReference<>(this))));
+                        .add(clientIds.reserve(provider.vpn().name(), clientId, reportTo(new WeakReference<>(this))));
             } catch (BrokerException e) {
                 throw JmsErrors.of(e);
             }

@@ -103,14 +103,14 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
     private <C extends RepriseConnection> C open(
             @Nullable String userName,
             @Nullable String password,
-            Function<BrokerSpi, RepriseConnection.Constructor<C>> kind)
+            Function<BrokerSpi, RepriseConnection.Constructor<C>> constructorFactory)
             throws JMSException {
         try {
             BrokerSpi current = broker.get();
             ClientIdentity client =
-                    new Login(userName == null ? "" : userName, password == null ? "" : password).identity(current);
+                    new Login(userName == null ? "" : userName, password == null ? "" : password).authenticate(current);
             C connection = RepriseConnection.open(
-                    current, Caller.client(vpnName, client), settings, executor, kind.apply(current));
+                    current, Caller.client(vpnName, client), settings, executor, constructorFactory.apply(current));
             register(connection, current);
             return connection;
         } catch (BrokerException e) {

@@ -118,23 +118,23 @@ class RepriseSession extends SendingSession {
     @Override
     public QueueBrowser createBrowser(Queue queue, @Nullable String selector) throws JMSException {
         domain.requireQueues();
-        RepriseQueue ours = new RepriseQueue(resolve(queue, false).getAddress());
-        String wanted = selector == null || selector.isBlank() ? null : selector.strip();
-        browse(ours, wanted);
-        return new RepriseBrowser(this, ours, wanted);
+        RepriseQueue resolvedQueue = new RepriseQueue(resolve(queue, false).getAddress());
+        String normalizedSelector = selector == null || selector.isBlank() ? null : selector.strip();
+        browse(resolvedQueue, normalizedSelector);
+        return new RepriseBrowser(this, resolvedQueue, normalizedSelector);
     }
 
     /** Starts browsing. Fails if the queue is missing or has options, or if the selector is invalid. */
     Browse browse(RepriseQueue queue, @Nullable String selector) throws JMSException {
         try {
-            DestinationOptions.refuse(queue, ErrorCode.REPLAY_BROWSER, "browsing");
+            DestinationOptions.requireNone(queue, ErrorCode.REPLAY_BROWSER, "browsing");
             return provider.binding().browse(queue.getQueueName(), selector == null ? "" : selector);
         } catch (BrokerException e) {
             throw JmsErrors.of(e);
         }
     }
 
-    Message received(StoredMessage stored) {
+    Message toJmsMessage(StoredMessage stored) {
         return InboundMessages.of(stored, provider.messageContext());
     }
 
@@ -142,7 +142,7 @@ class RepriseSession extends SendingSession {
     public RepriseConsumer createConsumer(Destination destination, @Nullable String selector, boolean noLocal)
             throws JMSException {
         domain.require(destination);
-        return new RepriseConsumer(this, consumable(destination), null, selector, noLocal);
+        return new RepriseConsumer(this, resolveForConsumer(destination), null, selector, noLocal);
     }
 
     @Override
@@ -166,19 +166,19 @@ class RepriseSession extends SendingSession {
     @Override
     public MessageConsumer createSharedConsumer(Topic topic, String name, @Nullable String selector)
             throws JMSException {
-        return new RepriseConsumer.Shared(this, subscribable(topic, name), name, selector);
+        return new RepriseConsumer.Shared(this, resolveForSubscription(topic, name), name, selector);
     }
 
     @Override
     public MessageConsumer createSharedDurableConsumer(Topic topic, String name, @Nullable String selector)
             throws JMSException {
-        return new RepriseConsumer.SharedDurable(this, subscribable(topic, name), name, selector);
+        return new RepriseConsumer.SharedDurable(this, resolveForSubscription(topic, name), name, selector);
     }
 
     @Override
     public TopicSubscriber createDurableSubscriber(Topic topic, String name, @Nullable String selector, boolean noLocal)
             throws JMSException {
-        JmsDestination destination = subscribable(topic, name);
+        JmsDestination destination = resolveForSubscription(topic, name);
         checkClientIDWasSetExplicitly();
         return new RepriseConsumer.Durable(this, destination, name, selector, noLocal);
     }
@@ -211,17 +211,17 @@ class RepriseSession extends SendingSession {
         checkDestination(destination);
         JmsDestination resolved = JmsMessageTransformation.transformDestination(getConnection(), destination);
         requireName("destination", resolved.getAddress());
-        return declaredQueues.provide(Destinations.ours(resolved), sending);
+        return declaredQueues.resolveOrCreate(Destinations.canonical(resolved), sending);
     }
 
-    private JmsDestination subscribable(Topic topic, String subscriptionName) throws JMSException {
+    private JmsDestination resolveForSubscription(Topic topic, String subscriptionName) throws JMSException {
         domain.requireTopics();
-        JmsDestination destination = consumable(topic);
+        JmsDestination destination = resolveForConsumer(topic);
         requireName("subscription", subscriptionName);
         return destination;
     }
 
-    private JmsDestination consumable(Destination destination) throws JMSException {
+    private JmsDestination resolveForConsumer(Destination destination) throws JMSException {
         JmsDestination resolved = resolve(destination, false);
         temporaries.requireOwn(resolved);
         return resolved;

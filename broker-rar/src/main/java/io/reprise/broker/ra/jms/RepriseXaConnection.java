@@ -43,7 +43,7 @@ final class RepriseXaConnection extends RepriseConnection implements XAQueueConn
 
     RepriseXaSession xaSession(Domain domain) throws JMSException {
         SessionParticipant participant = new SessionParticipant();
-        JmsSessionId id = openSession(Session.AUTO_ACKNOWLEDGE, participant.seat());
-        return started(new RepriseXaSession(this, id, domain, VpnXaResource.of(access, participant)));
+        JmsSessionId id = openSession(Session.AUTO_ACKNOWLEDGE, participant.enlistment());
+        return startIfNeeded(new RepriseXaSession(this, id, domain, VpnXaResource.of(access, participant)));
     }
 }

@@ -46,7 +46,7 @@ abstract class SendingSession extends JmsSession {
             hadCompletionListener = true;
         }
         JmsDestination target = resolve(destination, true);
-        provideReplyQueue(message);
+        ensureReplyQueue(message);
         if (target instanceof RepriseTemporaryTopic topic) {
             topic.requireExisting();
         }
@@ -57,7 +57,7 @@ abstract class SendingSession extends JmsSession {
                 tracked -> super.send(
                         producer,
                         target,
-                        ForeignStreams.markingNulls(message),
+                        ForeignStreams.withNullMarkers(message),
                         deliveryMode,
                         priority,
                         ttlMillis,
@@ -71,7 +71,7 @@ abstract class SendingSession extends JmsSession {
      * Creates a declared reply queue now. The responder receives only its name, and may reply before the requester
      * consumes from it.
      */
-    private void provideReplyQueue(@Nullable Message message) throws JMSException {
+    private void ensureReplyQueue(@Nullable Message message) throws JMSException {
         Destination replyTo = message == null ? null : message.getJMSReplyTo();
         if (replyTo != null && Destinations.isDeclared(replyTo)) {
             resolve(replyTo, false);

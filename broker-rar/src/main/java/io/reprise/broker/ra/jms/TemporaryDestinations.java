@@ -24,9 +24,9 @@ import org.apache.qpid.jms.JmsDestination;
  * LeakDetector} can release it. Thread-safe.
  */
 public final class TemporaryDestinations {
-    private final Map<String, Owned> byName = new ConcurrentHashMap<>();
+    private final Map<String, OwnedDestination> byName = new ConcurrentHashMap<>();
 
-    private record Owned(TemporaryEndpoint endpoint, AtomicInteger consumers) {}
+    private record OwnedDestination(TemporaryEndpoint endpoint, AtomicInteger consumers) {}
 
     TemporaryQueue createQueue(ConsumerBinding binding) throws JMSException {
         return new RepriseTemporaryQueue(create(binding, new TemporaryRequest.Queue()), this);
@@ -39,7 +39,7 @@ public final class TemporaryDestinations {
     private String create(ConsumerBinding binding, TemporaryRequest request) throws JMSException {
         try {
             TemporaryEndpoint created = binding.createTemporary(request);
-            byName.put(created.name(), new Owned(created, new AtomicInteger()));
+            byName.put(created.name(), new OwnedDestination(created, new AtomicInteger()));
             return created.name();
         } catch (BrokerException e) {
             throw JmsErrors.of(e);
@@ -60,14 +60,14 @@ public final class TemporaryDestinations {
 
     /** Adjusts the consumer count of the destination, if it is one of this connection's temporary destinations. */
     void countConsumers(JmsDestination destination, int change) {
-        Owned owned = byName.get(nameOf(destination));
+        OwnedDestination owned = byName.get(nameOf(destination));
         if (owned != null) {
             owned.consumers().addAndGet(change);
         }
     }
 
     void delete(String name) throws IllegalStateException {
-        Owned owned = byName.get(name);
+        OwnedDestination owned = byName.get(name);
         if (owned != null && owned.consumers().get() > 0) {
             throw new IllegalStateException(
                     "Cannot delete temporary destination '" + name + "' while it has a consumer",
@@ -86,7 +86,7 @@ public final class TemporaryDestinations {
     }
 
     private void remove(String name) {
-        Owned owned = byName.remove(name);
+        OwnedDestination owned = byName.remove(name);
         if (owned != null) {
             owned.endpoint().close();
         }
@@ -94,7 +94,7 @@ public final class TemporaryDestinations {
 
     private static String nameOf(JmsDestination destination) {
         String address = destination.getAddress();
-        int options = DestinationOptions.mark(destination.isQueue(), address);
+        int options = DestinationOptions.optionsIndex(destination.isQueue(), address);
         return options < 0 ? address : address.substring(0, options);
     }
 }

@@ -10,26 +10,26 @@ import org.jspecify.annotations.Nullable;
 
 /** A message delivered to a live subscriber. It is never acknowledged or redelivered. Immutable. */
 public final class LiveDelivery implements Delivery {
-    private final long number;
+    private final long deliveryNumber;
     private final LiveEvent.Received received;
     private final long discardedBefore;
-    private final @Nullable Boolean recovered;
-    private final PlaceKeeper.Step step;
+    private final @Nullable Boolean recoveryComplete;
+    private final PositionTracker.TrackedEvent step;
 
     LiveDelivery(
-            long number,
+            long deliveryNumber,
             LiveEvent.Received received,
             long discardedBefore,
-            @Nullable Boolean recovered,
-            PlaceKeeper.Step step) {
-        this.number = number;
+            @Nullable Boolean recoveryComplete,
+            PositionTracker.TrackedEvent step) {
+        this.deliveryNumber = deliveryNumber;
         this.received = received;
         this.discardedBefore = discardedBefore;
-        this.recovered = recovered;
+        this.recoveryComplete = recoveryComplete;
         this.step = step;
     }
 
-    PlaceKeeper.Step step() {
+    PositionTracker.TrackedEvent step() {
         return step;
     }
 
@@ -48,14 +48,14 @@ public final class LiveDelivery implements Delivery {
     }
 
     /** Returns whether the recovery that ended just before this message was complete, or null if there was none. */
-    public @Nullable Boolean recovered() {
-        return recovered;
+    public @Nullable Boolean recoveryComplete() {
+        return recoveryComplete;
     }
 
     /** Returns a negative token, which cannot collide with that of an endpoint's delivery. */
     @Override
     public long token() {
-        return -number;
+        return -deliveryNumber;
     }
 
     @Override
@@ -68,7 +68,7 @@ public final class LiveDelivery implements Delivery {
      */
     @Override
     public long msgId() {
-        return number;
+        return deliveryNumber;
     }
 
     /** @throws UnsupportedOperationException always: see {@link #msgId} */

@@ -31,17 +31,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LiveFlow implements ConsumerFlow {
     private final VpnSpi vpn;
-    private final LiveRequest wanted;
-    private final Predicate<Message> selected;
-    private final LivePlace place;
-    private final PlaceKeeper keeper;
+    private final LiveRequest initialRequest;
+    private final Predicate<Message> selectorMatches;
+    private final ResumePosition resumePosition;
+    private final PositionTracker tracker;
     /** Lets one thread poll at a time, and guards the polling state below. */
-    private final Object polling = new Object();
+    private final Object pollLock = new Object();
 
     private final ArrayDeque<LiveDelivery> returned = new ArrayDeque<>();
-    private long number;
+    private long lastDeliveryNumber;
     private long discarded;
-    private boolean fruitful;
+    private boolean receivedSinceSubscribe;
     /**
      * The message id up to which events were taken. This flow still presents those, so a new subscription starts after
      * it.
@@ -49,22 +49,22 @@ public final class LiveFlow implements ConsumerFlow {
     private OptionalLong takenThrough = OptionalLong.empty();
 
     /** The result of a recovery, to be reported with the next message. */
-    private @Nullable Boolean recovered;
+    private @Nullable Boolean recoveryComplete;
 
     private volatile LiveSubscription subscription;
 
     private final List<Runnable> wakeUps = new ArrayList<>();
-    private final CompletableFuture<Boolean> over = new CompletableFuture<>();
-    private long signals;
+    private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
+    private long signalCount;
     private boolean closed;
     private String endReason = "";
 
-    private LiveFlow(VpnSpi vpn, LiveRequest wanted, String selector, LivePlace place) {
+    private LiveFlow(VpnSpi vpn, LiveRequest initialRequest, String selector, ResumePosition resumePosition) {
         this.vpn = vpn;
-        this.wanted = wanted;
-        this.selected = vpn.selector(selector);
-        this.place = place;
-        this.keeper = new PlaceKeeper(place);
+        this.initialRequest = initialRequest;
+        this.selectorMatches = vpn.selector(selector);
+        this.resumePosition = resumePosition;
+        this.tracker = new PositionTracker(resumePosition);
         this.subscription = subscribe();
     }
 
@@ -77,33 +77,33 @@ public final class LiveFlow implements ConsumerFlow {
      * @throws BrokerException if the subscription is rejected; nothing has changed in that case
      */
     public static LiveFlow open(
-            VpnSpi vpn, TopicFilter topic, LiveWish wish, String selector, String clientName, LivePlace place) {
-        LiveRequest wanted = new LiveRequest(
+            VpnSpi vpn, TopicFilter topic, LiveSubscriptionSpec spec, String selector, String clientName, ResumePosition resumePosition) {
+        LiveRequest initialRequest = new LiveRequest(
                 List.of(topic),
-                wish.start(),
-                wish.conflation(),
+                spec.start(),
+                spec.conflation(),
                 LiveRequest.DEFAULT_BUFFER_MESSAGES,
                 LiveRequest.DEFAULT_BUFFER_BYTES,
                 clientName);
-        return new LiveFlow(vpn, wanted, selector, place);
+        return new LiveFlow(vpn, initialRequest, selector, resumePosition);
     }
 
     private LiveSubscription subscribe() {
         LiveRequest request = new LiveRequest(
-                wanted.filters(),
+                initialRequest.filters(),
                 takenThrough.isPresent()
                         ? new LiveStart.AfterMessage(takenThrough.getAsLong())
-                        : place.start(wanted.start()),
-                wanted.conflation(),
-                wanted.bufferMessages(),
-                wanted.bufferBytes(),
-                wanted.clientName());
-        return vpn.live().subscribe(request, this::ready);
+                        : resumePosition.start(initialRequest.start()),
+                initialRequest.conflation(),
+                initialRequest.bufferMessages(),
+                initialRequest.bufferBytes(),
+                initialRequest.clientName());
+        return vpn.live().subscribe(request, this::signal);
     }
 
     @Override
     public ConsumerSession openSession() {
-        return new LiveLine(this);
+        return new LiveSession(this);
     }
 
     @Override
@@ -131,96 +131,96 @@ public final class LiveFlow implements ConsumerFlow {
             closed = true;
         }
         subscription.close();
-        ready();
+        signal();
     }
 
-    synchronized boolean isOver() {
+    synchronized boolean isFinished() {
         return closed || !endReason.isEmpty();
     }
 
     /** Takes the next message without presenting it. Returns null if none is available. */
     @Nullable
     LiveDelivery take() {
-        synchronized (polling) {
-            LiveDelivery next = isOver() ? null : returned.poll();
-            while (next == null && !isOver()) {
+        synchronized (pollLock) {
+            LiveDelivery next = isFinished() ? null : returned.poll();
+            while (next == null && !isFinished()) {
                 LiveEvent event = subscription.poll();
-                if (event == null && !goesOn()) {
+                if (event == null && !resubscribeIfEnded()) {
                     return null;
                 }
-                next = event == null ? null : taken(event);
+                next = event == null ? null : processEvent(event);
             }
             return next;
         }
     }
 
-    private @Nullable LiveDelivery taken(LiveEvent event) {
-        fruitful = true;
+    private @Nullable LiveDelivery processEvent(LiveEvent event) {
+        receivedSinceSubscribe = true;
         if (event instanceof LiveEvent.Received received) {
             discarded += received.discardedBefore();
-            PlaceKeeper.Step step = step(received.covers());
-            if (selected.test(received.message().message())) {
-                LiveDelivery delivery = new LiveDelivery(++number, received, discarded, recovered, step);
+            PositionTracker.TrackedEvent step = track(received.covers());
+            if (selectorMatches.test(received.message().message())) {
+                LiveDelivery delivery = new LiveDelivery(++lastDeliveryNumber, received, discarded, recoveryComplete, step);
                 discarded = 0;
-                recovered = null;
+                recoveryComplete = null;
                 return delivery;
             }
-            keeper.done(step);
+            tracker.markDone(step);
         } else if (event instanceof LiveEvent.Recovered recovery) {
-            recovered = recovery.complete();
+            recoveryComplete = recovery.complete();
         } else if (event instanceof LiveEvent.Begun begun) {
-            keeper.done(step(OptionalLong.of(begun.covers())));
+            tracker.markDone(track(OptionalLong.of(begun.covers())));
         }
         return null;
     }
 
-    private PlaceKeeper.Step step(OptionalLong covers) {
-        if (covers.isPresent()) {
-            takenThrough = covers;
+    private PositionTracker.TrackedEvent track(OptionalLong throughMsgId) {
+        if (throughMsgId.isPresent()) {
+            takenThrough = throughMsgId;
         }
-        return keeper.taken(covers);
+        return tracker.track(throughMsgId);
     }
 
     /**
      * Subscribes again if the stream has ended, and returns whether to poll again. Ends the flow instead if the last
      * subscription produced no events.
      */
-    private boolean goesOn() {
+    private boolean resubscribeIfEnded() {
         if (!subscription.isEnded()) {
             return false;
         }
-        String why = subscription.endReason();
-        if (!fruitful) {
-            end(why);
+        String reason = subscription.endReason();
+        if (!receivedSinceSubscribe) {
+            end(reason);
             return false;
         }
-        fruitful = false;
+        receivedSinceSubscribe = false;
         try {
             subscription = subscribe();
         } catch (BrokerException e) {
-            end(why + "; " + e.getMessage());
+            end(reason + "; " + e.getMessage());
             return false;
         }
-        if (isOver()) {
+        if (isFinished()) {
             subscription.close();
         }
-        return !isOver();
+        return !isFinished();
     }
 
-    private void end(String why) {
+    private void end(String reason) {
         synchronized (this) {
-            endReason = why.isEmpty() ? "the live subscription has ended" : why;
+            endReason = reason.isEmpty() ? "the live subscription has ended" : reason;
         }
-        ready();
+        signal();
     }
 
-    void presented(LiveDelivery delivery) {
-        keeper.done(delivery.step());
+    void markPresented(LiveDelivery delivery) {
+        tracker.markDone(delivery.step());
     }
 
     /** Puts back a delivery that was not presented. It is taken again before any later message. */
     void release(LiveDelivery delivery) {
-        synchronized (polling) {
+        synchronized (pollLock) {
             ArrayDeque<LiveDelivery> later = new ArrayDeque<>();
             while (!returned.isEmpty() && returned.getLast().msgId() > delivery.msgId()) {
                 later.addFirst(returned.removeLast());
@@ -228,25 +228,25 @@ public final class LiveFlow implements ConsumerFlow {
             returned.addLast(delivery);
             returned.addAll(later);
         }
-        ready();
+        signal();
     }
 
     /**
      * Returns the number of signals so far. Read it before {@link #take}, and pass it to {@link #await} if that returns
      * null.
      */
-    synchronized long signals() {
-        return signals;
+    synchronized long signalCount() {
+        return signalCount;
     }
 
     /**
      * Waits until the signal count exceeds {@code since}, the flow ends or the timeout passes. Preserves the interrupt
      * status.
      */
-    synchronized void await(long since, Duration atMost) {
-        long deadlineNanos = System.nanoTime() + atMost.toNanos();
+    synchronized void await(long since, Duration timeout) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         try {
-            while (signals == since && endReason.isEmpty() && !closed) {
+            while (signalCount == since && endReason.isEmpty() && !closed) {
                 long leftMillis = (deadlineNanos - System.nanoTime() + 999_999) / 1_000_000;
                 if (leftMillis <= 0) {
                     return;
@@ -261,7 +261,7 @@ public final class LiveFlow implements ConsumerFlow {
     /** Runs the callback once the signal count exceeds {@code since} or the flow ends. */
     void whenSignalled(long since, Runnable wakeUp) {
         synchronized (this) {
-            if (signals == since && endReason.isEmpty() && !closed) {
+            if (signalCount == since && endReason.isEmpty() && !closed) {
                 wakeUps.add(wakeUp);
                 return;
             }
@@ -269,21 +269,21 @@ public final class LiveFlow implements ConsumerFlow {
         wakeUp.run();
     }
 
-    void whenOver(Runnable callback) {
-        var unused = over.thenRun(callback);
+    void whenFinished(Runnable callback) {
+        var unused = finished.thenRun(callback);
     }
 
-    private void ready() {
-        if (isOver()) {
-            over.complete(true);
+    private void signal() {
+        if (isFinished()) {
+            finished.complete(true);
         }
-        List<Runnable> due;
+        List<Runnable> callbacks;
         synchronized (this) {
-            signals++;
-            due = List.copyOf(wakeUps);
+            signalCount++;
+            callbacks = List.copyOf(wakeUps);
             wakeUps.clear();
             notifyAll();
         }
-        due.forEach(Runnable::run);
+        callbacks.forEach(Runnable::run);
     }
 }

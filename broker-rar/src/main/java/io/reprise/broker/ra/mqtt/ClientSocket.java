@@ -22,7 +22,7 @@ final class ClientSocket {
     private static final long MAX_UNREAD_BYTES = 32 << 20;
 
     private final WireConnection wire;
-    private final Runnable writable;
+    private final Runnable onWritable;
     private final Runnable wakeLater;
     private final Consumer<MqttException> closer;
 
@@ -39,10 +39,10 @@ final class ClientSocket {
     private boolean accepted;
     private boolean inputEnded;
 
-    ClientSocket(WireConnection wire, Runnable writable, Consumer<MqttException> closer) {
+    ClientSocket(WireConnection wire, Runnable onWritable, Consumer<MqttException> closer) {
         this.wire = wire;
-        this.writable = writable;
-        this.wakeLater = () -> wire.execute(writable);
+        this.onWritable = onWritable;
+        this.wakeLater = () -> wire.execute(onWritable);
         this.closer = closer;
     }
 
@@ -109,7 +109,7 @@ final class ClientSocket {
         return accepted;
     }
 
-    private synchronized boolean isBehind() {
+    private synchronized boolean hasTooManyUnfinished() {
         return unfinished >= wire.context().settings().maxUnconfirmed() || unfinishedBytes >= MAX_UNFINISHED_BYTES;
     }
 
@@ -118,7 +118,7 @@ final class ClientSocket {
      * CONNACK. Event loop only.
      */
     void updateReading() {
-        wire.pauseReading(!accepted || inputEnded || isBehind());
+        wire.pauseReading(!accepted || inputEnded || hasTooManyUnfinished());
     }
 
     private void schedule() {
@@ -147,7 +147,7 @@ final class ClientSocket {
         }
         updateReading();
         if (dequeued(written)) {
-            writable.run();
+            onWritable.run();
         }
     }
 

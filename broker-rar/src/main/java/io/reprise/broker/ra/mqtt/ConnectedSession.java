@@ -41,7 +41,7 @@ final class ConnectedSession {
         outbound = new Outbound(context, routes, sources, transmitter);
         inbound = new Inbound(context, sources, this::close);
         subscriptions = new Subscriptions(context, routes, sources, outbound);
-        expirySeconds = limited(client.request().expirySeconds());
+        expirySeconds = limitExpiry(client.request().expirySeconds());
     }
 
     void open() {
@@ -127,12 +127,12 @@ final class ConnectedSession {
                 requested == 0 || context.isPersistent(),
                 Reason.PROTOCOL_ERROR,
                 "DISCONNECT cannot set a session expiry if that of CONNECT was 0");
-        expirySeconds = limited(requested);
+        expirySeconds = limitExpiry(requested);
         keepsWill = header.reasonCode() != 0;
         close(new MqttException(Reason.SUCCESS, "DISCONNECT"));
     }
 
-    private long limited(long seconds) {
+    private long limitExpiry(long seconds) {
         return Math.min(seconds, context.wire().settings().sessionExpiry().toSeconds());
     }
 

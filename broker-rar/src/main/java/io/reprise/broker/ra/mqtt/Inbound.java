@@ -29,7 +29,7 @@ final class Inbound {
     private final Consumer<MqttException> close;
     private final Publisher publisher;
     private final String origin;
-    private final InOrder replies = new InOrder();
+    private final OrderedActions replies = new OrderedActions();
     private final Map<Long, String> aliases = new HashMap<>();
 
     /** The QoS 2 packet ids that the client has not released. */
@@ -49,7 +49,7 @@ final class Inbound {
         this.sources = sources;
         this.close = close;
         client = context.client();
-        publisher = new QueuedPublisher(client.vpn(), context.wire().blocking());
+        publisher = new QueuedPublisher(client.vpn(), context.wire().blockingPool());
         origin = MessageMapping.origin(client.id());
     }
 
@@ -79,7 +79,7 @@ final class Inbound {
         int id = header.packetId();
         String topic = topic(header);
         if (qos == 2 && receipts.containsKey(id)) {
-            inTurn(
+            runInOrder(
                     packetBytes,
                     () -> reply(
                             MqttMessageType.PUBREC,
@@ -106,9 +106,9 @@ final class Inbound {
             if (e.code() == ErrorCode.OUTCOME_UNKNOWN) {
                 throw e;
             }
-            inTurn(packetBytes, () -> confirm(qos, id, MqttException.of(e)));
+            runInOrder(packetBytes, () -> confirm(qos, id, MqttException.of(e)));
         } catch (MqttException e) {
-            inTurn(packetBytes, () -> confirm(qos, id, e));
+            runInOrder(packetBytes, () -> confirm(qos, id, e));
         }
     }
 
@@ -153,7 +153,7 @@ final class Inbound {
         MqttException.require(qos > 0, Reason.IMPLEMENTATION_SPECIFIC, "A replay must be requested at QoS 1 or 2");
         MqttException.require(
                 context.isPersistent(), Reason.IMPLEMENTATION_SPECIFIC, "A replay requires a persistent session");
-        ReplayCommand.parse(payload).ask(sources.ownFlow(), context.wire().clock());
+        ReplayCommand.parse(payload).startReplay(sources.ownFlow(), context.wire().clock());
         return PendingOutcome.of(new CommitOutcome.Stored(0, 0));
     }
 
@@ -183,7 +183,7 @@ final class Inbound {
         Runnable complete = () ->
                 reply(MqttMessageType.PUBCOMP, id, receipt == null ? Reason.PACKET_ID_NOT_FOUND : Reason.SUCCESS, "");
         if (receipt == null || !context.isPersistent()) {
-            inTurn(packetBytes, complete);
+            runInOrder(packetBytes, complete);
             return;
         }
         whenSettled(
@@ -204,8 +204,8 @@ final class Inbound {
      * Calls back in publish order with the rejection, or with null on success. An unknown outcome closes the
      * connection, so that the client sends again.
      */
-    private void whenSettled(PendingOutcome pending, int packetBytes, Consumer<@Nullable MqttException> then) {
-        InOrder.Slot slot = replies.reserve();
+    private void whenSettled(PendingOutcome pending, int packetBytes, Consumer<@Nullable MqttException> callback) {
+        OrderedActions.Slot slot = replies.reserve();
         pending.whenSettled(
                 context.executor(),
                 outcome -> slot.complete(() -> {
@@ -215,7 +215,7 @@ final class Inbound {
                             && fenced.code() == ErrorCode.DELIVERY_LOST) {
                         close.accept(Session.eviction(Reason.UNAVAILABLE));
                     } else {
-                        then.accept(
+                        callback.accept(
                                 outcome instanceof CommitOutcome.Rejected rejected
                                         ? MqttException.of(rejected.code(), rejected.text())
                                         : null);
@@ -224,7 +224,7 @@ final class Inbound {
                 }));
     }
 
-    private void inTurn(int packetBytes, Runnable action) {
+    private void runInOrder(int packetBytes, Runnable action) {
         replies.reserve().complete(() -> {
             action.run();
             client.socket().finished(packetBytes);

@@ -58,7 +58,7 @@ final class MessageMapping {
                 "The payload is declared as UTF-8, but is not");
         long expirySeconds = properties.number(PUBLICATION_EXPIRY_INTERVAL, -1);
         String responseTopic = properties.text(RESPONSE_TOPIC);
-        List<StringPair> pairs = properties.user();
+        List<StringPair> pairs = properties.userProperties();
         Map<String, Object> common = commonProperties(pairs);
         return Message.to(TopicName.of(topic))
                 .deliveryMode(qos == 0 ? DeliveryMode.DIRECT : DeliveryMode.PERSISTENT)

@@ -12,7 +12,7 @@ import io.reprise.broker.model.live.LiveMessage;
 record MessageRef(long id, int replay, String retainedTopic) {
     private static final int SHARED = -1;
 
-    static MessageRef of(Sources.Taken taken) {
+    static MessageRef of(Sources.PendingDelivery taken) {
         return new MessageRef(
                 taken.delivery().msgId(), taken.isOwn() ? taken.delivery().replay() : SHARED, "");
     }

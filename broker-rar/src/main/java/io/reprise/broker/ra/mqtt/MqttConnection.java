@@ -29,7 +29,7 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
     private final ClientSocket socket;
 
     /** The events that followed CONNECT before the login was complete. */
-    private final List<BiConsumer<Session, Client>> early = new ArrayList<>(0);
+    private final List<BiConsumer<Session, Client>> eventsBeforeLogin = new ArrayList<>(0);
 
     private @Nullable Packets packets;
     private @Nullable Session session;
@@ -63,7 +63,7 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
                 close(MqttException.of(e));
             }
         } else {
-            MqttMessage copy = onHeap(packet);
+            MqttMessage copy = copyPayloadToHeap(packet);
             socket.received(packetBytes);
             if (packet.fixedHeader().messageType() == MqttMessageType.DISCONNECT) {
                 endInput();
@@ -73,7 +73,7 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
     }
 
     /** Replaces a pooled payload with an array. */
-    private MqttMessage onHeap(MqttMessage packet) {
+    private MqttMessage copyPayloadToHeap(MqttMessage packet) {
         if (packet instanceof MqttPublishMessage publish) {
             wire.messageReceived();
             return new MqttMessage(
@@ -99,8 +99,8 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
                     client = connected;
                     session = sessions.acquire(new SessionId(admitted.vpnName(), request.clientId()));
                     session.connect(connected);
-                    early.forEach(this::forward);
-                    early.clear();
+                    eventsBeforeLogin.forEach(this::forward);
+                    eventsBeforeLogin.clear();
                 },
                 this::loginRefused);
     }
@@ -116,7 +116,7 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
 
     private void forward(BiConsumer<Session, Client> event) {
         if (session == null || client == null) {
-            early.add(event);
+            eventsBeforeLogin.add(event);
         } else {
             event.accept(session, client);
         }
@@ -143,18 +143,18 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
     }
 
     @Override
-    public void sayGoodbye(CloseReason closeReason, String detail) {
+    public void writeClosingPacket(CloseReason closeReason, String detail) {
         if (closeReason == CloseReason.CLIENT_CLOSED || closeReason == CloseReason.CONNECTION_LOST) {
             return;
         }
         Reason code = reason == null ? Reason.of(closeReason) : reason;
         Object last = null;
         if (packets != null) {
-            last = packets.goodbye(socket.isAccepted(), code, detail);
+            last = packets.closingPacket(socket.isAccepted(), code, detail);
         } else if (framer.isVersion5()) {
             last = Packets.undecodedRefusal(code);
         } else if (code == Reason.UNSUPPORTED_VERSION) {
-            last = new Packets(false, Long.MAX_VALUE, 0, false).goodbye(false, code, detail);
+            last = new Packets(false, Long.MAX_VALUE, 0, false).closingPacket(false, code, detail);
         }
         if (last != null) {
             wire.channel().write(last, wire.channel().voidPromise());

@@ -83,6 +83,6 @@ record MqttFilter(String text, List<TopicFilter> filters, String prefix) {
     }
 
     boolean matches(TopicName topic) {
-        return topic.text().startsWith(prefix) && new FilterSet(filters).attracts(topic);
+        return topic.text().startsWith(prefix) && new FilterSet(filters).matches(topic);
     }
 }

@@ -77,18 +77,18 @@ final class Outbound {
     }
 
     void save(WorkUnit unit) {
-        retained.forEach((filter, rest) -> unit.change(context.store()
-                .set(SessionStore.RETAINED + filter, rest.lastTopic().getBytes(UTF_8))));
+        retained.forEach((filter, remaining) -> unit.change(context.store()
+                .set(SessionStore.RETAINED + filter, remaining.lastTopic().getBytes(UTF_8))));
     }
 
     /** Returns whether anything was sent or skipped. */
     boolean step() {
-        boolean fetches = transmitter.isWritable() && context.client().socket().mayFetch();
-        boolean live = fetches && interrupted.isEmpty() && sendLive();
+        boolean canFetch = transmitter.isWritable() && context.client().socket().mayFetch();
+        boolean live = canFetch && interrupted.isEmpty() && sendLive();
         boolean other = transmitter.hasRoom()
                 && (interrupted.isEmpty()
-                        ? sendQueued() || (fetches && !live && sendNextRetained())
-                        : fetches && resendRetained());
+                        ? sendQueued() || (canFetch && !live && sendNextRetained())
+                        : canFetch && resendRetained());
         sources.request(transmitter.hasRoom());
         return live || other;
     }
@@ -118,16 +118,16 @@ final class Outbound {
         long throughMsgId = retained.isEmpty()
                 ? Long.MAX_VALUE
                 : firstRetained().snapshots().throughMsgId();
-        Sources.Taken taken = sources.poll(next -> !next.isOwn()
+        Sources.PendingDelivery pending = sources.poll(next -> !next.isOwn()
                 || next.delivery().replay() != 0
                 || next.delivery().msgId() <= throughMsgId);
-        if (taken == null) {
+        if (pending == null) {
             return false;
         }
-        Delivery delivery = taken.delivery();
+        Delivery delivery = pending.delivery();
         Message message = delivery.message();
-        List<Subscription> matching = matching(taken);
-        MessageRef ref = MessageRef.of(taken);
+        List<Subscription> matching = matching(pending);
+        MessageRef ref = MessageRef.of(pending);
         OptionalInt resumedQos = transmitter.resumedQos(ref);
         boolean replayed = delivery.replay() != 0;
         OutgoingPublish publish = matching.isEmpty() && resumedQos.isEmpty()
@@ -138,17 +138,17 @@ final class Outbound {
                         !replayed && OutgoingPublish.keepsRetain(message, matching),
                         matching,
                         replayed ? context.nowMillis() : delivery.spooledTimeMillis());
-        transmitter.send(publish, ref, taken);
+        transmitter.send(publish, ref, pending);
         return true;
     }
 
-    private List<Subscription> matching(Sources.Taken taken) {
-        if (!taken.isOwn()) {
-            return List.of(requireNonNull(routes.get(taken.sharedFilter())));
+    private List<Subscription> matching(Sources.PendingDelivery pending) {
+        if (!pending.isOwn()) {
+            return List.of(requireNonNull(routes.get(pending.sharedFilter())));
         }
         Routes.Match match =
-                routes.match(taken.delivery().message(), taken.delivery().msgId());
-        return match.queued() || taken.delivery().replay() != 0 ? match.subscriptions() : List.of();
+                routes.match(pending.delivery().message(), pending.delivery().msgId());
+        return match.queued() || pending.delivery().replay() != 0 ? match.subscriptions() : List.of();
     }
 
     private Retained firstRetained() {

@@ -13,13 +13,13 @@ final class PacketFramer extends ByteToMessageDecoder {
 
     private final WireConnection wire;
     private final PacketSyntax syntax = new PacketSyntax();
-    private final Consumer<MqttException> refuse;
+    private final Consumer<MqttException> onInvalidInput;
     private int packetBytes;
     private boolean stopped;
 
-    PacketFramer(WireConnection wire, Consumer<MqttException> refuse) {
+    PacketFramer(WireConnection wire, Consumer<MqttException> onInvalidInput) {
         this.wire = wire;
-        this.refuse = refuse;
+        this.onInvalidInput = onInvalidInput;
     }
 
     /** Returns the size of the packet that is being passed on. The next handler releases that much of the budget. */
@@ -53,7 +53,7 @@ final class PacketFramer extends ByteToMessageDecoder {
         try {
             frame(in, out);
         } catch (MqttException e) {
-            refuse.accept(e);
+            onInvalidInput.accept(e);
         }
     }
 

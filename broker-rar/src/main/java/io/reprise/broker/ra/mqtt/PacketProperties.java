@@ -25,8 +25,8 @@ record PacketProperties(MqttProperties all) {
     }
 
     /** Returns the unsigned value of a property, or {@code defaultValue} if it is absent. */
-    long number(int id, long absent) {
-        return all.getProperty(id) instanceof IntegerProperty found ? Integer.toUnsignedLong(found.value()) : absent;
+    long number(int id, long defaultValue) {
+        return all.getProperty(id) instanceof IntegerProperty found ? Integer.toUnsignedLong(found.value()) : defaultValue;
     }
 
     @Nullable
@@ -38,7 +38,7 @@ record PacketProperties(MqttProperties all) {
         return all.getProperty(id) instanceof BinaryProperty found ? found.value() : null;
     }
 
-    List<StringPair> user() {
+    List<StringPair> userProperties() {
         return all.getProperty(USER_PROPERTY) instanceof UserProperties found ? found.value() : List.of();
     }
 
@@ -56,7 +56,7 @@ record PacketProperties(MqttProperties all) {
                 default -> 3 + ByteBufUtil.utf8Bytes((String) property.value());
             };
         }
-        for (StringPair pair : user()) {
+        for (StringPair pair : userProperties()) {
             size += 5 + ByteBufUtil.utf8Bytes(pair.key) + ByteBufUtil.utf8Bytes(pair.value);
         }
         return variableBytes(size) + size;

@@ -43,10 +43,10 @@ final class PacketSyntax {
     /** Bounds the objects that one packet can make the decoder allocate. */
     private static final int MAX_ITEMS = 4096;
 
-    private static final long OF_MESSAGE =
+    private static final long MESSAGE_PROPERTIES =
             set(PAYLOAD_FORMAT_INDICATOR, PUBLICATION_EXPIRY_INTERVAL, CONTENT_TYPE, RESPONSE_TOPIC, CORRELATION_DATA);
-    private static final long OF_PUBLISH = OF_MESSAGE | set(TOPIC_ALIAS, SUBSCRIPTION_IDENTIFIER);
-    private static final long OF_CONNECT = set(
+    private static final long PUBLISH_PROPERTIES = MESSAGE_PROPERTIES | set(TOPIC_ALIAS, SUBSCRIPTION_IDENTIFIER);
+    private static final long CONNECT_PROPERTIES = set(
             SESSION_EXPIRY_INTERVAL,
             RECEIVE_MAXIMUM,
             MAXIMUM_PACKET_SIZE,
@@ -64,28 +64,28 @@ final class PacketSyntax {
     }
 
     /** Checks a packet's first byte, so that another protocol is refused at once. */
-    void checkType(int first) {
-        legal(connected != (first == CONNECT), "CONNECT must be the first packet, and be sent only once");
+    void checkType(int firstByte) {
+        requireLegal(connected != (firstByte == CONNECT), "CONNECT must be the first packet, and be sent only once");
     }
 
     /** @param in the packet after its fixed header */
-    void check(int first, ByteBuf in) {
+    void check(int firstByte, ByteBuf in) {
         try {
-            switch ((first & 0xF0) == PUBLISH ? PUBLISH : first) {
+            switch ((firstByte & 0xF0) == PUBLISH ? PUBLISH : firstByte) {
                 case CONNECT -> connect(in);
-                case PUBLISH -> publish(first, in);
+                case PUBLISH -> publish(firstByte, in);
                 case PUBACK, PUBREC, PUBREL, PUBCOMP -> reasonAndProperties(packetId(in), set(REASON_STRING));
-                case SUBSCRIBE, UNSUBSCRIBE -> filters(packetId(in), first == SUBSCRIBE);
+                case SUBSCRIBE, UNSUBSCRIBE -> filters(packetId(in), firstByte == SUBSCRIBE);
                 case DISCONNECT ->
                     reasonAndProperties(in, set(REASON_STRING, SESSION_EXPIRY_INTERVAL, SERVER_REFERENCE));
                 case PINGREQ -> {}
-                case 0x20, 0x90, 0xB0, 0xD0, 0xF0 -> legal(false, "Unexpected " + MqttMessageType.valueOf(first >> 4));
-                default -> wellFormed(false, "Invalid packet type or flags: 0x" + Integer.toHexString(first));
+                case 0x20, 0x90, 0xB0, 0xD0, 0xF0 -> requireLegal(false, "Unexpected " + MqttMessageType.valueOf(firstByte >> 4));
+                default -> requireWellFormed(false, "Invalid packet type or flags: 0x" + Integer.toHexString(firstByte));
             }
         } catch (IndexOutOfBoundsException e) {
             throw new MqttException(Reason.MALFORMED_PACKET, "A field extends past the end of its packet");
         }
-        wellFormed(!in.isReadable(), "The packet is longer than its fields");
+        requireWellFormed(!in.isReadable(), "The packet is longer than its fields");
     }
 
     private void connect(ByteBuf in) {
@@ -94,7 +94,7 @@ final class PacketSyntax {
         int level = in.readUnsignedByte();
         MqttException.require(
                 !name.equals("MQIsdp"), Reason.UNSUPPORTED_VERSION, "MQTT 3.1 is not supported; use 3.1.1 or 5");
-        wellFormed(name.equals("MQTT"), "The protocol name is not MQTT");
+        requireWellFormed(name.equals("MQTT"), "The protocol name is not MQTT");
         MqttException.require(
                 level == 4 || level == 5,
                 Reason.UNSUPPORTED_VERSION,
@@ -102,12 +102,12 @@ final class PacketSyntax {
         version5 = level == 5;
         int flags = in.readUnsignedByte();
         boolean will = (flags & 0x04) != 0;
-        wellFormed(will ? (flags & 0x18) != 0x18 : (flags & 0x38) == 0, "Invalid will QoS or will retain flag");
-        wellFormed(version5 || (flags & 0xC0) != 0x40, "A password requires a user name");
-        properties(in.skipBytes(2), OF_CONNECT);
+        requireWellFormed(will ? (flags & 0x18) != 0x18 : (flags & 0x38) == 0, "Invalid will QoS or will retain flag");
+        requireWellFormed(version5 || (flags & 0xC0) != 0x40, "A password requires a user name");
+        properties(in.skipBytes(2), CONNECT_PROPERTIES);
         field(in);
         if (will) {
-            properties(in, OF_MESSAGE | set(WILL_DELAY_INTERVAL));
+            properties(in, MESSAGE_PROPERTIES | set(WILL_DELAY_INTERVAL));
             field(in);
             field(in);
         }
@@ -116,28 +116,28 @@ final class PacketSyntax {
         }
     }
 
-    private void publish(int first, ByteBuf in) {
-        int qos = (first >> 1) & 3;
-        wellFormed(qos != 3, "QoS 3 does not exist");
-        wellFormed(qos > 0 || (first & 0x08) == 0, "DUP must not be set at QoS 0");
+    private void publish(int firstByte, ByteBuf in) {
+        int qos = (firstByte >> 1) & 3;
+        requireWellFormed(qos != 3, "QoS 3 does not exist");
+        requireWellFormed(qos > 0 || (firstByte & 0x08) == 0, "DUP must not be set at QoS 0");
         MqttException.require(
                 field(in).forEachByte(each -> each != '+' && each != '#') < 0,
                 Reason.INVALID_TOPIC,
                 "A topic name must not contain + or #");
-        long present = properties(qos == 0 ? in : packetId(in), OF_PUBLISH);
-        legal((present & set(SUBSCRIPTION_IDENTIFIER)) == 0, "A client must not publish a subscription identifier");
+        long present = properties(qos == 0 ? in : packetId(in), PUBLISH_PROPERTIES);
+        requireLegal((present & set(SUBSCRIPTION_IDENTIFIER)) == 0, "A client must not publish a subscription identifier");
         in.skipBytes(in.readableBytes());
     }
 
     private void filters(ByteBuf in, boolean subscribe) {
         properties(in, subscribe ? set(SUBSCRIPTION_IDENTIFIER) : 0);
-        legal(in.isReadable(), "At least one topic filter is required");
+        requireLegal(in.isReadable(), "At least one topic filter is required");
         for (int count = 1; in.isReadable(); count++) {
-            requireFew(count);
+            requireWithinItemLimit(count);
             field(in);
             int options = subscribe ? in.readUnsignedByte() : 0;
-            wellFormed((options & (version5 ? 0xC0 : 0xFC)) == 0, "Reserved subscription options are set");
-            legal((options & 0x03) != 0x03 && (options & 0x30) != 0x30, "QoS and retain handling must be 0, 1 or 2");
+            requireWellFormed((options & (version5 ? 0xC0 : 0xFC)) == 0, "Reserved subscription options are set");
+            requireLegal((options & 0x03) != 0x03 && (options & 0x30) != 0x30, "QoS and retain handling must be 0, 1 or 2");
         }
     }
 
@@ -155,7 +155,7 @@ final class PacketSyntax {
         ByteBuf in = packet.readSlice(variableInteger(packet));
         long present = 0;
         for (int count = 1; in.isReadable(); count++) {
-            requireFew(count);
+            requireWithinItemLimit(count);
             int id = variableInteger(in);
             if (id != USER_PROPERTY) {
                 if (id >= Long.SIZE || (allowed & set(id)) == 0) {
@@ -175,14 +175,14 @@ final class PacketSyntax {
     private static void value(int id, ByteBuf in) {
         switch (id) {
             case PAYLOAD_FORMAT_INDICATOR, REQUEST_PROBLEM_INFORMATION, REQUEST_RESPONSE_INFORMATION ->
-                legal(in.readUnsignedByte() <= 1, "A flag property must be 0 or 1");
-            case RECEIVE_MAXIMUM -> legal(in.readShort() != 0, "Receive Maximum must not be 0");
-            case MAXIMUM_PACKET_SIZE -> legal(in.readInt() != 0, "Maximum Packet Size must not be 0");
-            case SUBSCRIPTION_IDENTIFIER -> legal(variableInteger(in) != 0, "A subscription identifier must not be 0");
+                requireLegal(in.readUnsignedByte() <= 1, "A flag property must be 0 or 1");
+            case RECEIVE_MAXIMUM -> requireLegal(in.readShort() != 0, "Receive Maximum must not be 0");
+            case MAXIMUM_PACKET_SIZE -> requireLegal(in.readInt() != 0, "Maximum Packet Size must not be 0");
+            case SUBSCRIPTION_IDENTIFIER -> requireLegal(variableInteger(in) != 0, "A subscription identifier must not be 0");
             case TOPIC_ALIAS, TOPIC_ALIAS_MAXIMUM -> in.skipBytes(2);
             case PUBLICATION_EXPIRY_INTERVAL, SESSION_EXPIRY_INTERVAL, WILL_DELAY_INTERVAL -> in.skipBytes(4);
             case RESPONSE_TOPIC ->
-                legal(
+                requireLegal(
                         MqttFilter.isTopicName(field(in).toString(UTF_8)),
                         "A response topic must not be empty or contain + or #");
             case USER_PROPERTY -> {
@@ -200,7 +200,7 @@ final class PacketSyntax {
             int next = in.readByte();
             value |= (next & 0x7F) << shift;
             if (next >= 0) {
-                wellFormed(next > 0 || shift == 0, "A variable byte integer is padded");
+                requireWellFormed(next > 0 || shift == 0, "A variable byte integer is padded");
                 return value;
             }
         }
@@ -208,7 +208,7 @@ final class PacketSyntax {
     }
 
     private static ByteBuf packetId(ByteBuf in) {
-        legal(in.readShort() != 0, "A packet identifier must not be 0");
+        requireLegal(in.readShort() != 0, "A packet identifier must not be 0");
         return in;
     }
 
@@ -224,18 +224,18 @@ final class PacketSyntax {
         return bits;
     }
 
-    private static void requireFew(int count) {
+    private static void requireWithinItemLimit(int count) {
         MqttException.require(
                 count <= MAX_ITEMS,
                 Reason.QUOTA_EXCEEDED,
                 "A packet may have at most " + MAX_ITEMS + " properties or filters");
     }
 
-    private static void wellFormed(boolean condition, String text) {
+    private static void requireWellFormed(boolean condition, String text) {
         MqttException.require(condition, Reason.MALFORMED_PACKET, text);
     }
 
-    private static void legal(boolean condition, String text) {
+    private static void requireLegal(boolean condition, String text) {
         MqttException.require(condition, Reason.PROTOCOL_ERROR, text);
     }
 }

@@ -84,7 +84,7 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
 
     /** Returns the packet that closes a connection, or null if the protocol version has none for this case. */
     @Nullable
-    MqttMessage goodbye(boolean accepted, Reason reason, String text) {
+    MqttMessage closingPacket(boolean accepted, Reason reason, String text) {
         if (!version5) {
             return accepted || reason.returnCode().isEmpty()
                     ? null

@@ -3,7 +3,7 @@ package io.reprise.broker.ra.mqtt;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.ra.jms.options.ReplayWish;
+import io.reprise.broker.ra.jms.options.ReplayOptions;
 import java.net.URLDecoder;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,7 +16,7 @@ final class ReplayCommand {
 
     private ReplayCommand() {}
 
-    static ReplayWish parse(byte[] payload) {
+    static ReplayOptions parse(byte[] payload) {
         if (payload.length > MAX_BYTES) {
             throw malformed();
         }
@@ -27,12 +27,12 @@ final class ReplayCommand {
                 throw malformed();
             }
         }
-        String from = options.remove(ReplayWish.FROM);
-        String id = options.remove(ReplayWish.ID);
+        String from = options.remove(ReplayOptions.FROM);
+        String id = options.remove(ReplayOptions.ID);
         if (from == null || id == null || !options.isEmpty()) {
             throw malformed();
         }
-        return ReplayWish.of(from, id);
+        return ReplayOptions.of(from, id);
     }
 
     /** Percent-decodes a value. A plus sign is kept, because time zone offsets contain one. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * single-threaded, even when another connection takes over the client id. Any thread may call the non-private methods.
  */
 final class Session implements Executor {
-    private static final int TASKS_PER_TURN = 512;
+    private static final int TASKS_PER_BATCH = 512;
     private static final long LOCK_RETRY_MILLIS = 20;
 
     /** Amounts to ten seconds, which is enough for a cluster to drop an unresponsive node. */
@@ -48,7 +48,7 @@ final class Session implements Executor {
         lock = new SessionLock(sessions.context().broker(), id, () -> afterPublishes(this::yieldIfInterrupted));
         store = new SessionStore(sessions.context().broker(), id, lock);
         offline = new OfflineSession(store, sessions.queues());
-        work = new SerialWork(sessions.context().blocking(), this::turn);
+        work = new SerialWork(sessions.context().blockingPool(), this::runBatch);
     }
 
     /** Runs a callback, ahead of any waiting commands. */
@@ -99,11 +99,11 @@ final class Session implements Executor {
     /**
      * Publishes the will of an offline session and expires it, if these are due. Then releases the caller's reference.
      */
-    void review(Runnable then) {
+    void review(Runnable onDone) {
         afterPublishes(() -> {
             reviewNow();
             sessions.release(store.id());
-            then.run();
+            onDone.run();
         });
     }
 
@@ -136,7 +136,7 @@ final class Session implements Executor {
      * Runs an action under the session's lock. While another node holds the lock, later commands wait without blocking
      * a thread.
      */
-    private void whenLocked(int attempts, BooleanSupplier acquire, Runnable action, Consumer<RuntimeException> failed) {
+    private void whenLocked(int attempts, BooleanSupplier acquire, Runnable action, Consumer<RuntimeException> onFailure) {
         try {
             yieldIfInterrupted();
             if (acquire.getAsBoolean()) {
@@ -146,13 +146,13 @@ final class Session implements Executor {
             if (attempts == 1 || sessions.isClosing()) {
                 throw new BrokerException(ErrorCode.VPN_STARTING, "Another node has not released " + store.id());
             }
-            commands.addFirst(new Command(any -> false, true, () -> whenLocked(attempts - 1, acquire, action, failed)));
+            commands.addFirst(new Command(any -> false, true, () -> whenLocked(attempts - 1, acquire, action, onFailure)));
             awaitsLock = true;
             var unused = sessions.context()
                     .timer()
                     .schedule(() -> execute(() -> awaitsLock = false), LOCK_RETRY_MILLIS, TimeUnit.MILLISECONDS);
         } catch (RuntimeException e) {
-            failed.accept(e);
+            onFailure.accept(e);
         }
     }
 
@@ -210,9 +210,9 @@ final class Session implements Executor {
         }
     }
 
-    private void turn() {
+    private void runBatch() {
         boolean more = true;
-        for (int i = 0; more && i < TASKS_PER_TURN; i++) {
+        for (int i = 0; more && i < TASKS_PER_BATCH; i++) {
             try {
                 more = step();
             } catch (RuntimeException | Error e) {
@@ -246,7 +246,7 @@ final class Session implements Executor {
     private void start(Command command) {
         if (!command.blocks()) {
             command.action().run();
-        } else if (sessions.blocking().acquire(() -> execute(() -> runWithPermit(command)))) {
+        } else if (sessions.blockingPermits().acquire(() -> execute(() -> runWithPermit(command)))) {
             runWithPermit(command);
         } else {
             awaitsPermit = true;
@@ -258,7 +258,7 @@ final class Session implements Executor {
         try {
             command.action().run();
         } finally {
-            sessions.blocking().release();
+            sessions.blockingPermits().release();
         }
     }
 
@@ -283,7 +283,7 @@ final class Session implements Executor {
             offline.end();
         }
         if (client.request().expirySeconds() > 0) {
-            sessions.queues().requireAllowance(client, SessionQueues.nameOf(client.id()));
+            sessions.queues().requireWithinQueueLimit(client, SessionQueues.nameOf(client.id()));
         }
         sessions.schedule(store.id(), OptionalLong.empty());
         connected =

@@ -69,7 +69,7 @@ final class SessionQueues {
     }
 
     /** Throws if the queue is missing and the client's user may not own another one. */
-    void requireAllowance(Client client, String queue) {
+    void requireWithinQueueLimit(Client client, String queue) {
         if (find(client.vpn().name(), queue).isEmpty()) {
             context.requireEndpointAllowance(new WireClient(client.vpn().name(), client.identity(), client.vpn()));
         }

@@ -25,24 +25,24 @@ import java.util.concurrent.TimeUnit;
 final class Sessions {
     private static final System.Logger LOG = SafeLogger.of(Sessions.class);
     private static final long CLOSE_SECONDS = 10;
-    private static final int REVIEWS_AT_ONCE = 4;
+    private static final int MAX_CONCURRENT_REVIEWS = 4;
 
     /** Half of the worker pool, so that pings and QoS 0 messages still flow while the database is unavailable. */
-    private static final int BLOCKING_AT_ONCE = 8;
+    private static final int MAX_BLOCKING_SESSIONS = 8;
 
     private final WireContext context;
     private final SessionQueues queues;
-    private final Permits blocking = new Permits(BLOCKING_AT_ONCE);
-    private final Map<SessionId, Held> inUse = new ConcurrentHashMap<>();
+    private final Permits blockingPermits = new Permits(MAX_BLOCKING_SESSIONS);
+    private final Map<SessionId, SessionReference> inUse = new ConcurrentHashMap<>();
     private final Map<SessionId, Future<?>> timers = new ConcurrentHashMap<>();
 
     /** The {@link #term} in which each VPN's sessions were last reviewed. */
-    private final Map<String, Object> reviewed = new ConcurrentHashMap<>();
+    private final Map<String, Object> reviewedTerms = new ConcurrentHashMap<>();
 
     private final CountDownLatch drained = new CountDownLatch(1);
     private volatile boolean closing;
 
-    private record Held(Session session, int holders) {}
+    private record SessionReference(Session session, int referenceCount) {}
 
     Sessions(WireContext context) {
         this.context = context;
@@ -58,8 +58,8 @@ final class Sessions {
     }
 
     /** Returns the permits that limit how many sessions may block on a commit at once. */
-    Permits blocking() {
-        return blocking;
+    Permits blockingPermits() {
+        return blockingPermits;
     }
 
     boolean isClosing() {
@@ -73,15 +73,15 @@ final class Sessions {
     Session acquire(SessionId id) {
         return requireNonNull(inUse.compute(
                         id,
-                        (same, held) -> held == null
-                                ? new Held(new Session(this, id), 1)
-                                : new Held(held.session(), held.holders() + 1)))
+                        (key, reference) -> reference == null
+                                ? new SessionReference(new Session(this, id), 1)
+                                : new SessionReference(reference.session(), reference.referenceCount() + 1)))
                 .session();
     }
 
     void release(SessionId id) {
         inUse.computeIfPresent(
-                id, (same, held) -> held.holders() == 1 ? null : new Held(held.session(), held.holders() - 1));
+                id, (key, reference) -> reference.referenceCount() == 1 ? null : new SessionReference(reference.session(), reference.referenceCount() - 1));
         if (closing && inUse.isEmpty()) {
             drained.countDown();
         }
@@ -118,20 +118,20 @@ final class Sessions {
     /** Reviews all sessions of the VPNs that have been recovered, or have lost a node, since the last call. */
     void reviewRecovered() {
         List<String> vpns = context.broker().vpnNames();
-        reviewed.keySet().retainAll(vpns);
+        reviewedTerms.keySet().retainAll(vpns);
         for (String vpn : vpns) {
-            term(vpn).filter(term -> !term.equals(reviewed.put(vpn, term))).ifPresent(term -> reviewAll(vpn));
+            term(vpn).filter(term -> !term.equals(reviewedTerms.put(vpn, term))).ifPresent(term -> reviewAll(vpn));
         }
     }
 
     private void reviewAll(String vpn) {
         try {
             Queue<String> ids = new ConcurrentLinkedQueue<>(records(vpn).ids());
-            for (int i = 0; i < REVIEWS_AT_ONCE; i++) {
+            for (int i = 0; i < MAX_CONCURRENT_REVIEWS; i++) {
                 reviewNext(vpn, ids);
             }
         } catch (BrokerException notServed) {
-            reviewed.remove(vpn);
+            reviewedTerms.remove(vpn);
         }
     }
 
@@ -160,7 +160,7 @@ final class Sessions {
             context.broker().requireStarted(vpn);
             return Optional.of(cluster.get().term(vpn));
         } catch (BrokerException notServed) {
-            reviewed.remove(vpn);
+            reviewedTerms.remove(vpn);
             return Optional.empty();
         }
     }

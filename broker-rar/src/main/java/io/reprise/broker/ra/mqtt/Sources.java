@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sources {
     /** The key of the session's own queue. Other queues are keyed by the filter of their shared subscription. */
-    static final String OWN = "";
+    static final String OWN_QUEUE = "";
 
     private static final System.Logger LOG = SafeLogger.of(Sources.class);
 
@@ -47,22 +47,22 @@ final class Sources {
     private final Consumer<MqttException> close;
     private final Map<String, Source> bound = new LinkedHashMap<>(2);
     private final List<Source> retired = new ArrayList<>(0);
-    private final Deque<Taken> taken = new ArrayDeque<>(1);
+    private final Deque<PendingDelivery> buffered = new ArrayDeque<>(1);
     private @Nullable NetworkReceivers connection;
     private @Nullable LiveTap tap;
 
     /** A delivery that has not been settled. */
-    record Taken(Source source, Delivery delivery) {
+    record PendingDelivery(Source source, Delivery delivery) {
         boolean isOwn() {
-            return source.filter.equals(OWN);
+            return source.filter.equals(OWN_QUEUE);
         }
 
         int sizeBytes() {
             return delivery.message().sizeBytes();
         }
 
-        Taken withoutContent() {
-            return new Taken(source, delivery.withoutContent());
+        PendingDelivery withoutContent() {
+            return new PendingDelivery(source, delivery.withoutContent());
         }
 
         String sharedFilter() {
@@ -78,12 +78,12 @@ final class Sources {
 
         void acknowledge(WorkUnit unit) {
             unit.acknowledge(delivery);
-            source.open--;
+            source.unsettledCount--;
         }
 
         private void release() {
             source.receiver.settle(delivery.token(), Outcome.RELEASE);
-            source.open--;
+            source.unsettledCount--;
         }
     }
 
@@ -122,11 +122,11 @@ final class Sources {
         if (source != null) {
             source.active = false;
             source.receiver.revokeCredit();
-            List<Taken> unsent =
-                    taken.stream().filter(each -> each.source().equals(source)).toList();
-            taken.removeAll(unsent);
+            List<PendingDelivery> unsent =
+                    buffered.stream().filter(each -> each.source().equals(source)).toList();
+            buffered.removeAll(unsent);
             unsent.forEach(each -> memory().release(each.sizeBytes()));
-            unsent.forEach(Taken::release);
+            unsent.forEach(PendingDelivery::release);
             retired.add(source);
         }
     }
@@ -134,16 +134,16 @@ final class Sources {
     /** Unbinds retired flows. Their acknowledgements must have been submitted. */
     void closeFinished() {
         retired.removeIf(source -> {
-            if (source.open == 0) {
+            if (source.unsettledCount == 0) {
                 source.receiver.close();
                 source.flow.close();
             }
-            return source.open == 0;
+            return source.unsettledCount == 0;
         });
     }
 
     ConsumerFlow ownFlow() {
-        return requireNonNull(bound.get(OWN)).flow;
+        return requireNonNull(bound.get(OWN_QUEUE)).flow;
     }
 
     /** Sets the filters of the live subscription. For QoS 1 and 2 subscriptions it supplies only direct messages. */
@@ -166,13 +166,13 @@ final class Sources {
 
     /** Takes the first delivery that may be sent now. */
     @Nullable
-    Taken poll(Predicate<Taken> isDue) {
-        for (Iterator<Taken> all = taken.iterator(); all.hasNext(); ) {
-            Taken next = all.next();
+    PendingDelivery poll(Predicate<PendingDelivery> isDue) {
+        for (Iterator<PendingDelivery> all = buffered.iterator(); all.hasNext(); ) {
+            PendingDelivery next = all.next();
             if (isDue.test(next)) {
                 all.remove();
                 memory().release(next.sizeBytes());
-                next.source().holding = false;
+                next.source().hasBuffered = false;
                 return next;
             }
         }
@@ -184,12 +184,12 @@ final class Sources {
      * #recheckBacklog}.
      */
     boolean isOwnQueueWaiting() {
-        Source own = bound.get(OWN);
-        return own == null || own.holding || (own.idle && !(own.lastDoubted && own.open > 0));
+        Source own = bound.get(OWN_QUEUE);
+        return own == null || own.hasBuffered || (own.idle && !(own.lastDoubted && own.unsettledCount > 0));
     }
 
     void recheckBacklog() {
-        Source own = bound.get(OWN);
+        Source own = bound.get(OWN_QUEUE);
         if (own != null) {
             own.idle = false;
             own.request(false);
@@ -197,9 +197,9 @@ final class Sources {
     }
 
     /** Grants or revokes the credit of all queues. */
-    void request(boolean wanted) {
+    void request(boolean grantCredit) {
         for (Source source : bound.values()) {
-            source.request(wanted);
+            source.request(grantCredit);
         }
     }
 
@@ -225,7 +225,7 @@ final class Sources {
         private final NetworkReceiver receiver;
         private boolean active = true;
         private boolean hasCredit;
-        private boolean holding;
+        private boolean hasBuffered;
         private boolean idle;
 
         /**
@@ -234,7 +234,7 @@ final class Sources {
          */
         private boolean lastDoubted;
 
-        private int open;
+        private int unsettledCount;
 
         private Source(String filter, ConsumerFlow flow, NetworkReceivers remote) {
             this.filter = filter;
@@ -242,11 +242,11 @@ final class Sources {
             receiver = remote.attach(flow, this);
         }
 
-        private void request(boolean wanted) {
-            if (wanted && !hasCredit && !holding) {
+        private void request(boolean grantCredit) {
+            if (grantCredit && !hasCredit && !hasBuffered) {
                 hasCredit = true;
                 receiver.addCredit(1);
-            } else if (!wanted && hasCredit) {
+            } else if (!grantCredit && hasCredit) {
                 hasCredit = receiver.revokeCredit() == 0;
             }
         }
@@ -254,13 +254,13 @@ final class Sources {
         @Override
         public void onDelivery(Delivery delivery) {
             hasCredit = false;
-            holding = true;
+            hasBuffered = true;
             idle = false;
             lastDoubted = delivery.doubted();
-            open++;
-            Taken next = new Taken(this, delivery);
+            unsettledCount++;
+            PendingDelivery next = new PendingDelivery(this, delivery);
             if (active) {
-                taken.add(next);
+                buffered.add(next);
                 memory().add(next.sizeBytes());
             } else {
                 next.release();

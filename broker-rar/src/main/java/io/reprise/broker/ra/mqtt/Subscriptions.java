@@ -131,7 +131,7 @@ final class Subscriptions {
         int qos = Math.min(options.qos().value(), filter.isShared() ? MAX_SHARED_QOS : Message.MAX_QOS);
         if (filter.isShared() || qos > 0) {
             context.queues()
-                    .requireAllowance(
+                    .requireWithinQueueLimit(
                             client,
                             filter.isShared() ? SessionQueues.nameOf(filter) : SessionQueues.nameOf(client.id()));
         }
@@ -238,7 +238,7 @@ final class Subscriptions {
                 || !filters.isEmpty()
                 || context.queues().find(store.id().vpn(), queue).isPresent()) {
             context.queues().configure(client, store, filters);
-            sources.bind(Sources.OWN, queue);
+            sources.bind(Sources.OWN_QUEUE, queue);
         }
     }
 }

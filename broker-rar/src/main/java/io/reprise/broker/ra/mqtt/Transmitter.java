@@ -27,10 +27,10 @@ final class Transmitter {
     private final SessionContext context;
     private final Client client;
     private final Consumer<MqttException> close;
-    private final Map<Integer, Flight> flights = new HashMap<>();
-    private final List<Flight> interrupted = new ArrayList<>(0);
+    private final Map<Integer, InFlightPublish> inFlight = new HashMap<>();
+    private final List<InFlightPublish> interrupted = new ArrayList<>(0);
     private final Map<String, Integer> aliases = new HashMap<>();
-    private final InOrder packets = new InOrder();
+    private final OrderedActions packets = new OrderedActions();
     private WorkUnit unit = new WorkUnit();
     private List<Runnable> afterCommit = new ArrayList<>(0);
     private long sequence;
@@ -45,12 +45,12 @@ final class Transmitter {
     /** Sends the outstanding PUBRELs again, and returns the messages to publish again, in their order [MQTT-4.4.0-1]. */
     List<MessageRef> restore() {
         context.store().read(SessionStore.OUTBOUND).entrySet().stream()
-                .map(each -> Flight.decode(Integer.parseInt(each.getKey()), each.getValue()))
+                .map(each -> InFlightPublish.decode(Integer.parseInt(each.getKey()), each.getValue()))
                 .sorted(Comparator.comparingLong(flight -> flight.sequence))
                 .forEachOrdered(flight -> {
-                    flights.put(flight.packetId, flight);
+                    inFlight.put(flight.packetId, flight);
                     sequence = flight.sequence;
-                    if (flight.state == Flight.State.RELEASED) {
+                    if (flight.state == InFlightPublish.State.RELEASED) {
                         sendRelease(flight.packetId, Reason.SUCCESS, false);
                     } else {
                         interrupted.add(flight);
@@ -65,19 +65,19 @@ final class Transmitter {
 
     /** Whether another QoS 1 or 2 message may be sent. */
     boolean hasRoom() {
-        return flights.size() - interrupted.size()
+        return inFlight.size() - interrupted.size()
                         < Math.min(MAX_IN_FLIGHT, client.request().receiveMaximum())
                 && isWritable();
     }
 
     /** Returns the QoS at which an earlier connection sent this message. */
     OptionalInt resumedQos(MessageRef message) {
-        Flight flight = findInterrupted(message);
+        InFlightPublish flight = findInterrupted(message);
         return flight == null ? OptionalInt.empty() : OptionalInt.of(flight.qos);
     }
 
-    private @Nullable Flight findInterrupted(MessageRef message) {
-        for (Flight flight : interrupted) {
+    private @Nullable InFlightPublish findInterrupted(MessageRef message) {
+        for (InFlightPublish flight : interrupted) {
             if (flight.message.equals(message)) {
                 return flight;
             }
@@ -87,7 +87,7 @@ final class Transmitter {
 
     /** Frees the packet id of an interrupted delivery whose message is gone. At QoS 2 the client may hold the id too. */
     void abandon(MessageRef message) {
-        Flight flight = findInterrupted(message);
+        InFlightPublish flight = findInterrupted(message);
         if (flight != null) {
             interrupted.remove(flight);
             if (flight.qos == 2) {
@@ -109,9 +109,9 @@ final class Transmitter {
      * @param publish null to discard the message
      * @param pending null for a retained message
      */
-    void send(@Nullable OutgoingPublish publish, MessageRef message, Sources.@Nullable Taken taken) {
+    void send(@Nullable OutgoingPublish publish, MessageRef message, Sources.@Nullable PendingDelivery pending) {
         if (publish != null && publish.qos() > 0) {
-            start(publish, message, taken);
+            start(publish, message, pending);
             return;
         }
         if (publish == null) {
@@ -119,24 +119,24 @@ final class Transmitter {
         } else {
             sendOnce(publish);
         }
-        if (taken != null) {
-            taken.acknowledge(unit);
+        if (pending != null) {
+            pending.acknowledge(unit);
         }
     }
 
-    private void start(OutgoingPublish publish, MessageRef message, Sources.@Nullable Taken taken) {
-        Flight resumed = findInterrupted(message);
-        Flight flight = resumed == null ? allocate(publish.qos(), message) : resumed;
+    private void start(OutgoingPublish publish, MessageRef message, Sources.@Nullable PendingDelivery pending) {
+        InFlightPublish resumed = findInterrupted(message);
+        InFlightPublish flight = resumed == null ? allocate(publish.qos(), message) : resumed;
         interrupted.remove(flight);
-        flight.state = Flight.State.PUBLISHED;
+        flight.state = InFlightPublish.State.PUBLISHED;
         boolean duplicate = resumed != null;
-        if (taken != null) {
-            flight.delivery = taken.withoutContent();
+        if (pending != null) {
+            flight.delivery = pending.withoutContent();
             if (flight.qos == 2) {
-                taken.exempt();
+                pending.exempt();
             } else {
-                duplicate |= taken.isOwn()
-                        && (taken.delivery().doubted() || taken.delivery().redelivered());
+                duplicate |= pending.isOwn()
+                        && (pending.delivery().doubted() || pending.delivery().redelivered());
             }
         }
         write(
@@ -145,18 +145,18 @@ final class Transmitter {
                 resumed == null && flight.stored);
     }
 
-    private Flight allocate(int qos, MessageRef message) {
+    private InFlightPublish allocate(int qos, MessageRef message) {
         MqttException.require(
-                flights.size() < Packets.MAX_PACKET_ID, Reason.QUOTA_EXCEEDED, "All packet identifiers are in use");
+                inFlight.size() < Packets.MAX_PACKET_ID, Reason.QUOTA_EXCEEDED, "All packet identifiers are in use");
         int derived = Math.floorMod(message.id() - 1, Packets.MAX_PACKET_ID) + 1;
         int id = derived;
         // Search downwards, to leave the derived ids of the following messages free.
-        while (flights.containsKey(id)) {
+        while (inFlight.containsKey(id)) {
             id = id == 1 ? Packets.MAX_PACKET_ID : id - 1;
         }
-        Flight flight = new Flight(id, qos, message);
+        InFlightPublish flight = new InFlightPublish(id, qos, message);
         flight.sequence = ++sequence;
-        flights.put(id, flight);
+        inFlight.put(id, flight);
         if (qos == 2 || id != derived || message.isRetained()) {
             store(flight, unit);
         }
@@ -165,12 +165,12 @@ final class Transmitter {
 
     /** @param failed whether the reason code is an error, which also ends the delivery [MQTT-4.4.0-2] */
     void acknowledged(MqttMessageType type, int packetId, boolean failed) {
-        Flight flight = flights.get(packetId);
+        InFlightPublish flight = inFlight.get(packetId);
         if (flight == null) {
             if (type == MqttMessageType.PUBREC && !failed) {
                 sendRelease(packetId, Reason.PACKET_ID_NOT_FOUND, false);
             }
-        } else if (flight.state == Flight.State.PUBLISHED) {
+        } else if (flight.state == InFlightPublish.State.PUBLISHED) {
             requireType(type, flight.qos == 1 ? MqttMessageType.PUBACK : MqttMessageType.PUBREC);
             settle(flight);
             if (flight.qos == 1 || failed) {
@@ -178,9 +178,9 @@ final class Transmitter {
             } else {
                 release(flight);
             }
-        } else if (flight.state == Flight.State.RELEASED && type == MqttMessageType.PUBREC) {
+        } else if (flight.state == InFlightPublish.State.RELEASED && type == MqttMessageType.PUBREC) {
             sendRelease(packetId, Reason.SUCCESS, false);
-        } else if (flight.state == Flight.State.RELEASED) {
+        } else if (flight.state == InFlightPublish.State.RELEASED) {
             requireType(type, MqttMessageType.PUBCOMP);
             finish(flight);
         }
@@ -193,32 +193,32 @@ final class Transmitter {
         }
     }
 
-    private void settle(Flight flight) {
-        Sources.Taken taken = flight.delivery;
-        if (taken != null) {
-            taken.acknowledge(unit);
+    private void settle(InFlightPublish flight) {
+        Sources.PendingDelivery pending = flight.delivery;
+        if (pending != null) {
+            pending.acknowledge(unit);
             flight.delivery = null;
         }
     }
 
-    private void release(Flight flight) {
-        flight.state = Flight.State.RELEASED;
+    private void release(InFlightPublish flight) {
+        flight.state = InFlightPublish.State.RELEASED;
         flight.sequence = ++sequence;
         store(flight, unit);
         sendRelease(flight.packetId, Reason.SUCCESS, context.isPersistent());
     }
 
-    private void finish(Flight flight) {
-        flights.remove(flight.packetId);
+    private void finish(InFlightPublish flight) {
+        inFlight.remove(flight.packetId);
         if (flight.stored) {
             unit.change(context.store().remove(flight.key()));
         }
     }
 
-    private void store(Flight flight, WorkUnit in) {
+    private void store(InFlightPublish flight, WorkUnit target) {
         if (context.isPersistent() && flight.message.isResumable()) {
             flight.stored = true;
-            in.change(context.store().set(flight.key(), flight.encode()));
+            target.change(context.store().set(flight.key(), flight.encode()));
         }
     }
 
@@ -227,7 +227,7 @@ final class Transmitter {
     }
 
     private void write(MqttMessage packet, int packetBytes, boolean awaitsCommit) {
-        InOrder.Slot slot = packets.reserve();
+        OrderedActions.Slot slot = packets.reserve();
         waitingBytes += packetBytes;
         client.socket().memory().add(packetBytes);
         Runnable ready = () -> slot.complete(() -> {
@@ -264,7 +264,7 @@ final class Transmitter {
     }
 
     /** Adds the deliveries that have no record yet, so that the next connection marks them as duplicates. */
-    void save(WorkUnit last) {
-        flights.values().stream().filter(flight -> !flight.stored).forEach(flight -> store(flight, last));
+    void save(WorkUnit finalUnit) {
+        inFlight.values().stream().filter(flight -> !flight.stored).forEach(flight -> store(flight, finalUnit));
     }
 }

@@ -36,14 +36,14 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
     private final ConnectionSource source;
     private final Login login;
-    private final Held held = new Held();
+    private final OwnedResources resources = new OwnedResources();
     private LeakDetector.@Nullable Watch leakWatch;
     private @Nullable ServerTransactions transactions;
     private boolean started;
     private boolean closed;
 
     /** The resources to release if the application drops the connection. Must not reference the handle. */
-    private static final class Held {
+    private static final class OwnedResources {
         final TemporaryDestinations temporaries = new TemporaryDestinations();
         volatile @Nullable PooledSession session;
 
@@ -140,7 +140,7 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
     public synchronized void start() throws JMSException {
         requireOpen();
         started = true;
-        PooledSession session = held.openSession();
+        PooledSession session = resources.openSession();
         if (session != null) {
             session.connection().start();
         }
@@ -159,15 +159,15 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
                 leakWatch.cancel();
             }
         }
-        PooledSession leaving = held.openSession();
+        PooledSession openSession = resources.openSession();
         try {
-            if (leaving != null) {
-                leaving.close();
+            if (openSession != null) {
+                openSession.close();
             }
         } finally {
-            if (transactions != null && !held.temporaries.isEmpty()) {
+            if (transactions != null && !resources.temporaries.isEmpty()) {
                 // The caller's transaction may have sent to a temporary destination, and must still be able to commit.
-                transactions.afterCompletion(held.temporaries::deleteAll);
+                transactions.afterCompletion(resources.temporaries::deleteAll);
             }
         }
     }
@@ -240,20 +240,20 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
 
     private synchronized SessionHandle open(int sessionMode, Domain domain) throws JMSException {
         requireOpen();
-        if (held.openSession() != null) {
+        if (resources.openSession() != null) {
             throw new IllegalStateException("a managed connection has one session at a time; close the other first");
         }
-        PooledSession made = source.allocate(login);
-        made.open(new PooledSession.Options(source.mode().sessionMode(sessionMode), domain, held.temporaries));
-        held.session = made;
+        PooledSession pooled = source.allocate(login);
+        pooled.open(new PooledSession.Options(source.mode().sessionMode(sessionMode), domain, resources.temporaries));
+        resources.session = pooled;
         if (leakWatch == null) {
             transactions = source.environment().transactions();
-            leakWatch = source.watch(this, held::releaseLeaked);
+            leakWatch = source.watch(this, resources::releaseLeaked);
         }
         if (started) {
-            made.connection().start();
+            pooled.connection().start();
         }
-        return new SessionHandle(this, made);
+        return new SessionHandle(this, pooled);
     }
 
     private void requireOpen() throws IllegalStateException {

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  * joined before it exists. The connection then joins that branch when it opens. Thread-safe.
  */
 final class ConnectionParticipant implements BranchParticipant {
-    private @Nullable ConnectionBranch seat;
+    private @Nullable ConnectionBranch enlistment;
     private @Nullable Branch joined;
 
     /** Attaches the newly opened connection, and joins it to the current branch if there is one. */
-    synchronized void opened(Supplier<ConnectionBranch> opening) {
-        ConnectionBranch opened = opening.get();
-        seat = opened;
+    synchronized void connectionOpened(Supplier<ConnectionBranch> enlistmentSupplier) {
+        ConnectionBranch opened = enlistmentSupplier.get();
+        enlistment = opened;
         if (joined != null) {
             opened.join(joined.unit());
         }
@@ -36,8 +36,8 @@ final class ConnectionParticipant implements BranchParticipant {
         if (joined != null) {
             throw new IllegalStateException("the connection is enlisted in another XA transaction");
         }
-        if (seat != null) {
-            seat.join(branch.unit());
+        if (enlistment != null) {
+            enlistment.join(branch.unit());
         }
         joined = branch;
     }
@@ -45,28 +45,28 @@ final class ConnectionParticipant implements BranchParticipant {
     @Override
     public synchronized void leave() {
         joined = null;
-        if (seat != null) {
-            seat.leave();
+        if (enlistment != null) {
+            enlistment.leave();
         }
     }
 
     @Override
     public void settled(Branch branch) {
-        ConnectionBranch told = seat();
-        if (told != null) {
-            told.settled(branch.unit());
+        ConnectionBranch current = enlistment();
+        if (current != null) {
+            current.settled(branch.unit());
         }
     }
 
     @Override
     public void returned(Branch branch) {
-        ConnectionBranch told = seat();
-        if (told != null) {
-            told.returned(branch.unit());
+        ConnectionBranch current = enlistment();
+        if (current != null) {
+            current.returned(branch.unit());
         }
     }
 
-    private synchronized @Nullable ConnectionBranch seat() {
-        return seat;
+    private synchronized @Nullable ConnectionBranch enlistment() {
+        return enlistment;
     }
 }

@@ -19,7 +19,7 @@ final class ConnectionSource {
     private final ConnectionManager manager;
     private final ConnectionMode mode;
     private final StartupWait startup;
-    private volatile boolean waitIsOver;
+    private volatile boolean startupWaitDone;
 
     ConnectionSource(
             RepriseManagedConnectionFactory factory,
@@ -44,15 +44,15 @@ final class ConnectionSource {
             Unmanaged<T> unmanaged,
             Function<ConnectionHandle, T> pooled)
             throws JMSException {
-        Login given = user == null || user.isEmpty() ? Login.NONE : new Login(user, password == null ? "" : password);
-        if (!given.equals(Login.NONE)) {
-            await(() -> given.identity(broker()));
+        Login suppliedLogin = user == null || user.isEmpty() ? Login.NONE : new Login(user, password == null ? "" : password);
+        if (!suppliedLogin.equals(Login.NONE)) {
+            await(() -> suppliedLogin.authenticate(broker()));
         }
         if (mode != ConnectionMode.UNMANAGED) {
-            return pooled.apply(new ConnectionHandle(this, given));
+            return pooled.apply(new ConnectionHandle(this, suppliedLogin));
         }
-        awaitStart(given);
-        Login login = given.equals(Login.NONE) ? factory.configuredLogin() : given;
+        awaitStart(suppliedLogin);
+        Login login = suppliedLogin.equals(Login.NONE) ? factory.configuredLogin() : suppliedLogin;
         RepriseConnectionFactory plain = new RepriseConnectionFactory(
                 this::broker,
                 factory.getVpn(),
@@ -105,31 +105,31 @@ final class ConnectionSource {
         return factory.getClientId().isEmpty() ? null : factory.getClientId();
     }
 
-    private void awaitStart(Login given) throws JMSException {
-        awaitVpn(given);
+    private void awaitStart(Login suppliedLogin) throws JMSException {
+        awaitVpn(suppliedLogin);
         environment().engine().awaitSubscriptions();
     }
 
-    private void awaitVpn(Login given) throws JMSException {
-        if (waitIsOver) {
+    private void awaitVpn(Login suppliedLogin) throws JMSException {
+        if (startupWaitDone) {
             return;
         }
         try {
             await(() -> broker().requireStarted(factory.getVpn()));
         } finally {
             // After the deadline, stop waiting: each operation reports its own failure, and a working VPN is usable.
-            waitIsOver = startup.hasExpired();
+            startupWaitDone = startup.hasExpired();
         }
-        if (given.equals(Login.NONE)) {
+        if (suppliedLogin.equals(Login.NONE)) {
             // The security domain becomes available independently of the engine.
-            await(() -> factory.configuredLogin().identity(broker()));
+            await(() -> factory.configuredLogin().authenticate(broker()));
         }
-        waitIsOver = true;
+        startupWaitDone = true;
     }
 
     private void await(Runnable step) throws JMSException {
         try {
-            startup.until(step);
+            startup.retry(step);
         } catch (BrokerException e) {
             throw JmsErrors.of(e);
         }

@@ -7,15 +7,15 @@ import jakarta.jms.IllegalStateRuntimeException;
 final class Forbidden {
     private Forbidden() {}
 
-    static IllegalStateException inContainer(String what) {
-        return new IllegalStateException(text(what));
+    static IllegalStateException inContainer(String methodName) {
+        return new IllegalStateException(text(methodName));
     }
 
-    static IllegalStateRuntimeException inContainerUnchecked(String what) {
-        return new IllegalStateRuntimeException(text(what));
+    static IllegalStateRuntimeException inContainerUnchecked(String methodName) {
+        return new IllegalStateRuntimeException(text(methodName));
     }
 
-    private static String text(String what) {
-        return what + ": not allowed in a container; use a message-driven bean";
+    private static String text(String methodName) {
+        return methodName + ": not allowed in a container; use a message-driven bean";
     }
 }

@@ -25,36 +25,36 @@ final class ManagedLocalTransaction implements LocalTransaction {
         if (xid != null) {
             throw new LocalTransactionException("a local transaction is running");
         }
-        LocalXid begun = LocalXid.next();
-        run(() -> resource.start(begun, XAResource.TMNOFLAGS));
-        xid = begun;
+        LocalXid newXid = LocalXid.next();
+        run(() -> resource.start(newXid, XAResource.TMNOFLAGS));
+        xid = newXid;
     }
 
     @Override
     public void commit() throws LocalTransactionException {
-        LocalXid ending = end();
+        LocalXid endedXid = end();
         run(() -> {
-            resource.end(ending, XAResource.TMSUCCESS);
-            resource.commit(ending, true);
+            resource.end(endedXid, XAResource.TMSUCCESS);
+            resource.commit(endedXid, true);
         });
     }
 
     @Override
     public void rollback() throws LocalTransactionException {
-        LocalXid ending = end();
+        LocalXid endedXid = end();
         run(() -> {
-            resource.end(ending, XAResource.TMFAIL);
-            resource.rollback(ending);
+            resource.end(endedXid, XAResource.TMFAIL);
+            resource.rollback(endedXid);
         });
     }
 
     private synchronized LocalXid end() throws LocalTransactionException {
-        LocalXid ending = xid;
-        if (ending == null) {
+        LocalXid endedXid = xid;
+        if (endedXid == null) {
             throw new LocalTransactionException("no local transaction is running");
         }
         xid = null;
-        return ending;
+        return endedXid;
     }
 
     private static void run(Step step) throws LocalTransactionException {

@@ -22,10 +22,10 @@ public final class PooledSession implements AutoCloseable {
     PooledSession() {}
 
     /** Creates the session, or returns the connection to the pool if that fails. */
-    void open(Options wanted) throws JMSException {
+    void open(Options sessionOptions) throws JMSException {
         try {
             synchronized (this) {
-                options = wanted;
+                options = sessionOptions;
                 attach(connection());
             }
         } catch (JMSException | RuntimeException e) {
@@ -68,7 +68,7 @@ public final class PooledSession implements AutoCloseable {
             }
         } finally {
             if (owner != null) {
-                owner.closed(this);
+                owner.handleClosed(this);
             }
         }
     }

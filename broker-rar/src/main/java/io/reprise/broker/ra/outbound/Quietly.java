@@ -11,13 +11,13 @@ final class Quietly {
 
     private Quietly() {}
 
-    interface Closing {
+    interface CloseAction {
         void close() throws JMSException;
     }
 
-    static void close(Closing closing) {
+    static void close(CloseAction action) {
         try {
-            closing.close();
+            action.close();
         } catch (JMSException | RuntimeException e) {
             LOG.log(Level.DEBUG, "not closed cleanly", e);
         }

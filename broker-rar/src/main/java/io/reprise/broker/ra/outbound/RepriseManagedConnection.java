@@ -5,7 +5,7 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
-import io.reprise.broker.ra.environment.AdapterEnvironments;
+import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.ConnectionSettings;
 import io.reprise.broker.ra.jms.JmsErrors;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * by one application at a time, and also by container and transaction manager threads.
  */
 final class RepriseManagedConnection implements ManagedConnection {
-    private final AdapterEnvironments adapter;
+    private final AdapterEnvironmentProvider adapter;
     private final String vpnName;
     private final Login login;
     private final ConnectionSettings settings;
@@ -52,7 +52,7 @@ final class RepriseManagedConnection implements ManagedConnection {
     private volatile boolean broken;
     private volatile boolean disconnectAtCleanup;
 
-    RepriseManagedConnection(AdapterEnvironments adapter, String vpnName, Login login, ConnectionSettings settings) {
+    RepriseManagedConnection(AdapterEnvironmentProvider adapter, String vpnName, Login login, ConnectionSettings settings) {
         this.adapter = adapter;
         this.vpnName = vpnName;
         this.login = login;
@@ -80,27 +80,27 @@ final class RepriseManagedConnection implements ManagedConnection {
     /** Moves the handle to a new session of this connection. */
     @Override
     public void associateConnection(Object handle) throws ResourceException {
-        if (!(handle instanceof PooledSession ours)) {
+        if (!(handle instanceof PooledSession pooledSession)) {
             throw new ResourceAdapterInternalException("not a connection handle of this adapter: " + handle);
         }
-        ours.detach();
-        attach(ours);
+        pooledSession.detach();
+        attach(pooledSession);
     }
 
     /** Detaches every handle and closes its session, which discards uncommitted local work. */
     @Override
     public void cleanup() throws ResourceException {
-        List<PooledSession> left;
+        List<PooledSession> remaining;
         synchronized (this) {
-            left = List.copyOf(handles);
+            remaining = List.copyOf(handles);
             handles.clear();
         }
-        left.forEach(PooledSession::detach);
+        remaining.forEach(PooledSession::detach);
         if (disconnectAtCleanup) {
             disconnectAtCleanup = false;
             disconnect();
         }
-        RepriseConnection open = open();
+        RepriseConnection open = currentConnection();
         if (open != null) {
             try {
                 open.stop();
@@ -156,7 +156,7 @@ final class RepriseManagedConnection implements ManagedConnection {
 
     @Override
     public ManagedConnectionMetaData getMetaData() {
-        return new ConnectionFacts(login.username());
+        return new RepriseManagedConnectionMetaData(login.username());
     }
 
     @Override
@@ -186,14 +186,14 @@ final class RepriseManagedConnection implements ManagedConnection {
 
     /** Starts message delivery. */
     void start() throws JMSException {
-        RepriseConnection open = open();
+        RepriseConnection open = currentConnection();
         if (open != null) {
             open.start();
         }
     }
 
     /** Notifies the container that the application closed the handle. */
-    void closed(PooledSession handle) {
+    void handleClosed(PooledSession handle) {
         synchronized (this) {
             handles.remove(handle);
         }
@@ -203,7 +203,7 @@ final class RepriseManagedConnection implements ManagedConnection {
     }
 
     /** Notifies the container that the application committed or rolled back its session's local transaction. */
-    void locallyEnded(PooledSession handle, boolean committed) {
+    void localTransactionEnded(PooledSession handle, boolean committed) {
         ConnectionEvent event = new ConnectionEvent(
                 this,
                 committed ? ConnectionEvent.LOCAL_TRANSACTION_COMMITTED : ConnectionEvent.LOCAL_TRANSACTION_ROLLEDBACK);
@@ -218,7 +218,7 @@ final class RepriseManagedConnection implements ManagedConnection {
     }
 
     /** Reports a connection error, so that the pool discards this connection. */
-    private void failed(JMSException e) {
+    private void onConnectionError(JMSException e) {
         broken = true;
         ConnectionEvent event = new ConnectionEvent(this, ConnectionEvent.CONNECTION_ERROR_OCCURRED, e);
         listeners.forEach(listener -> listener.connectionErrorOccurred(event));
@@ -226,7 +226,7 @@ final class RepriseManagedConnection implements ManagedConnection {
 
     private void attach(PooledSession handle) throws ResourceException {
         try {
-            required();
+            ensureConnected();
             handle.attach(this);
         } catch (JMSException e) {
             throw new ResourceException("no session: " + e.getMessage(), e);
@@ -239,21 +239,21 @@ final class RepriseManagedConnection implements ManagedConnection {
     /** Creates a session. In a container transaction the requested mode is ignored [JMS 3.1 §12.5]. */
     JmsSession createSession(PooledSession.Options options) throws JMSException {
         int mode = isInTransaction() ? Session.AUTO_ACKNOWLEDGE : options.sessionMode();
-        return required().createSession(mode, options.domain(), options.temporaries());
+        return ensureConnected().createSession(mode, options.domain(), options.temporaries());
     }
 
-    private synchronized @Nullable RepriseConnection open() {
+    private synchronized @Nullable RepriseConnection currentConnection() {
         return connection;
     }
 
-    private synchronized RepriseConnection required() throws JMSException {
+    private synchronized RepriseConnection ensureConnected() throws JMSException {
         if (destroyed) {
             throw new jakarta.jms.IllegalStateException("the connection was destroyed");
         }
         if (connection == null) {
             RepriseConnection opened = connect();
-            opened.setExceptionListener(this::failed);
-            participant.opened(opened::branch);
+            opened.setExceptionListener(this::onConnectionError);
+            participant.connectionOpened(opened::branch);
             connection = opened;
         }
         return connection;
@@ -264,7 +264,7 @@ final class RepriseManagedConnection implements ManagedConnection {
             AdapterEnvironment environment = adapter.environment();
             BrokerSpi broker = environment.engine().broker();
             RepriseConnection opened = RepriseConnection.open(
-                    broker, Caller.client(vpnName, login.identity(broker)), settings, environment.shortTasks());
+                    broker, Caller.client(vpnName, login.authenticate(broker)), settings, environment.shortTasks());
             opened.branch().refuseWorkWhen(environment.transactions()::isRolledBack);
             stopWatchingVpn =
                     broker.shared(VpnEndListeners.class, VpnEndListeners::new).add(vpnName, reason -> broken = true);

@@ -3,7 +3,7 @@ package io.reprise.broker.ra.outbound;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.ra.environment.AdapterEnvironments;
+import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.ConnectionSettings;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
@@ -88,8 +88,8 @@ public class RepriseManagedConnectionFactory
     }
 
     private Login login(@Nullable Subject subject, @Nullable ConnectionRequestInfo request) {
-        if (request instanceof SessionRequest asked && !asked.login().equals(Login.NONE)) {
-            return asked.login();
+        if (request instanceof SessionRequest sessionRequest && !sessionRequest.login().equals(Login.NONE)) {
+            return sessionRequest.login();
         }
         if (subject != null) {
             for (PasswordCredential credential : subject.getPrivateCredentials(PasswordCredential.class)) {
@@ -107,8 +107,8 @@ public class RepriseManagedConnectionFactory
     public Set<ManagedConnection> getInvalidConnections(Set connections) {
         Set<ManagedConnection> invalid = new HashSet<>();
         for (Object connection : connections) {
-            if (connection instanceof RepriseManagedConnection ours && !ours.isValid()) {
-                invalid.add(ours);
+            if (connection instanceof RepriseManagedConnection candidate && !candidate.isValid()) {
+                invalid.add(candidate);
             }
         }
         return invalid;
@@ -122,11 +122,11 @@ public class RepriseManagedConnectionFactory
     public @Nullable ManagedConnection matchManagedConnections(
             Set connections, Subject subject, ConnectionRequestInfo request) {
         for (Object connection : connections) {
-            if (connection instanceof RepriseManagedConnection ours
-                    && ours.isValid()
-                    && ours.vpnName().equals(vpn)
-                    && ours.login().equals(login(subject, request))) {
-                return ours;
+            if (connection instanceof RepriseManagedConnection candidate
+                    && candidate.isValid()
+                    && candidate.vpnName().equals(vpn)
+                    && candidate.login().equals(login(subject, request))) {
+                return candidate;
             }
         }
         return null;
@@ -259,8 +259,8 @@ public class RepriseManagedConnectionFactory
                 sendDirect);
     }
 
-    AdapterEnvironments adapter() {
-        if (resourceAdapter instanceof AdapterEnvironments adapter) {
+    AdapterEnvironmentProvider adapter() {
+        if (resourceAdapter instanceof AdapterEnvironmentProvider adapter) {
             return adapter;
         }
         throw new BrokerException(ErrorCode.VPN_STARTING, "the connection factory belongs to no adapter");

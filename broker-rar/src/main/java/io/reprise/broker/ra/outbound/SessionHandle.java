@@ -95,28 +95,28 @@ final class SessionHandle implements QueueSession, TopicSession, XAQueueSession,
 
     @Override
     public void commit() throws JMSException {
-        RepriseManagedConnection owner = notInTransaction("commit");
+        RepriseManagedConnection owner = requireNotEnlisted("commit");
         parent.run(session()::commit);
-        owner.locallyEnded(pooled, true);
+        owner.localTransactionEnded(pooled, true);
     }
 
     @Override
     public void rollback() throws JMSException {
-        RepriseManagedConnection owner = notInTransaction("rollback");
+        RepriseManagedConnection owner = requireNotEnlisted("rollback");
         session().rollback();
-        owner.locallyEnded(pooled, false);
+        owner.localTransactionEnded(pooled, false);
     }
 
     @Override
     public void recover() throws JMSException {
-        notInTransaction("recover");
+        requireNotEnlisted("recover");
         session().recover();
     }
 
-    private RepriseManagedConnection notInTransaction(String what) throws JMSException {
+    private RepriseManagedConnection requireNotEnlisted(String operation) throws JMSException {
         RepriseManagedConnection owner = connection();
         if (owner.isInTransaction()) {
-            throw new IllegalStateException(what + ": the session is enlisted in a JTA transaction");
+            throw new IllegalStateException(operation + ": the session is enlisted in a JTA transaction");
         }
         return owner;
     }
@@ -144,17 +144,17 @@ final class SessionHandle implements QueueSession, TopicSession, XAQueueSession,
         session().unsubscribe(name);
     }
 
-    private MessageProducer producer(MessageProducer made) {
-        return new ProducerHandle(parent, (JmsMessageProducer) made);
+    private MessageProducer wrapProducer(MessageProducer delegate) {
+        return new ProducerHandle(parent, (JmsMessageProducer) delegate);
     }
 
-    private ConsumerHandle consumer(MessageConsumer made) {
-        return new ConsumerHandle(parent, (JmsMessageConsumer) made);
+    private ConsumerHandle wrapConsumer(MessageConsumer delegate) {
+        return new ConsumerHandle(parent, (JmsMessageConsumer) delegate);
     }
 
     @Override
     public MessageProducer createProducer(@Nullable Destination destination) throws JMSException {
-        return producer(session().createProducer(destination));
+        return wrapProducer(session().createProducer(destination));
     }
 
     @Override
@@ -169,83 +169,83 @@ final class SessionHandle implements QueueSession, TopicSession, XAQueueSession,
 
     @Override
     public MessageConsumer createConsumer(Destination destination) throws JMSException {
-        return consumer(session().createConsumer(destination));
+        return wrapConsumer(session().createConsumer(destination));
     }
 
     @Override
     public MessageConsumer createConsumer(Destination destination, @Nullable String selector) throws JMSException {
-        return consumer(session().createConsumer(destination, selector));
+        return wrapConsumer(session().createConsumer(destination, selector));
     }
 
     @Override
     public MessageConsumer createConsumer(Destination destination, @Nullable String selector, boolean noLocal)
             throws JMSException {
-        return consumer(session().createConsumer(destination, selector, noLocal));
+        return wrapConsumer(session().createConsumer(destination, selector, noLocal));
     }
 
     @Override
     public MessageConsumer createSharedConsumer(Topic topic, String name) throws JMSException {
-        return consumer(session().createSharedConsumer(topic, name));
+        return wrapConsumer(session().createSharedConsumer(topic, name));
     }
 
     @Override
     public MessageConsumer createSharedConsumer(Topic topic, String name, @Nullable String selector)
             throws JMSException {
-        return consumer(session().createSharedConsumer(topic, name, selector));
+        return wrapConsumer(session().createSharedConsumer(topic, name, selector));
     }
 
     @Override
     public MessageConsumer createDurableConsumer(Topic topic, String name) throws JMSException {
-        return consumer(session().createDurableConsumer(topic, name));
+        return wrapConsumer(session().createDurableConsumer(topic, name));
     }
 
     @Override
     public MessageConsumer createDurableConsumer(Topic topic, String name, @Nullable String selector, boolean noLocal)
             throws JMSException {
-        return consumer(session().createDurableConsumer(topic, name, selector, noLocal));
+        return wrapConsumer(session().createDurableConsumer(topic, name, selector, noLocal));
     }
 
     @Override
     public MessageConsumer createSharedDurableConsumer(Topic topic, String name) throws JMSException {
-        return consumer(session().createSharedDurableConsumer(topic, name));
+        return wrapConsumer(session().createSharedDurableConsumer(topic, name));
     }
 
     @Override
     public MessageConsumer createSharedDurableConsumer(Topic topic, String name, @Nullable String selector)
             throws JMSException {
-        return consumer(session().createSharedDurableConsumer(topic, name, selector));
+        return wrapConsumer(session().createSharedDurableConsumer(topic, name, selector));
     }
 
     @Override
     public TopicSubscriber createDurableSubscriber(Topic topic, String name) throws JMSException {
-        return consumer(session().createDurableSubscriber(topic, name));
+        return wrapConsumer(session().createDurableSubscriber(topic, name));
     }
 
     @Override
     public TopicSubscriber createDurableSubscriber(Topic topic, String name, @Nullable String selector, boolean noLocal)
             throws JMSException {
-        return consumer(session().createDurableSubscriber(topic, name, selector, noLocal));
+        return wrapConsumer(session().createDurableSubscriber(topic, name, selector, noLocal));
     }
 
     @Override
     public QueueReceiver createReceiver(Queue queue) throws JMSException {
-        return consumer(session().createConsumer(queue));
+        return wrapConsumer(session().createConsumer(queue));
     }
 
     @Override
     public QueueReceiver createReceiver(Queue queue, @Nullable String selector) throws JMSException {
-        return consumer(session().createConsumer(queue, selector));
+        return wrapConsumer(session().createConsumer(queue, selector));
     }
 
     @Override
     public TopicSubscriber createSubscriber(Topic topic) throws JMSException {
-        return consumer(session().createSubscriber(topic));
+        return wrapConsumer(session().createSubscriber(topic));
     }
 
     @Override
     public TopicSubscriber createSubscriber(Topic topic, @Nullable String selector, boolean noLocal)
             throws JMSException {
-        return consumer(session().createSubscriber(topic, selector, noLocal));
+        return wrapConsumer(session().createSubscriber(topic, selector, noLocal));
     }
 
     @Override

@@ -29,7 +29,7 @@ final class StartupWait {
      *
      * @throws BrokerException any other failure immediately, or {@code VPN_STARTING} after the deadline or an interrupt
      */
-    void until(Runnable step) {
+    void retry(Runnable step) {
         while (true) {
             try {
                 step.run();

@@ -26,12 +26,12 @@ final class BlockingCalls {
         return calls.size();
     }
 
-    <T> void add(Executor pool, Supplier<T> work, Consumer<T> then, Consumer<BrokerException> failed) {
+    <T> void add(Executor pool, Supplier<T> work, Consumer<T> onSuccess, Consumer<BrokerException> onFailure) {
         calls.add(() -> CompletableFuture.supplyAsync(work, pool)
                 .whenComplete((result, failure) -> loop.execute(() -> finish(
                         failure == null
-                                ? () -> then.accept(result)
-                                : () -> failed.accept(asBrokerException(failure))))));
+                                ? () -> onSuccess.accept(result)
+                                : () -> onFailure.accept(asBrokerException(failure))))));
         if (calls.size() == 1) {
             calls.element().run();
         }

@@ -14,7 +14,7 @@ import java.util.Map;
  */
 final class BufferBudget {
     private final long limitBytes;
-    private final Map<WireConnection, Long> held = new HashMap<>();
+    private final Map<WireConnection, Long> bytesByConnection = new HashMap<>();
     private long totalBytes;
 
     BufferBudget(long limitBytes) {
@@ -26,34 +26,34 @@ final class BufferBudget {
      * is no room and this connection is the slowest or exceeds the limit by itself.
      */
     boolean reserve(WireConnection connection, long bytes) {
-        List<WireConnection> shed = new ArrayList<>(0);
+        List<WireConnection> evicted = new ArrayList<>(0);
         boolean reserved = true;
         synchronized (this) {
             add(connection, bytes);
             while (reserved && totalBytes > limitBytes) {
-                WireConnection slowest = held.getOrDefault(connection, 0L) > limitBytes
+                WireConnection slowest = bytesByConnection.getOrDefault(connection, 0L) > limitBytes
                         ? connection
-                        : Collections.max(held.keySet(), Comparator.comparingDouble(WireConnection::slowness));
+                        : Collections.max(bytesByConnection.keySet(), Comparator.comparingDouble(WireConnection::slowness));
                 reserved = !slowest.equals(connection);
                 release(slowest, reserved ? Long.MAX_VALUE : bytes);
                 if (reserved) {
-                    shed.add(slowest);
+                    evicted.add(slowest);
                 }
             }
         }
-        shed.forEach(slowest -> slowest.execute(slowest::disconnectOverBudget));
+        evicted.forEach(slowest -> slowest.execute(slowest::disconnectOverBudget));
         return reserved;
     }
 
     /** Releases at most what the connection holds. */
     synchronized void release(WireConnection connection, long bytes) {
-        add(connection, -Math.min(bytes, held.getOrDefault(connection, 0L)));
+        add(connection, -Math.min(bytes, bytesByConnection.getOrDefault(connection, 0L)));
     }
 
     private void add(WireConnection connection, long bytes) {
         totalBytes += bytes;
-        if (held.merge(connection, bytes, Long::sum) == 0) {
-            held.remove(connection);
+        if (bytesByConnection.merge(connection, bytes, Long::sum) == 0) {
+            bytesByConnection.remove(connection);
         }
     }
 }

@@ -44,7 +44,7 @@ final class SocketWatch extends ChannelDuplexHandler {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        loginTimer = after(
+        loginTimer = schedule(
                 settings.loginTimeout(),
                 () -> connection.disconnect(
                         CloseReason.TIMEOUT,
@@ -114,7 +114,7 @@ final class SocketWatch extends ChannelDuplexHandler {
         cancel(idleTimer);
         if (!limit.isZero() && connection.isOpen()) {
             resetIdleTime();
-            idleTimer = after(limit, () -> checkIdle(limit));
+            idleTimer = schedule(limit, () -> checkIdle(limit));
         }
     }
 
@@ -125,7 +125,7 @@ final class SocketWatch extends ChannelDuplexHandler {
         if (left.isNegative()) {
             connection.disconnect(CloseReason.TIMEOUT, "Nothing received for " + limit.toMillis() + " ms");
         } else {
-            idleTimer = after(left, () -> checkIdle(limit));
+            idleTimer = schedule(left, () -> checkIdle(limit));
         }
     }
 
@@ -157,7 +157,7 @@ final class SocketWatch extends ChannelDuplexHandler {
     /** Schedules the check for a blocked socket. It is queued behind the flush, so a busy event loop delays both. */
     private void watchBlock() {
         long flushedBefore = writtenBytes - unsentBytes();
-        blockTimer = after(blocked ? BLOCK_CHECK.multipliedBy(20) : BLOCK_CHECK, () -> {
+        blockTimer = schedule(blocked ? BLOCK_CHECK.multipliedBy(20) : BLOCK_CHECK, () -> {
             blocked = writtenBytes - unsentBytes() <= flushedBefore;
             watchBlock();
         });
@@ -168,7 +168,7 @@ final class SocketWatch extends ChannelDuplexHandler {
         Duration interval =
                 Duration.ofMillis(Math.min(1000, settings.idleTimeout().toMillis()));
         long flushedBefore = writtenBytes - unsentBytes();
-        stallTimer = after(interval, () -> {
+        stallTimer = schedule(interval, () -> {
             Duration total = stalled.plus(interval);
             if (writtenBytes - unsentBytes() > flushedBefore) {
                 watchStall(Duration.ZERO);
@@ -196,7 +196,7 @@ final class SocketWatch extends ChannelDuplexHandler {
         return unsent == null ? 0 : unsent.totalPendingWriteBytes() - unsent.currentProgress();
     }
 
-    private Future<?> after(Duration delay, Runnable task) {
+    private Future<?> schedule(Duration delay, Runnable task) {
         return connection.channel().eventLoop().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 

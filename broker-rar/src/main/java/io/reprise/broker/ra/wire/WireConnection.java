@@ -110,13 +110,13 @@ public final class WireConnection {
     }
 
     /** Runs work on a worker thread after this connection's earlier work. The callbacks run on the event loop, even after a close. */
-    public <T> void blocking(Supplier<T> work, Consumer<T> then, Consumer<BrokerException> failed) {
-        calls.add(context.blocking(), work, then, failed);
+    public <T> void runBlocking(Supplier<T> work, Consumer<T> onSuccess, Consumer<BrokerException> onFailure) {
+        calls.add(context.blockingPool(), work, onSuccess, onFailure);
     }
 
     /** Runs work without a result in the same way. A failure is only logged. */
-    public void blocking(Runnable cleanup) {
-        blocking(
+    public void runBlocking(Runnable cleanup) {
+        runBlocking(
                 () -> {
                     cleanup.run();
                     return true;
@@ -135,7 +135,7 @@ public final class WireConnection {
     public void login(
             @Nullable String user,
             @Nullable String password,
-            Consumer<WireClient> then,
+            Consumer<WireClient> onSuccess,
             Consumer<BrokerException> refused) {
         loggingIn = true;
         calls.add(
@@ -143,7 +143,7 @@ public final class WireConnection {
                 () -> context.logins().login(user == null ? "" : user, password, address),
                 admitted -> afterLogin(() -> {
                     client = admitted;
-                    then.accept(admitted);
+                    onSuccess.accept(admitted);
                 }),
                 failure -> afterLogin(() -> refused.accept(failure)));
     }
@@ -302,7 +302,7 @@ public final class WireConnection {
             log(routine ? Level.DEBUG : Level.INFO, "closed (" + reason.slug() + "): " + detail);
             try {
                 if (handler != null) {
-                    handler.sayGoodbye(reason, detail);
+                    handler.writeClosingPacket(reason, detail);
                 }
             } finally {
                 closeAfterFlush();

@@ -56,7 +56,7 @@ public final class WireContext {
     }
 
     /** Returns the pool for calls that may wait for the database. */
-    public Executor blocking() {
+    public Executor blockingPool() {
         return threads.workers();
     }
 

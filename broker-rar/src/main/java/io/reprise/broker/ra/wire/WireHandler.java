@@ -5,5 +5,5 @@ import io.reprise.broker.model.spi.wire.CloseReason;
 /** The protocol's side of one connection. */
 public interface WireHandler {
     /** Writes the protocol's closing packet, if it has one. Called at most once, on the event loop. */
-    void sayGoodbye(CloseReason reason, String detail);
+    void writeClosingPacket(CloseReason reason, String detail);
 }

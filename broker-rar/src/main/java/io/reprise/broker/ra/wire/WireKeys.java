@@ -84,7 +84,7 @@ final class WireKeys {
 
     private WireKeys() {}
 
-    private static Port port(Protocol protocol, boolean tls, int standard) {
+    private static Port port(Protocol protocol, boolean tls, int defaultValue) {
         String scheme = protocol.slug() + (tls ? "s" : "");
         return new Port(
                 protocol,
@@ -97,19 +97,19 @@ final class WireKeys {
                         0,
                         65_535,
                         "",
-                        standard,
+                        defaultValue,
                         "Its port, before the server's port offset. 0 picks a free port."));
     }
 
-    private static Attribute<Boolean> flag(String name, String meaning) {
-        return ALL.declare(PREFIX + name, new AttributeType.Flag(), "", false, meaning);
+    private static Attribute<Boolean> flag(String name, String description) {
+        return ALL.declare(PREFIX + name, new AttributeType.Flag(), "", false, description);
     }
 
-    private static Attribute<String> text(String name, String standard, String meaning) {
-        return ALL.declare(PREFIX + name, new AttributeType.Text(189), "", standard, meaning);
+    private static Attribute<String> text(String name, String defaultValue, String description) {
+        return ALL.declare(PREFIX + name, new AttributeType.Text(189), "", defaultValue, description);
     }
 
-    private static Attribute<Long> number(String name, long min, long max, String unit, long standard, String meaning) {
-        return ALL.declare(PREFIX + name, new AttributeType.Whole(min, max), unit, standard, meaning);
+    private static Attribute<Long> number(String name, long min, long max, String unit, long defaultValue, String description) {
+        return ALL.declare(PREFIX + name, new AttributeType.Whole(min, max), unit, defaultValue, description);
     }
 }

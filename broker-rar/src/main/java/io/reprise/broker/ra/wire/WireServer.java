@@ -107,7 +107,7 @@ public final class WireServer implements AutoCloseable {
 
     private synchronized void scheduleCheck() {
         if (!closed) {
-            context.timer().schedule(() -> context.blocking().execute(this::check), 1, TimeUnit.SECONDS);
+            context.timer().schedule(() -> context.blockingPool().execute(this::check), 1, TimeUnit.SECONDS);
         }
     }
 

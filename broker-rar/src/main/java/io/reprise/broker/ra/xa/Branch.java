@@ -21,7 +21,7 @@ public final class Branch {
     private final WorkUnit unit = new WorkUnit();
     private final List<BranchParticipant> participants = new ArrayList<>(2);
     private BranchState state = BranchState.ACTIVE;
-    private boolean commitTried;
+    private boolean commitAttempted;
 
     Branch(BranchRegistry registry, BranchName id) {
         this.registry = registry;
@@ -48,7 +48,7 @@ public final class Branch {
     /** Marks the branch as rollback-only. Has no effect unless the branch is active. */
     public synchronized void markRollbackOnly() {
         if (state == BranchState.ACTIVE) {
-            move(BranchState.ROLLBACK_ONLY);
+            transitionTo(BranchState.ROLLBACK_ONLY);
         }
     }
 
@@ -59,26 +59,26 @@ public final class Branch {
      *
      * @return the resulting state: a final one, {@code PREPARED} or {@code PREPARE_UNKNOWN}
      */
-    public BranchState conclude() {
+    public BranchState rollBackIfAbandoned() {
         boolean abandoned;
         BranchState result;
         synchronized (this) {
             awaitDecision();
             abandoned = state == BranchState.ACTIVE || state == BranchState.ROLLBACK_ONLY;
             if (abandoned) {
-                move(BranchState.ROLLED_BACK);
+                transitionTo(BranchState.ROLLED_BACK);
             }
             result = state;
         }
         if (abandoned) {
             registry.forget(this);
-            tell(BranchParticipant::returned);
+            notifyParticipants(BranchParticipant::returned);
         }
         return result;
     }
 
     /** Adds a participant and joins it to this branch. Returns false if the branch no longer accepts work. */
-    boolean admit(BranchParticipant participant) {
+    boolean addParticipant(BranchParticipant participant) {
         synchronized (this) {
             if (state != BranchState.ACTIVE && state != BranchState.ROLLBACK_ONLY) {
                 return false;
@@ -100,42 +100,42 @@ public final class Branch {
     synchronized BranchState beginDecision(Set<BranchState> from) {
         BranchState before = state;
         if (from.contains(before)) {
-            move(BranchState.DECIDING);
+            transitionTo(BranchState.DECIDING);
         }
         return before;
     }
 
     /** Leaves {@code DECIDING} for a state in which the branch still awaits its commit or rollback. */
-    synchronized void undecided(BranchState next) {
-        move(next);
+    synchronized void leaveInDoubt(BranchState next) {
+        transitionTo(next);
     }
 
     /** Records that the engine was asked to commit the branch, and returns whether it had been asked before. */
-    synchronized boolean commitTried() {
-        boolean before = commitTried;
-        commitTried = true;
+    synchronized boolean markCommitAttempted() {
+        boolean before = commitAttempted;
+        commitAttempted = true;
         return before;
     }
 
     /** Completes the branch. The engine is responsible for its deliveries. */
-    void settle(BranchState end) {
+    void settle(BranchState finalState) {
         registry.forget(this);
         synchronized (this) {
-            move(end);
+            transitionTo(finalState);
         }
-        tell(BranchParticipant::settled);
+        notifyParticipants(BranchParticipant::settled);
     }
 
     /** Completes the branch, and has the participants return its deliveries to their endpoints. */
-    void giveUp(BranchState end) {
+    void completeAndReturnDeliveries(BranchState finalState) {
         registry.forget(this);
         synchronized (this) {
-            move(end);
+            transitionTo(finalState);
         }
-        tell(BranchParticipant::returned);
+        notifyParticipants(BranchParticipant::returned);
     }
 
-    private void move(BranchState next) {
+    private void transitionTo(BranchState next) {
         if (!state.mayBecome(next)) {
             throw new IllegalStateException("branch " + id + " is " + state + ", cannot become " + next);
         }
@@ -157,13 +157,13 @@ public final class Branch {
         }
     }
 
-    private void tell(BiConsumer<BranchParticipant, Branch> news) {
+    private void notifyParticipants(BiConsumer<BranchParticipant, Branch> notification) {
         List<BranchParticipant> all;
         synchronized (this) {
             all = List.copyOf(participants);
         }
         for (BranchParticipant participant : all) {
-            tell(participant, news);
+            notifyParticipants(participant, notification);
         }
     }
 
@@ -171,9 +171,9 @@ public final class Branch {
      * Logs a participant's failure instead of throwing it, because an XAResource may report only the outcome [LOG.md
      * L25].
      */
-    private void tell(BranchParticipant participant, BiConsumer<BranchParticipant, Branch> news) {
+    private void notifyParticipants(BranchParticipant participant, BiConsumer<BranchParticipant, Branch> notification) {
         try {
-            news.accept(participant, this);
+            notification.accept(participant, this);
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "branch " + id + " is " + state() + ", but notifying its participant failed", e);
         }

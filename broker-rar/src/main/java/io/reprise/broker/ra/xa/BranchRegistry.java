@@ -27,10 +27,10 @@ public final class BranchRegistry {
 
     /** Returns the broker's registry, creating it on first use. */
     public static BranchRegistry of(BrokerSpi broker) {
-        VpnEndListeners ends = broker.shared(VpnEndListeners.class, VpnEndListeners::new);
+        VpnEndListeners endListeners = broker.shared(VpnEndListeners.class, VpnEndListeners::new);
         return broker.shared(
                 BranchRegistry.class,
-                () -> new BranchRegistry(new OnePhaseCommits(ends::hasBrokerStopped, OnePhaseCommits.Limits.DEFAULT)));
+                () -> new BranchRegistry(new OnePhaseCommits(endListeners::hasBrokerStopped, OnePhaseCommits.Limits.DEFAULT)));
     }
 
     public OnePhaseCommits onePhaseCommits() {

@@ -31,7 +31,7 @@ public final class OnePhaseCommits {
     private final BooleanSupplier brokerStopped;
     private final Limits limits;
     private final InstantSource clock = InstantSource.system();
-    private final SecureRandom channels = new SecureRandom();
+    private final SecureRandom channelIdSource = new SecureRandom();
 
     /** The latest ticket of each idle channel. There are no more channels than there were concurrent commits. */
     private final Deque<CommitTicket> idle = new ConcurrentLinkedDeque<>();
@@ -42,7 +42,7 @@ public final class OnePhaseCommits {
      * @param minWait the minimum wait for an outcome, however short the transaction's timeout
      * @param stopWait the wait for an outcome once the server is stopping
      */
-    record Limits(Duration leastWait, Duration stopWait) {
+    record Limits(Duration minWait, Duration stopWait) {
         /** Both waits are longer than a failover. */
         static final Limits DEFAULT = new Limits(Duration.ofSeconds(30), Duration.ofSeconds(10));
     }
@@ -53,7 +53,7 @@ public final class OnePhaseCommits {
     }
 
     /** Sets the host unless one is set. The first host is kept, because it belongs to the adapter that stops last. */
-    public synchronized void runIn(TransactionHost server) {
+    public synchronized void setHostIfAbsent(TransactionHost server) {
         if (host == null) {
             host = server;
         }
@@ -70,11 +70,11 @@ public final class OnePhaseCommits {
      */
     CommitOutcome commit(VpnAccess access, Branch branch, Duration timeout, Supplier<CommitOutcome> commit) {
         CommitTicket last = idle.pollFirst();
-        CommitTicket ticket = (last == null ? new CommitTicket(channels.nextLong(), 0) : last).next(clock.millis());
+        CommitTicket ticket = (last == null ? new CommitTicket(channelIdSource.nextLong(), 0) : last).next(clock.millis());
         branch.unit().ticket(ticket);
         CommitOutcome outcome = commit.get();
         if (outcome instanceof Unknown interruption) {
-            outcome = resolve(access, ticket, Math.max(polls(timeout), polls(limits.leastWait())), outcome);
+            outcome = resolve(access, ticket, Math.max(polls(timeout), polls(limits.minWait())), outcome);
             if (outcome instanceof Rejected) {
                 outcome = new Rejected(ErrorCode.NOT_STORED, "cancelled after an interruption: " + interruption.text());
             }
@@ -91,7 +91,7 @@ public final class OnePhaseCommits {
     private CommitOutcome resolve(VpnAccess access, CommitTicket ticket, long maxPolls, CommitOutcome unknown) {
         boolean interrupted = false;
         long pollsLeft = maxPolls;
-        CompletableFuture<CommitOutcome> answer = ask(access, ticket);
+        CompletableFuture<CommitOutcome> answer = queryOutcome(access, ticket);
         try {
             while (pollsLeft-- > 0 && !brokerStopped.getAsBoolean()) {
                 if (isDefinite(answer.getNow(unknown))) {
@@ -99,7 +99,7 @@ public final class OnePhaseCommits {
                 }
                 interrupted |= pause();
                 if (answer.isDone() && !isDefinite(answer.join())) {
-                    answer = ask(access, ticket);
+                    answer = queryOutcome(access, ticket);
                 }
                 if (pollsLeft % 10 == 0 && isStopping()) {
                     pollsLeft = isUnavailable(access) ? 0 : Math.min(pollsLeft, polls(limits.stopWait()));
@@ -113,7 +113,7 @@ public final class OnePhaseCommits {
         }
     }
 
-    private static CompletableFuture<CommitOutcome> ask(VpnAccess access, CommitTicket ticket) {
+    private static CompletableFuture<CommitOutcome> queryOutcome(VpnAccess access, CommitTicket ticket) {
         CompletableFuture<CommitOutcome> answer = new CompletableFuture<>();
         try {
             access.vpn().submit(WorkUnit.resolving(ticket)).whenSettled(Runnable::run, answer::complete);
@@ -131,7 +131,7 @@ public final class OnePhaseCommits {
      */
     private static boolean isDefinite(CommitOutcome answer) {
         return answer instanceof Stored
-                || BranchDecision.isUnknownBranch(answer)
+                || BranchCompleter.isUnknownBranch(answer)
                 || (answer instanceof Rejected rejected && rejected.code() == ErrorCode.NOT_FOUND);
     }
 

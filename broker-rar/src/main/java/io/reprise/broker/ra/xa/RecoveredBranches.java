@@ -23,26 +23,26 @@ import org.jspecify.annotations.Nullable;
 final class RecoveredBranches {
     private static final Logger LOG = SafeLogger.of(RecoveredBranches.class);
 
-    private final VpnAccess home;
-    private final boolean ofAllVpns;
+    private final VpnAccess primaryVpn;
+    private final boolean allVpns;
 
     /**
      * @param primaryVpn the only VPN, or the first one to query
      */
-    RecoveredBranches(VpnAccess home, boolean ofAllVpns) {
-        this.home = home;
-        this.ofAllVpns = ofAllVpns;
+    RecoveredBranches(VpnAccess primaryVpn, boolean allVpns) {
+        this.primaryVpn = primaryVpn;
+        this.allVpns = allVpns;
     }
 
     /** Commits or rolls back a branch that is still in this adapter's registry. */
-    private interface OfLive {
-        void decide(BranchDecision decision, Branch branch, Xid xid) throws XAException;
+    private interface RegisteredBranchAction {
+        void decide(BranchCompleter completer, Branch branch, Xid xid) throws XAException;
     }
 
     Xid[] list() throws XAException {
-        List<Xid> all = new ArrayList<>(preparedIn(home));
+        List<Xid> all = new ArrayList<>(preparedIn(primaryVpn));
         // List the other VPNs afterwards: the primary VPN becomes available only once all VPNs are known.
-        for (VpnAccess other : others()) {
+        for (VpnAccess other : otherVpns()) {
             all.addAll(preparedIn(other));
         }
         return all.toArray(Xid[]::new);
@@ -55,28 +55,28 @@ final class RecoveredBranches {
             if (e.code() == ErrorCode.NOT_FOUND) {
                 return List.of();
             }
-            throw cantTell(vpn, e);
+            throw listingFailure(vpn, e);
         } catch (RuntimeException e) {
-            throw cantTell(vpn, e);
+            throw listingFailure(vpn, e);
         }
     }
 
-    private static XAException cantTell(VpnAccess vpn, RuntimeException cause) {
-        return XaFailure.quietly(XAException.XAER_RMFAIL, "prepared branches of VPN " + vpn.name(), cause);
+    private static XAException listingFailure(VpnAccess vpn, RuntimeException cause) {
+        return XaFailure.withoutStackTrace(XAException.XAER_RMFAIL, "prepared branches of VPN " + vpn.name(), cause);
     }
 
     void commit(Xid xid) throws XAException {
-        decide(xid, "commit", BranchDecision::commitPrepared, BranchDecision::commitRecovered);
+        decide(xid, "commit", BranchCompleter::commitPrepared, BranchCompleter::commitRecovered);
     }
 
     void rollback(Xid xid) throws XAException {
-        decide(xid, "rollback", BranchDecision::rollback, BranchDecision::rollbackRecovered);
+        decide(xid, "rollback", BranchCompleter::rollback, BranchCompleter::rollbackRecovered);
     }
 
     /** Succeeds if no VPN has a heuristic outcome for the branch afterwards. */
     void forget(Xid xid) throws XAException {
         for (VpnAccess vpn : vpns()) {
-            CommitOutcome outcome = new BranchDecision(vpn, false).forget(xid);
+            CommitOutcome outcome = new BranchCompleter(vpn, false).forget(xid);
             if (outcome instanceof Stored) {
                 return;
             }
@@ -87,37 +87,37 @@ final class RecoveredBranches {
     }
 
     private List<VpnAccess> vpns() throws XAException {
-        List<VpnAccess> vpns = new ArrayList<>(List.of(home));
-        vpns.addAll(others());
+        List<VpnAccess> vpns = new ArrayList<>(List.of(primaryVpn));
+        vpns.addAll(otherVpns());
         return vpns;
     }
 
     /** Commits or rolls back the branch in the VPN that has it. Throws {@code XAER_NOTA} only if no VPN has it. */
-    private void decide(Xid xid, String what, OfLive ofLive, BiFunction<BranchDecision, Xid, CommitOutcome> ofEarlier)
+    private void decide(Xid xid, String operation, RegisteredBranchAction onRegistered, BiFunction<BranchCompleter, Xid, CommitOutcome> onUnregistered)
             throws XAException {
-        XAException refusal = null;
+        XAException failure = null;
         for (VpnAccess vpn : vpns()) {
-            BranchDecision decision = new BranchDecision(vpn, false);
-            Branch live = live(vpn, xid);
-            if (live != null) {
-                ofLive.decide(decision, live, xid);
+            BranchCompleter completer = new BranchCompleter(vpn, false);
+            Branch registered = findRegistered(vpn, xid);
+            if (registered != null) {
+                onRegistered.decide(completer, registered, xid);
                 return;
             }
-            CommitOutcome outcome = ofEarlier.apply(decision, xid);
+            CommitOutcome outcome = onUnregistered.apply(completer, xid);
             if (outcome instanceof Stored) {
-                LOG.log(Level.INFO, "recovered branch {0} {1}: {2}", BranchName.of(vpn.name(), xid), what, outcome);
+                LOG.log(Level.INFO, "recovered branch {0} {1}: {2}", BranchName.of(vpn.name(), xid), operation, outcome);
                 return;
             }
             XAException heuristic = XaFailure.heuristic(BranchName.of(vpn.name(), xid), outcome);
             if (heuristic != null) {
                 throw heuristic;
             }
-            refusal = worse(refusal, vpn, xid, outcome);
+            failure = moreSevereFailure(failure, vpn, xid, outcome);
         }
-        throw refusal == null ? XaFailure.of(XAException.XAER_NOTA, "branch without a VPN") : refusal;
+        throw failure == null ? XaFailure.of(XAException.XAER_NOTA, "branch without a VPN") : failure;
     }
 
-    private static @Nullable Branch live(VpnAccess vpn, Xid xid) throws XAException {
+    private static @Nullable Branch findRegistered(VpnAccess vpn, Xid xid) throws XAException {
         try {
             return vpn.branches().find(vpn.name(), xid);
         } catch (RuntimeException e) {
@@ -125,7 +125,7 @@ final class RecoveredBranches {
         }
     }
 
-    private static XAException worse(@Nullable XAException before, VpnAccess vpn, Xid xid, CommitOutcome outcome) {
+    private static XAException moreSevereFailure(@Nullable XAException before, VpnAccess vpn, Xid xid, CommitOutcome outcome) {
         if (before != null && before.errorCode == XAException.XAER_RMFAIL) {
             return before;
         }
@@ -135,21 +135,21 @@ final class RecoveredBranches {
 
     /** Returns whether the branch is unknown to the VPN, or the VPN does not exist. */
     private static boolean isUnknown(CommitOutcome outcome) {
-        return BranchDecision.isUnknownBranch(outcome)
+        return BranchCompleter.isUnknownBranch(outcome)
                 || outcome instanceof Rejected rejected && rejected.code() == ErrorCode.NOT_FOUND;
     }
 
-    private List<VpnAccess> others() throws XAException {
-        if (!ofAllVpns) {
+    private List<VpnAccess> otherVpns() throws XAException {
+        if (!allVpns) {
             return List.of();
         }
         try {
-            return home.vpnNames().stream()
-                    .filter(name -> !name.equals(home.name()))
-                    .map(home::sibling)
+            return primaryVpn.vpnNames().stream()
+                    .filter(name -> !name.equals(primaryVpn.name()))
+                    .map(primaryVpn::sibling)
                     .toList();
         } catch (RuntimeException e) {
-            throw XaFailure.quietly(XAException.XAER_RMFAIL, "VPNs of the broker", e);
+            throw XaFailure.withoutStackTrace(XAException.XAER_RMFAIL, "VPNs of the broker", e);
         }
     }
 }

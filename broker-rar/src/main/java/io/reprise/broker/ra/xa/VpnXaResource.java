@@ -20,9 +20,9 @@ public final class VpnXaResource implements XAResource {
 
     private final VpnAccess access;
     private final @Nullable BranchParticipant participant;
-    private final BranchDecision decision;
-    private final RecoveredBranches ofThisVpn;
-    private final RecoveredBranches listed;
+    private final BranchCompleter completer;
+    private final RecoveredBranches branchesOfThisVpn;
+    private final RecoveredBranches scannedBranches;
     /** Set by the first recovery scan. From then on, commit and rollback cover the same VPNs as the scan. */
     private volatile boolean recovering;
 
@@ -32,9 +32,9 @@ public final class VpnXaResource implements XAResource {
     private VpnXaResource(VpnAccess access, @Nullable BranchParticipant participant) {
         this.access = access;
         this.participant = participant;
-        this.decision = new BranchDecision(access, true);
-        this.ofThisVpn = new RecoveredBranches(access, false);
-        this.listed = new RecoveredBranches(access, participant != null);
+        this.completer = new BranchCompleter(access, true);
+        this.branchesOfThisVpn = new RecoveredBranches(access, false);
+        this.scannedBranches = new RecoveredBranches(access, participant != null);
     }
 
     /** Creates the resource for a participant. If recovery uses it, it lists and completes the branches of all VPNs. */
@@ -81,7 +81,7 @@ public final class VpnXaResource implements XAResource {
         if (branch == null) {
             throw failure(XAException.XAER_NOTA, xid, "is not known");
         }
-        return decision.prepare(branch, xid);
+        return completer.prepare(branch, xid);
     }
 
     @Override
@@ -91,9 +91,9 @@ public final class VpnXaResource implements XAResource {
             throw failure(XAException.XAER_NOTA, xid, "is not known");
         }
         if (branch == null) {
-            earlier().commit(xid);
+            recoveredBranches().commit(xid);
         } else if (onePhase) {
-            decision.commitOnePhase(branch, timeout);
+            completer.commitOnePhase(branch, timeout);
         } else {
             secondPhase().commitPrepared(branch, xid);
         }
@@ -103,7 +103,7 @@ public final class VpnXaResource implements XAResource {
     public void rollback(Xid xid) throws XAException {
         Branch branch = find(xid);
         if (branch == null) {
-            earlier().rollback(xid);
+            recoveredBranches().rollback(xid);
         } else {
             secondPhase().rollback(branch, xid);
         }
@@ -111,7 +111,7 @@ public final class VpnXaResource implements XAResource {
 
     @Override
     public void forget(Xid xid) throws XAException {
-        earlier().forget(xid);
+        recoveredBranches().forget(xid);
     }
 
     /** Returns all prepared branches in the first call of a scan, and none in later calls. */
@@ -121,15 +121,15 @@ public final class VpnXaResource implements XAResource {
             return new Xid[0];
         }
         recovering = true;
-        return listed.list();
+        return scannedBranches.list();
     }
 
-    private BranchDecision secondPhase() {
-        return recovering ? new BranchDecision(access, false) : decision;
+    private BranchCompleter secondPhase() {
+        return recovering ? new BranchCompleter(access, false) : completer;
     }
 
-    private RecoveredBranches earlier() {
-        return recovering ? listed : ofThisVpn;
+    private RecoveredBranches recoveredBranches() {
+        return recovering ? scannedBranches : branchesOfThisVpn;
     }
 
     /**
@@ -168,16 +168,16 @@ public final class VpnXaResource implements XAResource {
 
     /** Returns the registry, which is cached so that a delivery that outlives its adapter can still use it. */
     private BranchRegistry registry() throws XAException {
-        BranchRegistry known = registry;
-        if (known == null) {
+        BranchRegistry cached = registry;
+        if (cached == null) {
             try {
-                known = access.branches();
+                cached = access.branches();
             } catch (RuntimeException e) {
                 throw XaFailure.of(XAException.XAER_RMFAIL, "VPN " + access.name(), e);
             }
-            registry = known;
+            registry = cached;
         }
-        return known;
+        return cached;
     }
 
     private void begin(Xid xid) throws XAException {
@@ -201,7 +201,7 @@ public final class VpnXaResource implements XAResource {
             throw failure(XAException.XAER_NOTA, xid, "is not known");
         }
         try {
-            if (!branch.admit(requireParticipant())) {
+            if (!branch.addParticipant(requireParticipant())) {
                 throw failure(XAException.XAER_PROTO, xid, "is " + branch.state());
             }
         } catch (RuntimeException e) {

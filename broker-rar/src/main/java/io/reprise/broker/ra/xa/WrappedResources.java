@@ -18,10 +18,10 @@ final class WrappedResources {
     private static final int MAX_WRAPPERS = 5;
 
     /** Caches each class's {@code getResource} method, without keeping the class from being unloaded. */
-    private static final ClassValue<Optional<Method>> UNWRAPPING = new ClassValue<>() {
+    private static final ClassValue<Optional<Method>> UNWRAP_METHODS = new ClassValue<>() {
         @Override
         protected Optional<Method> computeValue(Class<?> type) {
-            return unwrapping(type);
+            return findUnwrapMethod(type);
         }
     };
 
@@ -41,7 +41,7 @@ final class WrappedResources {
     }
 
     private static @Nullable XAResource unwrap(XAResource resource) {
-        Optional<Method> method = UNWRAPPING.get(resource.getClass());
+        Optional<Method> method = UNWRAP_METHODS.get(resource.getClass());
         if (method.isEmpty()) {
             return null;
         }
@@ -53,7 +53,7 @@ final class WrappedResources {
         }
     }
 
-    private static Optional<Method> unwrapping(Class<?> type) {
+    private static Optional<Method> findUnwrapMethod(Class<?> type) {
         try {
             Method method = type.getMethod("getResource");
             return XAResource.class.isAssignableFrom(method.getReturnType()) ? Optional.of(method) : Optional.empty();

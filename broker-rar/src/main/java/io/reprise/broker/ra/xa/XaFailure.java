@@ -43,7 +43,7 @@ final class XaFailure {
     }
 
     /** Creates an exception without a stack trace, for failures that repeat at every recovery scan. */
-    static XAException quietly(int code, String text, RuntimeException cause) {
+    static XAException withoutStackTrace(int code, String text, RuntimeException cause) {
         XAException result = new WithoutTrace(text + ": " + cause.getMessage());
         result.errorCode = code;
         return result;

@@ -76,7 +76,7 @@ abstract class AmqpFixture {
         if (server == null) {
             broker.broker()
                     .shared(Credentials.class, Credentials::new)
-                    .checkedBy((user, password) ->
+                    .setCheck((user, password) ->
                             password.equals("secret") ? Optional.of(ClientIdentity.inServer(user)) : Optional.empty());
             WireHost host = new WireHost(
                     Thread::new,

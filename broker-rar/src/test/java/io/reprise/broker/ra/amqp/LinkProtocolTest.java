@@ -52,7 +52,7 @@ class LinkProtocolTest extends AmqpFixture {
 
     @ParameterizedTest
     @MethodSource("returningOutcomes")
-    void onlyAFailureCounts(DeliveryState outcome, int nextCount) throws Exception {
+    void onlyAFailedOutcomeIncrementsTheDeliveryCount(DeliveryState outcome, int nextCount) throws Exception {
         put("a");
         RawPeer peer = peer().consumer("orders", 1);
 
@@ -64,7 +64,7 @@ class LinkProtocolTest extends AmqpFixture {
     }
 
     @Test
-    void rejectedDeadLetters() throws IOException {
+    void rejectedOutcomeDeadLettersTheMessage() throws IOException {
         put("a");
 
         peer().consumer("orders", 1).answerNext(new Rejected());
@@ -96,7 +96,7 @@ class LinkProtocolTest extends AmqpFixture {
     }
 
     @Test
-    void aDrainSendsWhatThereIsAndUsesUpTheCredit() throws IOException {
+    void drainSendsAvailableMessagesAndUsesUpTheCredit() throws IOException {
         put("a");
         RawPeer peer = peer().send(RawPeer.consumerAttach("orders"))
                 .send(RawPeer.credit(5000).setDrain(true));

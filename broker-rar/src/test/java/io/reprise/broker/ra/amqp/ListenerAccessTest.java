@@ -108,7 +108,7 @@ final class ListenerAccessTest extends AmqpFixture {
     }
 
     @Test
-    void stoppingTellsTheClient() throws IOException {
+    void stoppingTheListenerNotifiesTheClient() throws IOException {
         RawPeer peer = peer().producer("orders");
 
         server().close();
@@ -124,11 +124,11 @@ final class ListenerAccessTest extends AmqpFixture {
             portOffset = 100;
             set("amqp.port", taken.getLocalPort() - portOffset);
             assertThat(server().listener(Protocol.AMQP)).isEmpty();
-            assertThat(alarms.holds(AlarmCode.LISTENER_DOWN, "default", "amqp")).isTrue();
+            assertThat(alarms.isActive(AlarmCode.LISTENER_DOWN, "default", "amqp")).isTrue();
         }
 
         until(() -> server().listener(Protocol.AMQP).isPresent());
 
-        assertThat(alarms.holds(AlarmCode.LISTENER_DOWN, "default", "amqp")).isFalse();
+        assertThat(alarms.isActive(AlarmCode.LISTENER_DOWN, "default", "amqp")).isFalse();
     }
 }

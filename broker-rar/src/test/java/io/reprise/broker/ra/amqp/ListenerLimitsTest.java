@@ -122,7 +122,7 @@ final class ListenerLimitsTest extends AmqpFixture {
     }
 
     @Test
-    void theLargestHolderPaysWhenBuffersRunOut() throws IOException {
+    void connectionWithTheLargestBuffersIsClosedWhenMemoryRunsOut() throws IOException {
         set("bufferSize", 1);
         RawPeer hoarder = peer().producer("orders");
         Transfer endless = hoarder.nextTransfer().setMore(true);

@@ -73,7 +73,7 @@ class RemoteQueueTest extends AmqpFixture {
     }
 
     @Test
-    void closingCountsOnlyWhatTheApplicationReceived() throws JMSException {
+    void closingCountsAnAttemptOnlyForMessagesTheApplicationReceived() throws JMSException {
         put("seen", "prefetched");
         try (JMSContext first = context("", JMSContext.CLIENT_ACKNOWLEDGE)) {
             assertThat(text(first.createConsumer(orders))).isEqualTo("seen");

@@ -126,7 +126,7 @@ class RemoteTopicTest extends AmqpFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"#P2P/QUE/orders", "#P2P/>", "#P2P*/>", "#P2P/>?snapshot=true"})
-    void aSubscriptionCannotReadWhatIsSentToQueues(String filter) {
+    void subscriptionCannotReadMessagesSentToQueues(String filter) {
         JMSContext context = shop();
         JmsTopic reserved = new JmsTopic(filter);
 

@@ -24,7 +24,7 @@ class ContainerWorksTest {
             ((Work) arguments[0]).run();
             return null;
         });
-        ContainerWorks works = new ContainerWorks(proxy(
+        WorkManagerExecutor works = new WorkManagerExecutor(proxy(
                 BootstrapContext.class,
                 (self, method, arguments) -> method.getReturnType() == Timer.class ? new Timer(true) : manager));
         CountDownLatch ran = new CountDownLatch(1);

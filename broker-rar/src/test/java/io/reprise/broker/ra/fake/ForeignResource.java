@@ -8,7 +8,7 @@ import javax.transaction.xa.Xid;
 
 /** Another resource manager, such as a database. It records the calls that it receives. */
 public final class ForeignResource implements XAResource {
-    public final List<String> asked = new ArrayList<>();
+    public final List<String> calls = new ArrayList<>();
     private boolean refusesToPrepare;
 
     public ForeignResource refusingToPrepare() {
@@ -18,17 +18,17 @@ public final class ForeignResource implements XAResource {
 
     @Override
     public void start(Xid xid, int flags) {
-        asked.add("start");
+        calls.add("start");
     }
 
     @Override
     public void end(Xid xid, int flags) {
-        asked.add("end");
+        calls.add("end");
     }
 
     @Override
     public int prepare(Xid xid) throws XAException {
-        asked.add("prepare");
+        calls.add("prepare");
         if (refusesToPrepare) {
             throw new XAException(XAException.XA_RBROLLBACK);
         }
@@ -37,12 +37,12 @@ public final class ForeignResource implements XAResource {
 
     @Override
     public void commit(Xid xid, boolean onePhase) {
-        asked.add(onePhase ? "commit one-phase" : "commit");
+        calls.add(onePhase ? "commit one-phase" : "commit");
     }
 
     @Override
     public void rollback(Xid xid) {
-        asked.add("rollback");
+        calls.add("rollback");
     }
 
     @Override

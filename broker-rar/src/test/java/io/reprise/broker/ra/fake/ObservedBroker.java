@@ -28,7 +28,7 @@ public final class ObservedBroker implements AfterEachCallback {
     private final InMemoryBroker engine = InMemoryBroker.start();
     private final BrokerSpi spi = new RecordingBroker().proxy();
     private final Map<String, ObservedVpn> vpns = new ConcurrentHashMap<>();
-    private final List<Duration> closings = new CopyOnWriteArrayList<>();
+    private final List<Duration> closeDrainTimes = new CopyOnWriteArrayList<>();
 
     /** Returns the broker to give to the code under test. */
     public BrokerSpi spi() {
@@ -48,8 +48,8 @@ public final class ObservedBroker implements AfterEachCallback {
         return engine.api().administration(vpn);
     }
 
-    public <T> T shared(Class<T> type, Supplier<T> maker) {
-        return spi.shared(type, maker);
+    public <T> T shared(Class<T> type, Supplier<T> factory) {
+        return spi.shared(type, factory);
     }
 
     public Alarms ownerAlarms() {
@@ -64,8 +64,8 @@ public final class ObservedBroker implements AfterEachCallback {
     }
 
     /** Returns the drain time of each call to {@link BrokerSpi#close}. */
-    public List<Duration> closings() {
-        return List.copyOf(closings);
+    public List<Duration> closeDrainTimes() {
+        return List.copyOf(closeDrainTimes);
     }
 
     /** See {@link InMemoryBroker#awaitWakeUps}. */
@@ -100,7 +100,7 @@ public final class ObservedBroker implements AfterEachCallback {
         }
 
         public void close(Duration drain) {
-            closings.add(drain);
+            closeDrainTimes.add(drain);
             target.close(drain);
         }
     }

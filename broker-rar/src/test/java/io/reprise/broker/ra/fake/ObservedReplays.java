@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Records the replay requests of an endpoint's consumers and injects refusals. Thread-safe. */
 public final class ObservedReplays {
-    private final Map<String, ReplayRequest> granted = new HashMap<>();
-    private final List<String> asked = new ArrayList<>();
+    private final Map<String, ReplayRequest> accepted = new HashMap<>();
+    private final List<String> requests = new ArrayList<>();
     private @Nullable ErrorCode refusal;
     private boolean anyStart;
 
@@ -33,33 +33,33 @@ public final class ObservedReplays {
         refusal = code;
     }
 
-    public synchronized void refuseNoMore() {
+    public synchronized void stopRefusing() {
         refusal = null;
     }
 
     /** Returns the request that was accepted for a replay id, or null. */
-    public synchronized @Nullable ReplayRequest granted(String replayId) {
-        return granted.get(replayId);
+    public synchronized @Nullable ReplayRequest acceptedRequest(String replayId) {
+        return accepted.get(replayId);
     }
 
-    public synchronized int grantedCount() {
-        return granted.size();
+    public synchronized int acceptedCount() {
+        return accepted.size();
     }
 
     /** Returns each request in order, as its replay id and the endpoint's session count at that time. */
-    public synchronized List<String> asked() {
-        return List.copyOf(asked);
+    public synchronized List<String> requests() {
+        return List.copyOf(requests);
     }
 
     synchronized Optional<ReplayRange> start(
             ConsumerFlow flow, String replayId, ReplayRequest request, int openSessions) {
-        asked.add(replayId + " with " + openSessions + " sessions");
+        requests.add(replayId + " with " + openSessions + " sessions");
         if (refusal != null) {
             throw new BrokerException(refusal, "refused by a test");
         }
         Optional<ReplayRange> range =
                 flow.startReplay(replayId, anyStart ? ReplayRequest.from(new ReplayStart.Beginning()) : request);
-        if (range.isPresent() && granted.put(replayId, request) != null) {
+        if (range.isPresent() && accepted.put(replayId, request) != null) {
             throw new AssertionError("Replay '" + replayId + "' was started twice");
         }
         return range;

@@ -267,7 +267,7 @@ public final class ObservedVpn {
         }
 
         public LiveSubjects live() {
-            return live.over(target.live());
+            return live.wrap(target.live());
         }
     }
 }

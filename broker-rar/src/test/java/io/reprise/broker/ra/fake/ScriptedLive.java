@@ -38,12 +38,12 @@ public final class ScriptedLive {
     }
 
     /** Makes new subscriptions fail with {@code VPN_DOWN}. */
-    public synchronized void down() {
+    public synchronized void refuseSubscriptions() {
         down = true;
     }
 
     /** Accepts new subscriptions again. */
-    public synchronized void up() {
+    public synchronized void acceptSubscriptions() {
         down = false;
     }
 
@@ -61,7 +61,7 @@ public final class ScriptedLive {
         return newest;
     }
 
-    LiveSubjects over(LiveSubjects real) {
+    LiveSubjects wrap(LiveSubjects real) {
         return new ScriptedSubjects(real).proxy();
     }
 
@@ -84,7 +84,7 @@ public final class ScriptedLive {
     public static final class Stream implements LiveSubscription {
         private final Runnable ready;
         private final ArrayDeque<LiveEvent> events = new ArrayDeque<>();
-        private boolean nothingFound = true;
+        private boolean lastPollWasEmpty = true;
         private boolean closed;
         private String endReason = "";
 
@@ -113,13 +113,13 @@ public final class ScriptedLive {
         }
 
         public void add(LiveEvent event) {
-            boolean wakes;
+            boolean mustSignal;
             synchronized (this) {
                 events.add(event);
-                wakes = nothingFound;
-                nothingFound = false;
+                mustSignal = lastPollWasEmpty;
+                lastPollWasEmpty = false;
             }
-            if (wakes) {
+            if (mustSignal) {
                 ready.run();
             }
         }
@@ -139,7 +139,7 @@ public final class ScriptedLive {
         @Override
         public synchronized @Nullable LiveEvent poll() {
             LiveEvent next = events.poll();
-            nothingFound = next == null;
+            lastPollWasEmpty = next == null;
             return next;
         }
 

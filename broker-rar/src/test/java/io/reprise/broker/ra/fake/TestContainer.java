@@ -26,7 +26,7 @@ public final class TestContainer implements MessageEndpointFactory {
     private final List<String> calls = new ArrayList<>();
     private boolean transacted = true;
     private @Nullable ResourceException unavailable;
-    private @Nullable Exception beforeFails;
+    private @Nullable Exception beforeDeliveryFailure;
     private int openEndpoints;
 
     public TestContainer(TransactionManager manager, MessageListener listener) {
@@ -45,8 +45,8 @@ public final class TestContainer implements MessageEndpointFactory {
     }
 
     /** Makes {@code beforeDelivery} begin the transaction and then fail. Null restores normal behaviour. */
-    public synchronized void failBefore(@Nullable Exception e) {
-        beforeFails = e;
+    public synchronized void failBeforeDelivery(@Nullable Exception e) {
+        beforeDeliveryFailure = e;
     }
 
     /** Returns the calls in order: {@code before}, {@code onMessage}, {@code after}, {@code release}. */
@@ -90,7 +90,7 @@ public final class TestContainer implements MessageEndpointFactory {
         return listener.getClass();
     }
 
-    private synchronized void note(String call) {
+    private synchronized void recordCall(String call) {
         calls.add(call);
     }
 
@@ -105,13 +105,13 @@ public final class TestContainer implements MessageEndpointFactory {
 
         @Override
         public void beforeDelivery(Method method) throws ResourceException {
-            note("before");
+            recordCall("before");
             try {
                 if (transacted) {
                     manager.begin();
                     began = true;
-                    if (beforeFails != null) {
-                        throw beforeFails;
+                    if (beforeDeliveryFailure != null) {
+                        throw beforeDeliveryFailure;
                     }
                     if (resource != null) {
                         manager.getTransaction().enlistResource(resource);
@@ -127,13 +127,13 @@ public final class TestContainer implements MessageEndpointFactory {
             if (released) {
                 throw new IllegalStateException("released");
             }
-            note("onMessage");
+            recordCall("onMessage");
             listener.onMessage(message);
         }
 
         @Override
         public void afterDelivery() throws ResourceException {
-            note("after");
+            recordCall("after");
             if (!began) {
                 return;
             }
@@ -151,7 +151,7 @@ public final class TestContainer implements MessageEndpointFactory {
 
         @Override
         public void release() {
-            note("release");
+            recordCall("release");
             if (released) {
                 throw new IllegalStateException("released twice");
             }

@@ -62,7 +62,7 @@ public final class TwoNodes implements AfterEachCallback {
 
     private WireServer listen(BrokerSpi broker) {
         broker.shared(Credentials.class, Credentials::new)
-                .checkedBy((user, password) -> Optional.of(ClientIdentity.inServer(user)));
+                .setCheck((user, password) -> Optional.of(ClientIdentity.inServer(user)));
         WireSettings settings = WireSettings.read(Map.of(
                 "reprise.wire.mqtt.enabled",
                 "true",

@@ -17,7 +17,7 @@ import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.fake.ManualWorks;
+import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedEndpoint;
 import io.reprise.broker.ra.fake.ObservedVpn;
@@ -43,7 +43,7 @@ class ActivationPauseTest {
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();
 
-    private final ManualWorks works = new ManualWorks(broker);
+    private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
     private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
     private final Activations activations = broker.shared(Activations.class, Activations::new);
     private final List<String> received = new ArrayList<>();
@@ -51,13 +51,13 @@ class ActivationPauseTest {
     private final TestContainer bean = new TestContainer(
                     TestTransactions.manager(), message -> deliver((TextMessage) message))
             .withoutTransaction();
-    private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
+    private final EngineAccess engine = new EngineAccess(executor, () -> broker::spi);
     private final InboundDelivery inbound =
-            new InboundDelivery(new AdapterEnvironment(engine, works, TestTransactions.server(), () -> NOW), name -> {
+            new InboundDelivery(new AdapterEnvironment(engine, executor, TestTransactions.server(), () -> NOW), name -> {
                 throw new NameNotFoundException(name);
             });
     private final RepriseActivationSpec spec = new RepriseActivationSpec();
-    private Runnable meanwhile = () -> {};
+    private Runnable duringDelivery = () -> {};
 
     private void deliver(TextMessage message) {
         String text;
@@ -67,8 +67,8 @@ class ActivationPauseTest {
             throw new AssertionError(e);
         }
         received.add(text);
-        meanwhile.run();
-        works.runAll(); // the other sessions deliver at the same time
+        duringDelivery.run();
+        executor.runAll(); // the other sessions deliver at the same time
         if (poison.contains(text)) {
             throw new IllegalStateException("poison");
         }
@@ -82,35 +82,35 @@ class ActivationPauseTest {
     }
 
     @Test
-    void aPauseAfterFailuresIsAnAlarmUntilSomebodyHasSeenToIt() throws Exception {
+    void pauseAfterFailuresRaisesAnAlarmUntilResumed() throws Exception {
         Alarms alarms = broker.shared(Alarms.class, Alarms::new);
         Events events = broker.shared(Events.class, Events::new);
         putPoison("a", "b");
         spec.setMaxSequentialDeliveryFailures("2");
         spec.setMaxSession("2");
         activate();
-        letSessionsTry(20);
+        runRetryRounds(20);
         assertThat(alarms.list("default"))
                 .extracting(AlarmView::code, AlarmView::since)
                 .containsExactly(tuple(AlarmCode.ACTIVATION_PAUSED, NOW));
         assertThat(events.count(EventCode.ACTIVATION_PAUSED, "default")).isEqualTo(1);
 
-        activations.resume(only().name());
+        activations.resume(activation().name());
 
-        assertThat(alarms.holding(AlarmCode.ACTIVATION_PAUSED, "default")).isZero();
+        assertThat(alarms.activeCount(AlarmCode.ACTIVATION_PAUSED, "default")).isZero();
         assertThat(events.count(EventCode.ACTIVATION_RESUMED, "default")).isEqualTo(1);
     }
 
     @Test
-    void pausesAfterAsManyFailuresInARowAndSaysWhy() throws Exception {
+    void pausesAtTheConsecutiveFailureLimitAndReportsTheReason() throws Exception {
         putPoison("a", "b");
         spec.setMaxSequentialDeliveryFailures("3");
         spec.setMaxSession("2");
 
         activate();
-        letSessionsTry(20);
+        runRetryRounds(20);
 
-        ActivationView paused = only();
+        ActivationView paused = activation();
         assertThat(paused.state()).isEqualTo(ActivationState.PAUSED);
         assertThat(paused.reason()).startsWith("3 deliveries in a row failed").contains("administrator");
         assertThat(paused.since()).isEqualTo(NOW);
@@ -120,17 +120,17 @@ class ActivationPauseTest {
     }
 
     @Test
-    void holdsNothingWhileItIsPausedSoThatAStandbyTakesOver() throws Exception {
+    void pausedActivationClosesItsFlowSessionsAndEndpoints() throws Exception {
         putPoison("a", "b");
         vpn.put("q", "c");
         spec.setMaxSequentialDeliveryFailures("2");
         spec.setMaxSession("3");
 
         activate();
-        letSessionsTry(20);
+        runRetryRounds(20);
 
-        assertThat(only().state()).isEqualTo(ActivationState.PAUSED);
-        assertThat(only().openSessions()).isZero();
+        assertThat(activation().state()).isEqualTo(ActivationState.PAUSED);
+        assertThat(activation().openSessions()).isZero();
         assertThat(queue().openFlows()).isZero();
         assertThat(queue().openSessions()).isZero();
         assertThat(queue().inFlightCount()).isZero();
@@ -138,19 +138,19 @@ class ActivationPauseTest {
     }
 
     @Test
-    void isNotStoppedByAPoisonousMessageAlone() throws Exception {
+    void singlePoisonMessageDoesNotPauseTheActivation() throws Exception {
         putPoison("a");
         spec.setMaxSequentialDeliveryFailures("2");
 
         activate();
-        letSessionsTry(20);
+        runRetryRounds(20);
 
         assertThat(received).hasSizeGreaterThan(10).containsOnly("a");
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
     }
 
     @Test
-    void isNotStoppedByPoisonAmongGoodMessages() throws Exception {
+    void poisonAmongGoodMessagesDoesNotPauseTheActivation() throws Exception {
         poison.add("a");
         vpn.put("q", "a");
         spec.setMaxSequentialDeliveryFailures("2");
@@ -159,40 +159,40 @@ class ActivationPauseTest {
 
         for (int i = 0; i < 20; i++) {
             vpn.put("q", "good" + i);
-            letSessionsTry(1);
+            runRetryRounds(1);
         }
 
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
-        assertThat(only().deliveredMsgs()).isEqualTo(20);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(activation().deliveredMsgs()).isEqualTo(20);
     }
 
     @Test
-    void neverPausesUnlessAsked() throws Exception {
+    void neverPausesWithoutAFailureLimit() throws Exception {
         putPoison("a", "b", "c");
 
         activate();
-        letSessionsTry(20);
+        runRetryRounds(20);
 
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
-        assertThat(only().failedMsgs()).isGreaterThan(10);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(activation().failedMsgs()).isGreaterThan(10);
     }
 
     @Test
-    void goesOnAfterItsIntervalAndCountsAnew() throws Exception {
+    void resumesAfterTheFailurePauseInterval() throws Exception {
         putPoison("a", "b");
         spec.setMaxSequentialDeliveryFailures("2");
         spec.setFailurePauseInterval("60000");
         spec.setMaxSession("2");
         activate();
         runUntilPaused();
-        assertThat(works.delays()).contains(Duration.ofMinutes(1));
-        assertThat(only().reason()).contains("resumes after PT1M");
+        assertThat(executor.delays()).contains(Duration.ofMinutes(1));
+        assertThat(activation().reason()).contains("resumes after PT1M");
         poison.clear();
 
-        letSessionsTry(1);
+        runRetryRounds(1);
 
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
-        assertThat(only().deliveredMsgs()).isEqualTo(2);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(activation().deliveredMsgs()).isEqualTo(2);
         assertThat(broker.health("adapter").up()).isTrue();
     }
 
@@ -202,39 +202,39 @@ class ActivationPauseTest {
         spec.setMaxSequentialDeliveryFailures("2");
         spec.setMaxSession("2");
         activate();
-        letSessionsTry(20);
-        assertThat(only().state()).isEqualTo(ActivationState.PAUSED);
+        runRetryRounds(20);
+        assertThat(activation().state()).isEqualTo(ActivationState.PAUSED);
         poison.clear();
 
-        activations.resume(only().name());
-        letSessionsTry(1);
+        activations.resume(activation().name());
+        runRetryRounds(1);
 
-        assertThat(only().deliveredMsgs()).isEqualTo(2);
+        assertThat(activation().deliveredMsgs()).isEqualTo(2);
     }
 
     @Test
-    void takesNothingWhileAnAdministratorPausesIt() throws Exception {
+    void receivesNothingWhilePausedByAnAdministrator() throws Exception {
         vpn.createQueue("q");
         activate();
-        works.runAll();
+        executor.runAll();
 
-        ActivationView paused = activations.pause(only().name());
+        ActivationView paused = activations.pause(activation().name());
         vpn.put("q", "a");
-        letSessionsTry(3);
+        runRetryRounds(3);
         assertThat(paused.state()).isEqualTo(ActivationState.PAUSED);
         assertThat(paused.reason()).isEqualTo("by an administrator");
         assertThat(received).isEmpty();
         assertThat(broker.health("adapter").up()).as("somebody wants it so").isTrue();
         assertThat(broker.health("adapter").detail()).contains("paused by an administrator");
-        activations.resume(only().name());
-        works.runAll();
+        activations.resume(activation().name());
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
         assertThat(broker.health("adapter").detail()).doesNotContain("paused");
     }
 
     @Test
-    void anAdministratorsPauseOutlastsTheIntervalOfAnEarlierOne() throws Exception {
+    void administratorPauseOverridesAnEarlierTimedPause() throws Exception {
         putPoison("a", "b");
         spec.setMaxSequentialDeliveryFailures("2");
         spec.setFailurePauseInterval("PT1M");
@@ -242,110 +242,110 @@ class ActivationPauseTest {
         activate();
         runUntilPaused();
 
-        activations.pause(only().name());
-        letSessionsTry(5);
+        activations.pause(activation().name());
+        runRetryRounds(5);
 
-        assertThat(only().state()).isEqualTo(ActivationState.PAUSED);
-        assertThat(only().reason()).isEqualTo("by an administrator");
+        assertThat(activation().state()).isEqualTo(ActivationState.PAUSED);
+        assertThat(activation().reason()).isEqualTo("by an administrator");
     }
 
     @Test
-    void finishesTheDeliveryThatRuns() throws Exception {
+    void pauseLetsTheRunningDeliveryFinish() throws Exception {
         vpn.put("q", "a");
         vpn.put("q", "b");
-        meanwhile = () -> {
-            activations.pause(only().name());
-            assertThat(only().openSessions()).isEqualTo(1);
+        duringDelivery = () -> {
+            activations.pause(activation().name());
+            assertThat(activation().openSessions()).isEqualTo(1);
         };
 
         activate();
-        works.runAll();
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
         assertThat(vpn.acknowledged()).containsExactly(1L);
-        assertThat(only().openSessions()).isZero();
+        assertThat(activation().openSessions()).isZero();
         assertThat(queue().readyCount()).isEqualTo(1);
     }
 
     @Test
-    void isBoundAgainOnlyWhenTheDeliveriesOfBeforeAreBack() throws Exception {
+    void resumeRebindsOnlyAfterRunningDeliveriesFinish() throws Exception {
         vpn.put("q", "a");
         vpn.put("q", "b");
-        meanwhile = () -> {
-            meanwhile = () -> {};
-            activations.pause(only().name());
-            activations.resume(only().name());
-            assertThat(only().state()).isEqualTo(ActivationState.WAITING);
+        duringDelivery = () -> {
+            duringDelivery = () -> {};
+            activations.pause(activation().name());
+            activations.resume(activation().name());
+            assertThat(activation().state()).isEqualTo(ActivationState.WAITING);
             assertThat(queue().binds()).hasSize(1);
         };
 
         activate();
-        works.runAll();
+        executor.runAll();
 
         assertThat(received).containsExactly("a", "b");
         assertThat(queue().binds()).hasSize(2);
         assertThat(queue().openFlows()).isEqualTo(1);
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
     }
 
     @Test
-    void oneThatCantConsumeIsAnAlarmAndNotReadyUntilItCan() throws Exception {
+    void unboundActivationRaisesAnAlarmAndIsUnhealthyUntilItBinds() throws Exception {
         Alarms alarms = broker.shared(Alarms.class, Alarms::new);
         activate();
-        works.runAll();
+        executor.runAll();
         assertThat(alarms.list("default"))
                 .extracting(AlarmView::code, AlarmView::subject)
-                .containsExactly(tuple(AlarmCode.ACTIVATION_UNBOUND, only().name()));
+                .containsExactly(tuple(AlarmCode.ACTIVATION_UNBOUND, activation().name()));
         assertThat(alarms.list("default").get(0).detail()).contains("does not exist");
         assertThat(broker.health("adapter").up()).isFalse();
-        assertThat(broker.health("adapter").detail()).contains(only().name()).contains("does not exist");
+        assertThat(broker.health("adapter").detail()).contains(activation().name()).contains("does not exist");
 
         vpn.put("q", "a");
-        works.elapse();
-        works.runAll();
+        executor.elapseDelays();
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
-        assertThat(alarms.holding(AlarmCode.ACTIVATION_UNBOUND, "default")).isZero();
+        assertThat(alarms.activeCount(AlarmCode.ACTIVATION_UNBOUND, "default")).isZero();
         assertThat(broker.health("adapter").up()).isTrue();
     }
 
     @Test
-    void oneThatWaitsForItsQueueCanBePaused() throws Exception {
+    void activationWaitingForItsQueueCanBePaused() throws Exception {
         activate();
-        works.runAll();
-        assertThat(only().state()).isEqualTo(ActivationState.WAITING);
-        assertThat(only().reason()).contains("'q'").contains("does not exist");
+        executor.runAll();
+        assertThat(activation().state()).isEqualTo(ActivationState.WAITING);
+        assertThat(activation().reason()).contains("'q'").contains("does not exist");
 
-        activations.pause(only().name());
+        activations.pause(activation().name());
         vpn.put("q", "a");
-        letSessionsTry(3);
+        runRetryRounds(3);
         assertThat(received).isEmpty();
-        activations.resume(only().name());
-        works.runAll();
+        activations.resume(activation().name());
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
     }
 
     @Test
-    void oneThatGaveUpLooksAgainWhenItIsResumed() throws Exception {
+    void resumeRetriesAnActivationThatGaveUp() throws Exception {
         spec.setSetupAttempts("1");
         activate();
-        works.runAll();
-        assertThat(only().state()).isEqualTo(ActivationState.GIVEN_UP);
+        executor.runAll();
+        assertThat(activation().state()).isEqualTo(ActivationState.GIVEN_UP);
         vpn.put("q", "a");
 
-        activations.resume(only().name());
-        works.runAll();
+        activations.resume(activation().name());
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
     }
 
     @Test
-    void isDeactivatedWhilePausedAndListedNoMore() throws Exception {
+    void deactivationWhilePausedRemovesTheActivation() throws Exception {
         vpn.createQueue("q");
         activate();
-        works.runAll();
-        String name = only().name();
+        executor.runAll();
+        String name = activation().name();
         activations.pause(name);
 
         inbound.deactivate(bean, spec);
@@ -358,16 +358,16 @@ class ActivationPauseTest {
     }
 
     @Test
-    void activationsOfTwoAdaptersWithOneNameAreToldApart() throws Exception {
+    void sameBeanOnTwoAdaptersGetsDistinctActivationNames() throws Exception {
         vpn.createQueue("q");
         InboundDelivery other = new InboundDelivery(
-                new AdapterEnvironment(engine, works, TestTransactions.server(), () -> NOW), name -> {
+                new AdapterEnvironment(engine, executor, TestTransactions.server(), () -> NOW), name -> {
                     throw new NameNotFoundException(name);
                 });
 
         activate();
         other.activate(bean, spec);
-        works.runAll();
+        executor.runAll();
 
         assertThat(activations.list())
                 .extracting(ActivationView::name)
@@ -387,24 +387,24 @@ class ActivationPauseTest {
     }
 
     /** Lets all pending delays elapse and runs the resulting tasks, the given number of times. */
-    private void letSessionsTry(int times) {
-        works.runAll();
+    private void runRetryRounds(int times) {
+        executor.runAll();
         for (int i = 0; i < times; i++) {
-            works.elapse();
-            works.runAll();
+            executor.elapseDelays();
+            executor.runAll();
         }
     }
 
     private void runUntilPaused() {
-        works.runAll();
-        for (int i = 0; i < 20 && only().state() != ActivationState.PAUSED; i++) {
-            works.elapse();
-            works.runAll();
+        executor.runAll();
+        for (int i = 0; i < 20 && activation().state() != ActivationState.PAUSED; i++) {
+            executor.elapseDelays();
+            executor.runAll();
         }
-        assertThat(only().state()).isEqualTo(ActivationState.PAUSED);
+        assertThat(activation().state()).isEqualTo(ActivationState.PAUSED);
     }
 
-    private ActivationView only() {
+    private ActivationView activation() {
         return activations.list().get(0);
     }
 

@@ -8,7 +8,7 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.inbound.ActivationProperty.Support;
-import io.reprise.broker.ra.jms.options.ReplayWish;
+import io.reprise.broker.ra.jms.options.ReplayOptions;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.beans.Introspector;
 import java.beans.PropertyDescriptor;
@@ -43,7 +43,7 @@ class ActivationPropertiesTest {
     }
 
     @Test
-    void aMissingDestinationIsNamed() {
+    void missingDestinationIsReported() {
         assertThatThrownBy(() -> ActivationParser.parse(Map.of()))
                 .isInstanceOf(InvalidPropertyException.class)
                 .hasMessageContaining("destination = ''")
@@ -51,7 +51,7 @@ class ActivationPropertiesTest {
     }
 
     @Test
-    void allProblemsAreToldTogetherWithPropertyValueAndWhatIsAllowed() {
+    void allProblemsAreReportedTogetherWithNameValueAndRange() {
         assertThatThrownBy(
                         () -> parse(Map.of("maxSession", "10001", "acknowledgeMode", "Client", "autoCreate", "maybe")))
                 .hasMessageContaining("maxSession = '10001': allowed: 1–10000")
@@ -65,7 +65,7 @@ class ActivationPropertiesTest {
 
     @ParameterizedTest
     @MethodSource("notBuilt")
-    void whatIsNotBuiltIsRefusedByName(ActivationProperty property) {
+    void unsupportedPropertyIsRejectedByName(ActivationProperty property) {
         assertThatThrownBy(() -> parse(Map.of(property.key(), "7")))
                 .isInstanceOf(InvalidPropertyException.class)
                 .hasMessageContaining(property.key() + " = '")
@@ -73,12 +73,12 @@ class ActivationPropertiesTest {
     }
 
     @Test
-    void whoConsumesIsSaidByUserAndPassword() throws Exception {
+    void userAndPasswordSetTheConsumersLogin() throws Exception {
         assertThat(parse(Map.of("user", "shop", "password", "secret"))
                         .identity()
                         .login())
                 .isEqualTo(new Login("shop", "secret"));
-        assertThat(parse(Map.of("userName", "shop", "password", "secret")).shown())
+        assertThat(parse(Map.of("userName", "shop", "password", "secret")).describe())
                 .contains("user=shop")
                 .doesNotContain("secret");
         assertThat(parse(Map.of()).identity().login()).isEqualTo(Login.NONE);
@@ -95,7 +95,7 @@ class ActivationPropertiesTest {
 
     @ParameterizedTest
     @MethodSource("notBuilt")
-    void whatIsNotBuiltMayBeSetToItsDefault(ActivationProperty property) throws Exception {
+    void unsupportedPropertyMayBeSetToItsDefault(ActivationProperty property) throws Exception {
         assertThat(parse(Map.of(property.key(), property.defaultText()))).isEqualTo(parse(Map.of()));
     }
 
@@ -105,12 +105,12 @@ class ActivationPropertiesTest {
         "endpointPoolMaxSize, 3",
         "maxSession, 3",
     })
-    void sessionsGoByTheNamesOfOtherAdapters(String name, String value) throws Exception {
+    void maxSessionAcceptsTheAliasesOfOtherAdapters(String name, String value) throws Exception {
         assertThat(parse(Map.of(name, value)).delivery().maxSession()).isEqualTo(3);
     }
 
     @Test
-    void anAliasThatSaysSomethingElseIsAContradiction() {
+    void aliasWithAConflictingValueIsRejected() {
         assertThatThrownBy(() -> parse(Map.of("maxSession", "3", "maxSessions", "4")))
                 .hasMessageContaining("given twice");
     }
@@ -120,26 +120,26 @@ class ActivationPropertiesTest {
         "jakarta.jms.Queue, QUEUE", "javax.jms.Queue, QUEUE", "Queue, QUEUE",
         "jakarta.jms.Topic, TOPIC_ENDPOINT", "javax.jms.Topic, TOPIC_ENDPOINT", "topic, TOPIC_ENDPOINT",
     })
-    void destinationTypesGoByShortAndOldNames(String type, EndpointKind kind) throws Exception {
+    void destinationTypeAcceptsShortAndJavaxNames(String type, EndpointKind kind) throws Exception {
         assertThat(parse(Map.of("destinationType", type)).destination().kind()).isEqualTo(kind);
     }
 
     @ParameterizedTest
     @CsvSource({"30, PT30S", "PT2M, PT2M", "0, PT0S"})
-    void aTransactionTimeoutCountsInSeconds(String given, Duration expected) throws Exception {
+    void transactionTimeoutIsInSeconds(String given, Duration expected) throws Exception {
         assertThat(parse(Map.of("transactionTimeout", given)).delivery().transactionTimeout())
                 .isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"setupInterval, 500, PT0.5S", "setupInterval, PT5S, PT5S", "reconnectInterval, 5, PT5S"})
-    void aSetupIntervalCountsInMillisecondsAndTheOldNameInSeconds(String name, String given, Duration expected)
+    void setupIntervalIsInMillisecondsAndReconnectIntervalInSeconds(String name, String given, Duration expected)
             throws Exception {
         assertThat(parse(Map.of(name, given)).setup().interval()).isEqualTo(expected);
     }
 
     @Test
-    void aSelectorIsReadBeforeThereIsAnEngine() throws Exception {
+    void selectorIsValidatedWithoutAnEngine() throws Exception {
         assertThat(parse(Map.of("messageSelector", "NOT a > 1 OR b = 'x'"))
                         .flow()
                         .selector())
@@ -171,14 +171,14 @@ class ActivationPropertiesTest {
         "redeliveryDelayMultiplier, 99, 100–500 × 0.01",
         "redeliveryDelayMultiplier, 501, 100–500 × 0.01",
     })
-    void whatAnEndpointWouldRefuseIsRefusedWithItsRange(String name, String given, String allowed) {
+    void outOfRangeEndpointSettingIsRejectedWithItsRange(String name, String given, String allowed) {
         assertThatThrownBy(() -> parse(Map.of(name, given)))
                 .isInstanceOf(InvalidPropertyException.class)
                 .hasMessageContaining(name + " = '" + given + "': allowed: " + allowed);
     }
 
     @Test
-    void redeliveryIsTheEndpointsWhereNothingIsSaid() throws Exception {
+    void redeliveryDefaultsToTheEndpointsSettings() throws Exception {
         assertThat(parse(Map.of()).flow().redelivery()).isEqualTo(RedeliveryOverride.NONE);
         assertThat(parse(Map.of("maxRedelivery", "0")).flow().redelivery())
                 .as("no limit is something said")
@@ -193,24 +193,24 @@ class ActivationPropertiesTest {
         "-PT20M, PT20M",
         "rmid1:00000-00000000007-00000000-0000002a, rmid1:00000-00000000007-00000000-0000002a"
     })
-    void aReplayBeginsSomewhereAndHasAName(String from, String shown) throws Exception {
+    void replayFromAndReplayIdAreParsed(String from, String expectedText) throws Exception {
         ActivationSettings settings = parse(Map.of("replayFrom", from, "replayId", "audit 2026"));
 
-        ReplayWish wish = settings.flow().replay().orElseThrow();
-        assertThat(wish.from().toString()).contains(shown);
-        assertThat(wish.id()).isEqualTo("audit 2026");
-        assertThat(settings.shown()).contains("replayFrom=" + from + ", replayId=audit 2026");
+        ReplayOptions replay = settings.flow().replay().orElseThrow();
+        assertThat(replay.from().toString()).contains(expectedText);
+        assertThat(replay.id()).isEqualTo("audit 2026");
+        assertThat(settings.describe()).contains("replayFrom=" + from + ", replayId=audit 2026");
     }
 
     @Test
-    void noReplayIsWantedIfNoneIsNamed() throws Exception {
+    void noReplayIsRequestedByDefault() throws Exception {
         assertThat(parse(Map.of()).flow().replay()).isEmpty();
-        assertThat(parse(Map.of()).shown()).doesNotContain("replay");
+        assertThat(parse(Map.of()).describe()).doesNotContain("replay");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"yesterday", "2026-11-30T10:00:00", "PT20M", "rmid1:7", "1735689600000"})
-    void aReplayFromNowhereIsNamedWithWhatIsAllowed(String from) {
+    void invalidReplayFromIsRejectedWithTheAllowedForms(String from) {
         assertThatThrownBy(() -> parse(Map.of("replayFrom", from, "replayId", "x")))
                 .isInstanceOf(InvalidPropertyException.class)
                 .hasMessageContaining("replayFrom = '" + from + "': allowed: beginning, whole Unix seconds")
@@ -219,7 +219,7 @@ class ActivationPropertiesTest {
     }
 
     @Test
-    void aReplayWithoutANameAndANameWithoutAReplayAreRefused() {
+    void replayFromAndReplayIdRequireEachOther() {
         assertThatThrownBy(() -> parse(Map.of("replayFrom", "beginning")))
                 .isInstanceOf(InvalidPropertyException.class)
                 .hasMessageContaining("replayFrom = 'beginning': contradicts replayId = ''");
@@ -242,16 +242,16 @@ class ActivationPropertiesTest {
         "conflate, PT0.5S, PT0.5S",
         "conflate, 500, PT0.5S"
     })
-    void anyOfItsPropertiesMakesALiveSubscriber(String name, String given, String shown) throws Exception {
+    void anyLivePropertyMakesALiveSubscriber(String name, String given, String expectedText) throws Exception {
         ActivationSettings settings = parse(Map.of(name, given));
 
-        assertThat(settings.flow().live().orElseThrow().toString()).contains(shown);
-        assertThat(settings.shown()).contains("topicDelivery=direct");
+        assertThat(settings.flow().live().orElseThrow().toString()).contains(expectedText);
+        assertThat(settings.describe()).contains("topicDelivery=direct");
         assertThat(settings.delivery().maxSession()).isEqualTo(1);
     }
 
     @Test
-    void aLiveSubscriberMayHaveMoreSessionsAndNoneIsOneUnasked() throws Exception {
+    void liveDeliveryIsOffByDefaultAndAllowsSeveralSessions() throws Exception {
         assertThat(parse(Map.of("topicDelivery", "direct", "maxSession", "4"))
                         .delivery()
                         .maxSession())
@@ -267,7 +267,7 @@ class ActivationPropertiesTest {
         "conflate, -1, milliseconds",
         "snapshot, maybe, '`true`, `false`'"
     })
-    void whatALiveSubscriberCantWantIsNamedWithWhatIsAllowed(String name, String given, String allowed) {
+    void invalidLivePropertyIsRejectedWithTheAllowedValues(String name, String given, String allowed) {
         assertThatThrownBy(() -> parse(Map.of(name, given)))
                 .isInstanceOf(InvalidPropertyException.class)
                 .hasMessageContaining(name + " = '" + given + "': allowed: " + allowed);
@@ -281,21 +281,21 @@ class ActivationPropertiesTest {
         "topicDelivery, direct, maxRedelivery, 5, maxRedelivery = '5': contradicts topicDelivery = 'direct'",
         "topicDelivery, direct, subscriptionName, s, subscriptionName = 's': contradicts topicDelivery"
     })
-    void whatDoesNotGoTogetherOnATopicIsNamed(String name, String given, String other, String value, String problem) {
+    void conflictingTopicPropertiesAreReported(String name, String given, String other, String value, String problem) {
         assertThatThrownBy(() -> parse(Map.of(name, given, other, value)))
                 .isInstanceOf(InvalidPropertyException.class)
                 .hasMessageContaining(problem);
     }
 
     @Test
-    void aBadFilterIsNamed() {
+    void invalidSubscriptionFilterIsReported() {
         assertThatThrownBy(() -> parse(Map.of("subscriptions", "a/b, " + "x".repeat(300))))
                 .hasMessageContaining("subscriptions = ")
                 .hasMessageContaining("1–250");
     }
 
     @Test
-    void oldNamesWithoutMeaningAreRemarkedUpon() throws Exception {
+    void legacyPropertyWithoutEffectCausesAWarning() throws Exception {
         assertThat(parse(Map.of("minSession", "1")).remarks())
                 .containsExactly("minSession = '1' has no effect on Reprise");
     }
@@ -331,8 +331,8 @@ class ActivationPropertiesTest {
                 .isEqualTo(page);
     }
 
-    private static ActivationSettings parse(Map<String, String> more) throws InvalidPropertyException {
-        Map<String, String> all = new HashMap<>(more);
+    private static ActivationSettings parse(Map<String, String> properties) throws InvalidPropertyException {
+        Map<String, String> all = new HashMap<>(properties);
         all.putIfAbsent("destination", "q");
         return ActivationParser.parse(all);
     }

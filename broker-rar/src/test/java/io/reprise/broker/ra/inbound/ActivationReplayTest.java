@@ -12,7 +12,7 @@ import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.fake.ManualWorks;
+import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedEndpoint;
 import io.reprise.broker.ra.fake.ObservedReplays;
@@ -42,21 +42,21 @@ class ActivationReplayTest {
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();
 
-    private final ManualWorks works = new ManualWorks(broker);
+    private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
     private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
     private final Activations activations = broker.shared(Activations.class, Activations::new);
     private final List<String> received = new ArrayList<>();
     private final TestContainer bean =
             new TestContainer(TestTransactions.manager(), message -> received.add(message.toString()));
-    private final Map<String, Object> bound = new HashMap<>();
-    private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
+    private final Map<String, Object> jndi = new HashMap<>();
+    private final EngineAccess engine = new EngineAccess(executor, () -> broker::spi);
     private Instant now = Instant.parse("2026-11-30T10:00:00Z");
     private final InboundDelivery inbound = new InboundDelivery(
-            new AdapterEnvironment(engine, works, TestTransactions.server(), () -> now), this::lookup);
+            new AdapterEnvironment(engine, executor, TestTransactions.server(), () -> now), this::lookup);
     private final RepriseActivationSpec spec = new RepriseActivationSpec();
 
     private Object lookup(String name) throws NameNotFoundException {
-        Object object = bound.get(name);
+        Object object = jndi.get(name);
         if (object == null) {
             throw new NameNotFoundException(name);
         }
@@ -74,57 +74,57 @@ class ActivationReplayTest {
     }
 
     @Test
-    void askBeforeAMessageIsTaken() throws Exception {
+    void replayIsRequestedBeforeAnySessionOpens() throws Exception {
         vpn.put("q", "a");
 
         activate();
 
-        assertThat(replays().asked()).containsExactly("audit with 0 sessions");
-        assertThat(replays().granted("audit")).isEqualTo(ReplayRequest.from(new ReplayStart.Beginning()));
+        assertThat(replays().requests()).containsExactly("audit with 0 sessions");
+        assertThat(replays().acceptedRequest("audit")).isEqualTo(ReplayRequest.from(new ReplayStart.Beginning()));
         assertReceivesOneMessage();
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
     }
 
     @Test
-    void countBackFromWhenTheirEndpointIsThere() throws Exception {
+    void relativeStartIsResolvedWhenTheEndpointIsBound() throws Exception {
         spec.setReplayFrom("-PT20M");
         activate();
         now = now.plus(Duration.ofHours(1));
 
         vpn.createQueue("q").replays().acceptAnyStart();
-        works.elapse();
-        works.runAll();
+        executor.elapseDelays();
+        executor.runAll();
 
-        assertThat(replays().granted("audit"))
+        assertThat(replays().acceptedRequest("audit"))
                 .isEqualTo(ReplayRequest.from(new ReplayStart.FromTime(Instant.parse("2026-11-30T10:40:00Z"))));
     }
 
     @Test
-    void startNothingAgainWhenTheyAreDeployedAnew() throws Exception {
+    void redeploymentDoesNotRepeatTheReplay() throws Exception {
         vpn.createQueue("q");
         activate();
         inbound.deactivate(bean, spec);
 
         activate();
 
-        assertThat(replays().asked()).hasSize(2);
-        assertThat(replays().grantedCount()).isEqualTo(1);
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(replays().requests()).hasSize(2);
+        assertThat(replays().acceptedCount()).isEqualTo(1);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
     }
 
     @Test
-    void startNothingAgainWhenTheBrokerEndedTheirFlow() throws Exception {
+    void rebindAfterTheFlowEndsDoesNotRepeatTheReplay() throws Exception {
         vpn.createQueue("q");
         activate();
 
         vpn.reopen();
-        works.runAll();
-        works.elapse();
-        works.runAll();
+        executor.runAll();
+        executor.elapseDelays();
+        executor.runAll();
 
-        assertThat(replays().asked()).hasSize(2);
-        assertThat(replays().grantedCount()).isEqualTo(1);
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(replays().requests()).hasSize(2);
+        assertThat(replays().acceptedCount()).isEqualTo(1);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
     }
 
     @ParameterizedTest
@@ -140,21 +140,21 @@ class ActivationReplayTest {
                 "ACCESS_DENIED",
                 "NOT_SUPPORTED"
             })
-    void failWithTheReasonIfItIsRefusedAndTryNoMore(ErrorCode reason) throws Exception {
+    void rejectedReplayMakesTheActivationGiveUpWithTheReason(ErrorCode reason) throws Exception {
         vpn.put("q", "a");
         replays().refuse(reason);
 
         activate();
-        int delays = works.delays().size();
-        works.elapse();
-        works.runAll();
+        int delays = executor.delays().size();
+        executor.elapseDelays();
+        executor.runAll();
 
-        assertThat(only().state()).isEqualTo(ActivationState.GIVEN_UP);
-        assertThat(only().reason()).contains("replayFrom=beginning, replayId=audit: refused by a test");
+        assertThat(activation().state()).isEqualTo(ActivationState.GIVEN_UP);
+        assertThat(activation().reason()).contains("replayFrom=beginning, replayId=audit: refused by a test");
         assertThat(broker.health("adapter").up()).isFalse();
         assertThat(broker.health("adapter").detail()).contains("replayId=audit: refused by a test");
-        assertThat(works.delays()).hasSize(delays);
-        assertThat(replays().asked()).hasSize(1);
+        assertThat(executor.delays()).hasSize(delays);
+        assertThat(replays().requests()).hasSize(1);
         assertThat(queue().openFlows()).isZero();
         assertThat(queue().readyCount()).as("nothing was taken").isEqualTo(1);
         assertThat(received).isEmpty();
@@ -162,38 +162,38 @@ class ActivationReplayTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DATABASE_UNAVAILABLE", "VPN_DOWN", "OUTCOME_UNKNOWN", "ENDPOINT_DELETED", "EGRESS_DISABLED"})
-    void tryAgainIfItIsNotKnownWhetherItCanBeHad(ErrorCode trouble) throws Exception {
+    void replayRequestIsRetriedAfterATransientError(ErrorCode transientError) throws Exception {
         vpn.put("q", "a");
-        replays().refuse(trouble);
+        replays().refuse(transientError);
         activate();
-        assertThat(only().state()).isEqualTo(ActivationState.WAITING);
+        assertThat(activation().state()).isEqualTo(ActivationState.WAITING);
         assertThat(queue().openFlows()).isZero();
 
-        replays().refuseNoMore();
-        works.elapse();
-        works.runAll();
+        replays().stopRefusing();
+        executor.elapseDelays();
+        executor.runAll();
 
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
-        assertThat(replays().granted("audit")).isNotNull();
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(replays().acceptedRequest("audit")).isNotNull();
         assertReceivesOneMessage();
     }
 
     @Test
-    void askAgainWhenAnAdministratorResumesThem() throws Exception {
+    void resumeRetriesARejectedReplay() throws Exception {
         vpn.put("q", "a");
         replays().refuse(ErrorCode.REPLAY_DISABLED);
         activate();
 
-        replays().refuseNoMore();
-        activations.resume(only().name());
-        works.runAll();
+        replays().stopRefusing();
+        activations.resume(activation().name());
+        executor.runAll();
 
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
         assertReceivesOneMessage();
     }
 
     @Test
-    void askForADurableSubscriptionsToo() throws Exception {
+    void durableSubscriptionCanRequestAReplay() throws Exception {
         spec.setDestination("quakes/>");
         spec.setUseJNDI("false");
         spec.setDestinationType("jakarta.jms.Topic");
@@ -203,13 +203,13 @@ class ActivationReplayTest {
         activate();
 
         ObservedEndpoint subscription = Objects.requireNonNull(vpn.topicEndpoint("late"));
-        assertThat(subscription.replays().granted("audit")).isNotNull();
+        assertThat(subscription.replays().acceptedRequest("audit")).isNotNull();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"t?replayFrom=beginning&replayId=x", "t?replayFrom=beginning"})
-    void doNotTakeOptionsOfADestination(String name) {
-        bound.put("java:/jms/T", new RepriseTopic(name));
+    void lookedUpDestinationWithReplayOptionsIsRejected(String name) {
+        jndi.put("java:/jms/T", new RepriseTopic(name));
         spec.setDestination("java:/jms/T");
         spec.setSubscriptionDurability("Durable");
         spec.setSubscriptionName("late");
@@ -221,7 +221,7 @@ class ActivationReplayTest {
     }
 
     @Test
-    void doNotGuessANameOutOfOptions() {
+    void destinationNameWithReplayOptionsIsRejected() {
         spec.setDestination("orders?replayFrom=beginning&replayId=shop/audit");
 
         assertThatThrownBy(() -> inbound.activate(bean, spec))
@@ -231,13 +231,13 @@ class ActivationReplayTest {
 
     private void activate() throws Exception {
         inbound.activate(bean, spec);
-        works.runAll();
+        executor.runAll();
     }
 
     /** The engine feeds a replay in the background. */
     private void assertReceivesOneMessage() {
         Awaitility.await().pollInSameThread().pollDelay(Duration.ZERO).untilAsserted(() -> {
-            works.runAll();
+            executor.runAll();
             assertThat(received).hasSize(1);
         });
     }
@@ -250,7 +250,7 @@ class ActivationReplayTest {
         return queue().replays();
     }
 
-    private ActivationView only() {
+    private ActivationView activation() {
         List<ActivationView> all = activations.list();
         assertThat(all).hasSize(1);
         return all.get(0);

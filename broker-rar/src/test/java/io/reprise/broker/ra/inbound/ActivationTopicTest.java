@@ -15,7 +15,7 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.fake.ManualWorks;
+import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedEndpoint;
 import io.reprise.broker.ra.fake.ObservedVpn;
@@ -38,15 +38,15 @@ class ActivationTopicTest {
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();
 
-    private final ManualWorks works = new ManualWorks(broker);
+    private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
     private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
     private final Activations activations = broker.shared(Activations.class, Activations::new);
     private final List<String> received = new ArrayList<>();
     private final TestContainer bean =
             new TestContainer(TestTransactions.manager(), message -> deliver((TextMessage) message));
-    private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
+    private final EngineAccess engine = new EngineAccess(executor, () -> broker::spi);
     private final InboundDelivery inbound = new InboundDelivery(
-            new AdapterEnvironment(engine, works, TestTransactions.server(), InstantSource.system()), name -> {
+            new AdapterEnvironment(engine, executor, TestTransactions.server(), InstantSource.system()), name -> {
                 throw new NameNotFoundException(name);
             });
     private final RepriseActivationSpec spec = new RepriseActivationSpec();
@@ -73,14 +73,14 @@ class ActivationTopicTest {
 
     private void activate() throws Exception {
         inbound.activate(bean, spec);
-        works.runAll();
+        executor.runAll();
     }
 
     private void publish(String text) {
         vpn.spi()
                 .commit(WorkUnit.publishing(
                         Message.to(TopicName.of("s")).text(text).build()));
-        works.runAll();
+        executor.runAll();
     }
 
     private ObservedEndpoint endpoint() {
@@ -88,14 +88,14 @@ class ActivationTopicTest {
         return Objects.requireNonNull(vpn.topicEndpoint(vpn.temporaries().get(0)));
     }
 
-    private ActivationView only() {
+    private ActivationView activation() {
         List<ActivationView> all = activations.list();
         assertThat(all).hasSize(1);
         return all.get(0);
     }
 
     @Test
-    void anUnmodifiedBeanHasAnEndpointFromItsActivationToItsDeactivation() throws Exception {
+    void topicBeanHasATemporaryEndpointWhileItIsActive() throws Exception {
         publish("before");
         activate();
 
@@ -109,78 +109,78 @@ class ActivationTopicTest {
     }
 
     @Test
-    void whatItFailsOnComesAgain() throws Exception {
+    void failedMessageIsRedelivered() throws Exception {
         activate();
         failures = 1;
 
         publish("a");
-        works.elapse();
-        works.runAll();
+        executor.elapseDelays();
+        executor.runAll();
 
         assertThat(received).containsExactly("a", "a");
-        assertThat(only().failedMsgs()).isEqualTo(1);
-        assertThat(only().deliveredMsgs()).isEqualTo(1);
+        assertThat(activation().failedMsgs()).isEqualTo(1);
+        assertThat(activation().deliveredMsgs()).isEqualTo(1);
     }
 
     @Test
-    void pausedItsMessagesGather() throws Exception {
+    void messagesAccumulateWhileTheBeanIsPaused() throws Exception {
         activate();
-        activations.pause(only().name());
-        works.runAll();
+        activations.pause(activation().name());
+        executor.runAll();
         publish("a");
         assertThat(received).isEmpty();
 
-        activations.resume(only().name());
-        works.runAll();
+        activations.resume(activation().name());
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
     }
 
     @Test
-    void aFlowThatTheBrokerEndedIsFollowedByANewEndpoint() throws Exception {
+    void beanGetsANewEndpointAfterTheBrokerEndsItsFlow() throws Exception {
         activate();
         String first = vpn.temporaries().get(0);
 
         vpn.reopen();
-        works.runAll();
-        works.elapse();
-        works.runAll();
+        executor.runAll();
+        executor.elapseDelays();
+        executor.runAll();
 
         assertThat(vpn.temporaries()).hasSize(1).doesNotContain(first);
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
         publish("a");
         assertThat(received).containsExactly("a");
     }
 
     @Test
-    void resumedAfterItsEndpointHasGoneItGetsANewOne() throws Exception {
+    void resumeCreatesANewEndpointIfTheOldOneIsGone() throws Exception {
         activate();
-        activations.pause(only().name());
-        works.runAll();
+        activations.pause(activation().name());
+        executor.runAll();
         vpn.reopen();
 
-        activations.resume(only().name());
-        works.runAll();
-        works.elapse();
-        works.runAll();
+        activations.resume(activation().name());
+        executor.runAll();
+        executor.elapseDelays();
+        executor.runAll();
 
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
         publish("a");
         assertThat(received).containsExactly("a");
     }
 
     @Test
-    void theSelectorDecidesWhatIsKeptAndAdministratorsSeeTheTopic() throws Exception {
+    void selectorIsSetOnTheEndpointAndTheViewShowsTheTopic() throws Exception {
         spec.setMessageSelector("JMSType = 'x'");
 
         activate();
 
         assertThat(endpoint().view().settings().selector()).isEqualTo("JMSType = 'x'");
-        assertThat(only().endpointName()).isEqualTo("s");
+        assertThat(activation().endpointName()).isEqualTo("s");
     }
 
     @Test
-    void beansThatShareItGetItsMessagesInTurnUntilTheLastHasGone() throws Exception {
+    void sharedEndpointDeliversOnceAndLastsUntilTheLastBeanStops() throws Exception {
         spec.setSubscriptionName("all");
         spec.setShareSubscriptions("true");
         RepriseActivationSpec other = new RepriseActivationSpec();
@@ -190,7 +190,7 @@ class ActivationTopicTest {
         other.setShareSubscriptions("true");
         activate();
         inbound.activate(bean, other);
-        works.runAll();
+        executor.runAll();
 
         publish("a");
         assertThat(received).containsExactly("a");
@@ -203,7 +203,7 @@ class ActivationTopicTest {
     }
 
     @Test
-    void aSharedDurableSubscriptionIsForSeveralBeans() throws Exception {
+    void sharedDurableSubscriptionIsNonExclusive() throws Exception {
         spec.setSubscriptionDurability("Durable");
         spec.setSubscriptionName("all");
         spec.setShareSubscriptions("true");
@@ -211,8 +211,8 @@ class ActivationTopicTest {
         activate();
 
         assertThat(Objects.requireNonNull(vpn.topicEndpoint("all")).view().settings())
-                .satisfies(made -> assertThat(made.accessType()).isEqualTo(AccessType.NON_EXCLUSIVE))
-                .satisfies(made -> assertThat(made.maxBindCount()).isEqualTo(1_000));
+                .satisfies(settings -> assertThat(settings.accessType()).isEqualTo(AccessType.NON_EXCLUSIVE))
+                .satisfies(settings -> assertThat(settings.maxBindCount()).isEqualTo(1_000));
     }
 
     @Test
@@ -221,55 +221,55 @@ class ActivationTopicTest {
         activate();
 
         vpn.live().stream().update("a", 1);
-        works.runAll();
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
         assertThat(vpn.temporaries()).isEmpty();
         assertThat(vpn.calls()).isEmpty();
         assertThat(bean.calls()).containsExactly("before", "onMessage", "after");
-        assertThat(only().deliveredMsgs()).isEqualTo(1);
+        assertThat(activation().deliveredMsgs()).isEqualTo(1);
     }
 
     @Test
-    void whatALiveBeanFailsOnDoesNotComeAgain() throws Exception {
+    void liveMessageIsNotRedeliveredAfterABeanFailure() throws Exception {
         spec.setTopicDelivery("direct");
         activate();
         failures = 1;
 
         vpn.live().stream().update("a", 1);
         vpn.live().stream().update("b", 2);
-        works.runAll();
-        works.elapse();
-        works.runAll();
+        executor.runAll();
+        executor.elapseDelays();
+        executor.runAll();
 
         assertThat(received).containsExactly("a", "b");
-        assertThat(only().failedMsgs()).isEqualTo(1);
+        assertThat(activation().failedMsgs()).isEqualTo(1);
     }
 
     @Test
-    void whatTheContainerRefusedComesAgainInItsPlace() throws Exception {
+    void liveMessageRefusedByTheContainerIsRetriedInOrder() throws Exception {
         spec.setTopicDelivery("direct");
         activate();
-        bean.failBefore(new UnavailableException("stopping"));
+        bean.failBeforeDelivery(new UnavailableException("stopping"));
         vpn.live().stream().update("a", 1);
         vpn.live().stream().update("b", 2);
-        works.runAll();
+        executor.runAll();
         assertThat(received).isEmpty();
 
-        bean.failBefore(null);
-        works.elapse();
-        works.runAll();
+        bean.failBeforeDelivery(null);
+        executor.elapseDelays();
+        executor.runAll();
 
         assertThat(received).containsExactly("a", "b");
     }
 
     @Test
-    void deliveryThatIsStoppedAndStartedGoesOnWhereItWas() throws Exception {
+    void reactivatedLiveBeanResumesAfterItsLastMessage() throws Exception {
         spec.setHistory("10");
         activate();
         vpn.live().stream().add(new LiveEvent.Begun(0));
         vpn.live().stream().update("a", 1);
-        works.runAll();
+        executor.runAll();
 
         inbound.deactivate(bean, spec);
         assertThat(vpn.live().stream().isClosed()).isTrue();
@@ -281,21 +281,21 @@ class ActivationTopicTest {
     }
 
     @Test
-    void aLiveBeanGoesOnWhereItWasWhenTheBrokerIsThereAgain() throws Exception {
+    void liveBeanResumesAfterItsLastMessageWhenTheVpnReturns() throws Exception {
         spec.setTopicDelivery("direct");
         activate();
         vpn.live().stream().update("a", 1);
         vpn.live().stream().end("VPN steps down");
-        vpn.live().down();
-        works.runAll();
-        assertThat(only().state()).isEqualTo(ActivationState.WAITING);
-        assertThat(only().reason()).contains("VPN steps down");
+        vpn.live().refuseSubscriptions();
+        executor.runAll();
+        assertThat(activation().state()).isEqualTo(ActivationState.WAITING);
+        assertThat(activation().reason()).contains("VPN steps down");
 
-        vpn.live().up();
-        works.elapse();
-        works.runAll();
+        vpn.live().acceptSubscriptions();
+        executor.elapseDelays();
+        executor.runAll();
 
-        assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
+        assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
         assertThat(vpn.live().requests().get(1).start()).isEqualTo(new LiveStart.AfterMessage(1));
     }
 
@@ -305,7 +305,7 @@ class ActivationTopicTest {
         spec.setMaxSession("3");
         activate();
 
-        assertThat(works.waiting()).isZero();
-        assertThat(works.delays()).isEmpty();
+        assertThat(executor.waitingTasks()).isZero();
+        assertThat(executor.delays()).isEmpty();
     }
 }

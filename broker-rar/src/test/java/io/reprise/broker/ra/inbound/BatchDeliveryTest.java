@@ -9,7 +9,7 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
-import io.reprise.broker.ra.fake.ManualWorks;
+import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedEndpoint;
 import io.reprise.broker.ra.fake.ObservedVpn;
@@ -39,17 +39,17 @@ class BatchDeliveryTest {
     private final ObservedBroker broker = new ObservedBroker();
 
     private final TransactionManager manager = TestTransactions.manager();
-    private final ManualWorks works = new ManualWorks(broker);
+    private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
     private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
     private final ObservedEndpoint queue = vpn.createQueue("q");
     private final Map<Transaction, String> transactions = new LinkedHashMap<>();
     private final Map<String, Executable> actions = new HashMap<>();
     private final TestContainer bean = new TestContainer(manager, this::onMessage);
     private final RepriseActivationSpec spec = new RepriseActivationSpec();
-    private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
+    private final EngineAccess engine = new EngineAccess(executor, () -> broker::spi);
     private Instant now = Instant.EPOCH;
     private final InboundDelivery inbound =
-            new InboundDelivery(new AdapterEnvironment(engine, works, TestTransactions.server(), () -> now), name -> {
+            new InboundDelivery(new AdapterEnvironment(engine, executor, TestTransactions.server(), () -> now), name -> {
                 throw new NameNotFoundException(name);
             });
 
@@ -159,7 +159,7 @@ class BatchDeliveryTest {
     }
 
     @Test
-    void aPauseCommitsWhatTheBeanHasSeen() throws Exception {
+    void pauseCommitsTheMessagesAlreadyDelivered() throws Exception {
         actions.put("b", () -> activation().pause());
 
         assertThat(deliver()).containsExactly("a b");
@@ -206,7 +206,7 @@ class BatchDeliveryTest {
         List.of("a", "b", "c", "d", "e").forEach(text -> vpn.put("q", text));
         inbound.activate(bean, spec);
         engine.open();
-        works.runAll();
+        executor.runAll();
         return List.copyOf(transactions.values());
     }
 

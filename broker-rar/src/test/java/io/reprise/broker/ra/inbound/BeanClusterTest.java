@@ -8,7 +8,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.environment.Works;
+import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.fake.TwoNodes;
@@ -42,26 +42,26 @@ class BeanClusterTest {
 
     private volatile Consumer<Integer> listener = received::add;
 
-    private record PoolWorks(ScheduledExecutorService pool) implements Works {
+    private record PooledAdapterExecutor(ScheduledExecutorService pool) implements AdapterExecutor {
         @Override
         public void execute(Runnable task) {
             pool.execute(task);
         }
 
         @Override
-        public Delayed after(Duration delay, Runnable task) {
+        public ScheduledTask schedule(Duration delay, Runnable task) {
             Future<?> due = pool.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
             return () -> due.cancel(false);
         }
 
         @Override
-        public int waiting() {
+        public int waitingTasks() {
             return 0;
         }
     }
 
     private void activate(int sessions, int batchSize) throws Exception {
-        PoolWorks works = new PoolWorks(Executors.newScheduledThreadPool(sessions + 1));
+        PooledAdapterExecutor works = new PooledAdapterExecutor(Executors.newScheduledThreadPool(sessions + 1));
         nodes.closedLater(works.pool()::shutdown);
         EngineAccess engine = new EngineAccess(works, () -> nodes.node(1)::broker);
         InboundDelivery inbound = new InboundDelivery(

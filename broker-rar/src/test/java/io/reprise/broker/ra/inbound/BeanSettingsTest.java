@@ -16,7 +16,7 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.fake.ManualWorks;
+import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
@@ -50,11 +50,11 @@ class BeanSettingsTest {
 
     private final ObservedVpn vpn = broker.vpn("default");
     private final Alarms alarms = broker.shared(Alarms.class, Alarms::new);
-    private final ManualWorks works = new ManualWorks(broker);
-    private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
+    private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
+    private final EngineAccess engine = new EngineAccess(executor, () -> broker::spi);
     private final Map<String, Object> jndi = new HashMap<>();
     private final InboundDelivery inbound = new InboundDelivery(
-            new AdapterEnvironment(engine, works, TestTransactions.server(), InstantSource.system()), this::lookup);
+            new AdapterEnvironment(engine, executor, TestTransactions.server(), InstantSource.system()), this::lookup);
     private final TestContainer bean = new TestContainer(TestTransactions.manager(), message -> {});
 
     @BeforeEach
@@ -166,16 +166,16 @@ class BeanSettingsTest {
 
     @Test
     void holdsNewConnectionsBackUntilATopicBeanHasSubscribed() throws Exception {
-        works.runAll();
+        executor.runAll();
         RepriseActivationSpec spec = new RepriseActivationSpec();
         spec.setDestination("news");
         spec.setDestinationType("Topic");
 
         inbound.activate(bean, spec);
-        assertThat(engine.commons().pendingSubscriptions().isEmpty()).isFalse();
+        assertThat(engine.sharedState().pendingSubscriptions().isEmpty()).isFalse();
 
-        works.runAll();
-        assertThat(engine.commons().pendingSubscriptions().isEmpty()).isTrue();
+        executor.runAll();
+        assertThat(engine.sharedState().pendingSubscriptions().isEmpty()).isTrue();
     }
 
     @Test
@@ -217,11 +217,11 @@ class BeanSettingsTest {
         RepriseActivationSpec spec = new RepriseActivationSpec();
         for (String property : properties.split(" ", -1)) {
             String[] parts = property.split("=", 2);
-            spec.give(parts[0], parts[1]);
+            spec.putProperty(parts[0], parts[1]);
         }
         spec.validate();
         inbound.activateOrReport(bean, spec);
-        works.runAll();
+        executor.runAll();
         return spec;
     }
 
@@ -235,13 +235,13 @@ class BeanSettingsTest {
             Session session = connection.createSession();
             session.createProducer(session.createTopic(topic)).send(session.createTextMessage("text"));
         }
-        works.runAll();
+        executor.runAll();
     }
 
     private void check(Map<String, ArtemisSnapshot.Destination> queues) {
         ArtemisSnapshot artemis = new ArtemisSnapshot(queues, Map.of(), List.of(), List.of());
         inbound.activations().forEach(activation -> activation.check(artemis));
-        works.runAll();
+        executor.runAll();
     }
 
     private List<ActivationState> states() {

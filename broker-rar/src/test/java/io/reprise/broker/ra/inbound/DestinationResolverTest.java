@@ -14,9 +14,9 @@ import javax.naming.NameNotFoundException;
 import org.junit.jupiter.api.Test;
 
 class DestinationResolverTest {
-    private final Map<String, Object> bound = new HashMap<>();
+    private final Map<String, Object> jndi = new HashMap<>();
     private final DestinationResolver resolver = new DestinationResolver(name -> {
-        Object object = bound.get(name);
+        Object object = jndi.get(name);
         if (object == null) {
             throw new NameNotFoundException(name);
         }
@@ -24,8 +24,8 @@ class DestinationResolverTest {
     });
 
     @Test
-    void takesTheNameOfABoundQueue() throws Exception {
-        bound.put("java:/jms/Orders", new RepriseQueue("shop/orders"));
+    void usesTheNameOfTheQueueBoundInJndi() throws Exception {
+        jndi.put("java:/jms/Orders", new RepriseQueue("shop/orders"));
 
         ResolvedDestination found = resolve(Map.of("destinationLookup", "java:/jms/Orders"));
 
@@ -35,22 +35,22 @@ class DestinationResolverTest {
     }
 
     @Test
-    void takesTheTextAfterTheLastSlashWhenNothingIsBound() throws Exception {
+    void usesTheTextAfterTheLastSlashWhenNothingIsBound() throws Exception {
         assertThat(resolve(Map.of("destination", "java:/jms/queue/orders")).endpointName())
                 .isEqualTo("orders");
         assertThat(resolve(Map.of("destination", "orders")).endpointName()).isEqualTo("orders");
     }
 
     @Test
-    void takesTheWholeTextWhenItIsNotLookedUp() throws Exception {
+    void usesTheWholeTextWhenJndiIsDisabled() throws Exception {
         assertThat(resolve(Map.of("destination", "shop/orders", "useJNDI", "false"))
                         .endpointName())
                 .isEqualTo("shop/orders");
     }
 
     @Test
-    void makesADurableSubscriptionOfATopic() throws Exception {
-        bound.put("java:/jms/Prices", new RepriseTopic("prices/*"));
+    void durableTopicResolvesToATopicEndpoint() throws Exception {
+        jndi.put("java:/jms/Prices", new RepriseTopic("prices/*"));
 
         ResolvedDestination found = resolve(Map.of(
                 "destinationLookup", "java:/jms/Prices",
@@ -65,17 +65,17 @@ class DestinationResolverTest {
     }
 
     @Test
-    void makesATemporaryEndpointOfATopicWithoutDurableSubscription() throws Exception {
+    void nonDurableTopicResolvesToATemporaryEndpoint() throws Exception {
         ResolvedDestination found = resolve(Map.of("destination", "prices", "destinationType", "jakarta.jms.Topic"));
 
         assertThat(found.source()).isEqualTo(Source.TEMPORARY);
         assertThat(found.topic()).isEqualTo(TopicFilter.of("prices"));
         assertThat(found.endpointName()).isEmpty();
-        assertThat(found.shownName()).isEqualTo("prices");
+        assertThat(found.displayName()).isEqualTo("prices");
     }
 
     @Test
-    void sharesOneByTheSubscriptionsName() throws Exception {
+    void sharedTemporaryEndpointIsNamedAfterTheSubscription() throws Exception {
         ResolvedDestination found = resolve(Map.of(
                 "destination", "prices",
                 "destinationType", "Topic",
@@ -88,7 +88,7 @@ class DestinationResolverTest {
     }
 
     @Test
-    void makesALiveSubscriberOfATopicWhenAsked() throws Exception {
+    void directTopicDeliveryResolvesToALiveSubscriber() throws Exception {
         ResolvedDestination found =
                 resolve(Map.of("destination", "!prices", "destinationType", "Topic", "topicDelivery", "direct"));
 
@@ -97,7 +97,7 @@ class DestinationResolverTest {
     }
 
     @Test
-    void refusesLiveDeliveryWhereThereIsAnEndpoint() {
+    void refusesLiveDeliveryForAQueueOrDurableSubscription() {
         assertThatThrownBy(() -> resolve(Map.of("destination", "q", "history", "3")))
                 .hasMessageContaining("topicDelivery: contradicts the destination, which is a queue");
         assertThatThrownBy(() -> resolve(Map.of(
@@ -120,9 +120,9 @@ class DestinationResolverTest {
     }
 
     @Test
-    void refusesAnObjectOfAnotherKindThanIsWanted() {
-        bound.put("java:/jms/Prices", new RepriseTopic("prices"));
-        bound.put("java:/other", "text");
+    void refusesAJndiObjectOfTheWrongType() {
+        jndi.put("java:/jms/Prices", new RepriseTopic("prices"));
+        jndi.put("java:/other", "text");
 
         assertThatThrownBy(() ->
                         resolve(Map.of("destination", "java:/jms/Prices", "destinationType", "jakarta.jms.Queue")))
@@ -132,7 +132,7 @@ class DestinationResolverTest {
     }
 
     @Test
-    void refusesWhatDoesNotGoWithTheDestination() {
+    void refusesPropertiesThatConflictWithTheDestination() {
         assertThatThrownBy(() -> resolve(
                         Map.of("destination", "t", "destinationType", "Topic", "subscriptionDurability", "Durable")))
                 .hasMessageContaining("subscriptionName is required");
@@ -147,7 +147,7 @@ class DestinationResolverTest {
 
     @Test
     void refusesAConnectionFactoryThatIsMissingOrOfAnotherType() {
-        bound.put("java:/JmsXA", "foreign");
+        jndi.put("java:/JmsXA", "foreign");
 
         assertThatThrownBy(() -> resolve(Map.of("destination", "q", "connectionFactoryLookup", "java:/JmsXA")))
                 .hasMessageContaining("connectionFactoryLookup = 'java:/JmsXA'");

@@ -6,50 +6,50 @@ import org.junit.jupiter.api.Test;
 
 class FailureStreakTest {
     @Test
-    void isTooLongWhenAsManyDeliveriesFailedInARow() {
+    void reachesTheLimitAfterConsecutiveFailures() {
         FailureStreak streak = new FailureStreak(3);
 
-        assertThat(streak.failed(1)).isFalse();
-        assertThat(streak.failed(2)).isFalse();
-        assertThat(streak.failed(3)).isTrue();
+        assertThat(streak.recordFailure(1)).isFalse();
+        assertThat(streak.recordFailure(2)).isFalse();
+        assertThat(streak.recordFailure(3)).isTrue();
     }
 
     @Test
-    void isNeverTooLongByOneMessageAlone() {
+    void failuresOfASingleMessageNeverReachTheLimit() {
         FailureStreak streak = new FailureStreak(3);
 
         for (int i = 0; i < 1_000; i++) {
-            assertThat(streak.failed(7)).isFalse();
+            assertThat(streak.recordFailure(7)).isFalse();
         }
-        assertThat(streak.failed(8)).as("another one fails too").isTrue();
+        assertThat(streak.recordFailure(8)).as("another one fails too").isTrue();
     }
 
     @Test
-    void asksForASecondMessageEvenWhereOneFailureIsTheLimit() {
+    void requiresTwoDifferentMessagesEvenWithALimitOfOne() {
         FailureStreak streak = new FailureStreak(1);
 
-        assertThat(streak.failed(1)).isFalse();
-        assertThat(streak.failed(2)).isTrue();
+        assertThat(streak.recordFailure(1)).isFalse();
+        assertThat(streak.recordFailure(2)).isTrue();
     }
 
     @Test
-    void endsWithASuccess() {
+    void successResetsTheCount() {
         FailureStreak streak = new FailureStreak(2);
-        streak.failed(1);
+        streak.recordFailure(1);
 
-        streak.end();
+        streak.reset();
 
-        assertThat(streak.failed(2)).isFalse();
+        assertThat(streak.recordFailure(2)).isFalse();
         assertThat(streak.length()).isEqualTo(1);
-        assertThat(streak.failed(3)).isTrue();
+        assertThat(streak.recordFailure(3)).isTrue();
     }
 
     @Test
-    void hasNoLimitAtZero() {
+    void zeroMeansNoLimit() {
         FailureStreak streak = new FailureStreak(0);
 
         for (long id = 1; id < 1_000; id++) {
-            assertThat(streak.failed(id)).isFalse();
+            assertThat(streak.recordFailure(id)).isFalse();
         }
     }
 }

@@ -9,8 +9,8 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.environment.Works;
-import io.reprise.broker.ra.fake.ManualWorks;
+import io.reprise.broker.ra.environment.AdapterExecutor;
+import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedEndpoint;
 import io.reprise.broker.ra.fake.ObservedVpn;
@@ -40,7 +40,7 @@ class InboundDeliveryTest {
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();
 
-    private final ManualWorks works = new ManualWorks(broker);
+    private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
     private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
     private final List<String> received = new ArrayList<>();
     private final TestContainer bean = new TestContainer(TestTransactions.manager(), message -> {
@@ -50,21 +50,21 @@ class InboundDeliveryTest {
             throw new IllegalStateException(e);
         }
     });
-    private @Nullable ObservedBroker there = broker;
-    private final EngineAccess engine = new EngineAccess(works, () -> {
-        ObservedBroker found = there;
+    private @Nullable ObservedBroker availableBroker = broker;
+    private final EngineAccess engine = new EngineAccess(executor, () -> {
+        ObservedBroker found = availableBroker;
         if (found == null) {
             throw new NameNotFoundException("not bound yet");
         }
         return found::spi;
     });
     private final InboundDelivery inbound = new InboundDelivery(
-            new AdapterEnvironment(engine, works, TestTransactions.server(), InstantSource.system()), this::lookup);
+            new AdapterEnvironment(engine, executor, TestTransactions.server(), InstantSource.system()), this::lookup);
 
-    private final Map<String, Object> bound = new HashMap<>();
+    private final Map<String, Object> jndi = new HashMap<>();
 
     private Object lookup(String name) throws NameNotFoundException {
-        Object object = bound.get(name);
+        Object object = jndi.get(name);
         if (object == null) {
             throw new NameNotFoundException(name);
         }
@@ -72,18 +72,18 @@ class InboundDeliveryTest {
     }
 
     @Test
-    void takesAnAdministeredObjectThatIsBoundAfterTheActivationNotItsGuess() throws Exception {
-        there = null;
+    void usesAJndiDestinationThatIsBoundAfterActivation() throws Exception {
+        availableBroker = null;
         RepriseActivationSpec spec = spec("java:/jms/Orders");
         spec.setAutoCreate("true");
         engine.open();
         inbound.activate(bean, spec);
-        works.runAll();
+        executor.runAll();
 
-        bound.put("java:/jms/Orders", new RepriseQueue("shop/orders"));
-        there = broker;
-        works.elapse();
-        works.runAll();
+        jndi.put("java:/jms/Orders", new RepriseQueue("shop/orders"));
+        availableBroker = broker;
+        executor.elapseDelays();
+        executor.runAll();
 
         assertThat(vpn.queue("Orders")).as("the guess").isNull();
         assertThat(Objects.requireNonNull(vpn.queue("shop/orders")).openFlows()).isEqualTo(1);
@@ -91,32 +91,32 @@ class InboundDeliveryTest {
 
     @Test
     void waitsForAnEngineThatStartsAfterTheAdapter() throws Exception {
-        there = null;
+        availableBroker = null;
         vpn.put("q", "a");
         engine.open();
         inbound.activate(bean, spec("q"));
-        works.runAll();
+        executor.runAll();
         assertThat(received).isEmpty();
 
-        there = broker;
-        works.elapse();
-        works.runAll();
+        availableBroker = broker;
+        executor.elapseDelays();
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
         assertThat(broker.health("adapter").up()).isTrue();
     }
 
     @Test
-    void looksForAMissingQueueUntilItIsThereAndShowsIt() throws Exception {
+    void retriesAndIsUnhealthyUntilAMissingQueueExists() throws Exception {
         engine.open();
         inbound.activate(bean, spec("q"));
-        works.runAll();
+        executor.runAll();
         assertThat(broker.health("adapter").up()).isFalse();
         assertThat(broker.health("adapter").detail()).contains("'q'");
 
         vpn.put("q", "a");
-        works.elapse();
-        works.runAll();
+        executor.elapseDelays();
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
         assertThat(broker.health("adapter").up()).isTrue();
@@ -126,66 +126,66 @@ class InboundDeliveryTest {
     @Test
     void reportsItselfHealthyBeforeItsSessionsStart() throws Exception {
         List<Boolean> healthyAtStart = new ArrayList<>();
-        Works recording = new Works() {
+        AdapterExecutor recording = new AdapterExecutor() {
             @Override
             public void execute(Runnable task) {
                 healthyAtStart.add(broker.health("adapter").up());
-                works.execute(task);
+                executor.execute(task);
             }
 
             @Override
-            public Delayed after(Duration delay, Runnable task) {
-                return works.after(delay, task);
+            public ScheduledTask schedule(Duration delay, Runnable task) {
+                return executor.schedule(delay, task);
             }
 
             @Override
-            public int waiting() {
-                return works.waiting();
+            public int waitingTasks() {
+                return executor.waitingTasks();
             }
         };
         AdapterEnvironment environment =
                 new AdapterEnvironment(engine, recording, TestTransactions.server(), InstantSource.system());
         engine.open();
-        works.runAll();
+        executor.runAll();
         new InboundDelivery(environment, this::lookup).activate(bean, spec("q"));
-        works.runAll();
+        executor.runAll();
         assertThat(broker.health("adapter").up()).isFalse();
         healthyAtStart.clear();
 
         vpn.createQueue("q");
-        works.elapse();
-        works.runAll();
+        executor.elapseDelays();
+        executor.runAll();
 
         assertThat(healthyAtStart).containsOnly(true);
     }
 
     @Test
-    void givesUpAfterAsManyAttemptsAsItMayMake() throws Exception {
+    void givesUpAfterTheConfiguredSetupAttempts() throws Exception {
         RepriseActivationSpec spec = spec("q");
         spec.setSetupAttempts("2");
         engine.open();
         inbound.activate(bean, spec);
-        works.runAll();
-        works.elapse();
-        works.runAll();
-        int asked = works.delays().size();
+        executor.runAll();
+        executor.elapseDelays();
+        executor.runAll();
+        int delayCount = executor.delays().size();
 
-        works.elapse();
-        works.runAll();
+        executor.elapseDelays();
+        executor.runAll();
 
-        assertThat(works.delays()).hasSize(asked);
+        assertThat(executor.delays()).hasSize(delayCount);
         assertThat(broker.health("adapter").up()).isFalse();
     }
 
     @Test
-    void createsAQueueWithItsSubscriptionsWhenAskedTo() throws Exception {
+    void autoCreateCreatesTheQueueWithItsSubscriptions() throws Exception {
         RepriseActivationSpec spec = spec("q");
         spec.setAutoCreate("true");
         spec.setSubscriptions("a/>, !a/b");
         engine.open();
 
         inbound.activate(bean, spec);
-        works.runAll();
+        executor.runAll();
 
         assertThat(Objects.requireNonNull(vpn.queue("q")).openFlows()).isEqualTo(1);
         assertThat(broker.administration("default")
@@ -197,7 +197,7 @@ class InboundDeliveryTest {
     }
 
     @Test
-    void asksTheEngineForItsOwnPrefetchAndRedelivery() throws Exception {
+    void bindRequestCarriesThePrefetchAndRedeliveryProperties() throws Exception {
         vpn.createQueue("q");
         RepriseActivationSpec spec = spec("q");
         spec.setPrefetch("3");
@@ -209,24 +209,24 @@ class InboundDeliveryTest {
         engine.open();
 
         inbound.activate(bean, spec);
-        works.runAll();
+        executor.runAll();
 
-        BindRequest asked = vpn.createQueue("q").binds().get(0);
-        assertThat(asked.prefetch()).isEqualTo(new Prefetch(3));
-        assertThat(asked.redelivery())
+        BindRequest request = vpn.createQueue("q").binds().get(0);
+        assertThat(request.prefetch()).isEqualTo(new Prefetch(3));
+        assertThat(request.redelivery())
                 .isEqualTo(new RedeliveryOverride(
                         Optional.of(4), Optional.of(true), Optional.of(500L), Optional.of(60_000L), Optional.of(150)));
     }
 
     @Test
-    void asksTheEngineForWhatItsSelectorWants() throws Exception {
+    void bindRequestCarriesTheSelector() throws Exception {
         vpn.createQueue("q");
         RepriseActivationSpec spec = spec("q");
         spec.setMessageSelector(" colour = 'red' ");
         engine.open();
 
         inbound.activate(bean, spec);
-        works.runAll();
+        executor.runAll();
 
         assertThat(vpn.createQueue("q").binds().get(0).selector()).isEqualTo("colour = 'red'");
     }
@@ -236,14 +236,14 @@ class InboundDeliveryTest {
         engine.open();
         RepriseActivationSpec first = subscription("colour = 'red'");
         inbound.activate(bean, first);
-        works.runAll();
+        executor.runAll();
         ObservedEndpoint endpoint = Objects.requireNonNull(vpn.topicEndpoint("sub"));
         assertThat(endpoint.view().settings().selector()).isEqualTo("colour = 'red'");
         assertThat(endpoint.binds().get(0).selector()).isEmpty();
         inbound.deactivate(bean, first);
 
         inbound.activate(bean, subscription("colour = 'blue'"));
-        works.runAll();
+        executor.runAll();
 
         assertThat(endpoint.view().settings().selector()).isEqualTo("colour = 'blue'");
     }
@@ -263,7 +263,7 @@ class InboundDeliveryTest {
         RepriseActivationSpec spec = spec("q");
         engine.open();
         inbound.activate(bean, spec);
-        works.runAll();
+        executor.runAll();
 
         inbound.deactivate(bean, spec);
 
@@ -273,14 +273,14 @@ class InboundDeliveryTest {
     }
 
     @Test
-    void trap11IsRepeatableWithTheSameObjects() throws Exception {
+    void trap11ActivationAndDeactivationAreRepeatableWithTheSameObjects() throws Exception {
         RepriseActivationSpec spec = spec("q");
         vpn.createQueue("q");
         engine.open();
         for (int i = 0; i < 3; i++) {
             inbound.activate(bean, spec);
             inbound.activate(bean, spec);
-            works.runAll();
+            executor.runAll();
             assertThat(vpn.createQueue("q").openFlows()).isEqualTo(1);
             inbound.deactivate(bean, spec);
             inbound.deactivate(bean, spec);
@@ -289,14 +289,14 @@ class InboundDeliveryTest {
     }
 
     @Test
-    void trap10TellsActivationsOfEqualConfigurationApart() throws Exception {
+    void trap10DistinguishesActivationsWithEqualConfiguration() throws Exception {
         vpn.createQueue("q");
         engine.open();
         RepriseActivationSpec first = spec("q");
         RepriseActivationSpec second = spec("q");
         inbound.activate(bean, first);
         inbound.activate(bean, second);
-        works.runAll();
+        executor.runAll();
 
         inbound.deactivate(bean, first);
 
@@ -304,24 +304,24 @@ class InboundDeliveryTest {
     }
 
     @Test
-    void comesBackWhenTheBrokerEndedItsFlow() throws Exception {
+    void rebindsAfterTheBrokerEndsItsFlow() throws Exception {
         vpn.createQueue("q");
         engine.open();
         inbound.activate(bean, spec("q"));
-        works.runAll();
+        executor.runAll();
 
         broker.administration("default").deleteEndpoint(EndpointKind.QUEUE, "q");
-        works.runAll();
+        executor.runAll();
         assertThat(broker.health("adapter").up()).isFalse();
         vpn.put("q", "a");
-        works.elapse();
-        works.runAll();
+        executor.elapseDelays();
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
     }
 
     @Test
-    void givesOneRecoveryResourceForEachVpnAndHoldsNothingByIt() throws Exception {
+    void returnsOneRecoveryResourcePerVpn() throws Exception {
         vpn.createQueue("q");
         RepriseActivationSpec first = spec("q");
         RepriseActivationSpec second = spec("q");
@@ -334,12 +334,12 @@ class InboundDeliveryTest {
     }
 
     @Test
-    void recoversWhatOtherVpnsHaveToo() throws Exception {
+    void recoveryResourcesIncludeVpnsWithoutAnActivation() throws Exception {
         vpn.createQueue("q");
         RepriseActivationSpec spec = spec("q");
         inbound.activate(bean, spec);
         engine.open();
-        works.runAll();
+        executor.runAll();
 
         broker.createVpn("orders");
 
@@ -347,17 +347,17 @@ class InboundDeliveryTest {
     }
 
     @Test
-    void theLastOfSeveralAdaptersEndsTheBroker() {
-        EngineAccess other = new EngineAccess(works, () -> broker::spi);
+    void onlyTheLastAdapterToStopClosesTheBroker() {
+        EngineAccess other = new EngineAccess(executor, () -> broker::spi);
         engine.open();
         other.open();
-        works.runAll();
+        executor.runAll();
 
         engine.close(Duration.ofSeconds(1));
-        assertThat(broker.closings()).isEmpty();
+        assertThat(broker.closeDrainTimes()).isEmpty();
         other.close(Duration.ofSeconds(2));
 
-        assertThat(broker.closings()).containsExactly(Duration.ofSeconds(2));
+        assertThat(broker.closeDrainTimes()).containsExactly(Duration.ofSeconds(2));
     }
 
     private static RepriseActivationSpec spec(String queue) {

@@ -11,7 +11,7 @@ import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
-import io.reprise.broker.ra.fake.ManualWorks;
+import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedEndpoint;
 import io.reprise.broker.ra.fake.ObservedVpn;
@@ -55,7 +55,7 @@ class SessionDeliveryTest {
     private final ObservedVpn vpn = broker.vpn("default");
     private final ObservedEndpoint queue = vpn.createQueue("q");
     private final BranchRegistry registry = new BranchRegistry();
-    private final ManualWorks works = new ManualWorks(broker);
+    private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
     private final List<String> received = new ArrayList<>();
     private final List<String> ended = new ArrayList<>();
     private MessageListener listener = message -> {};
@@ -64,12 +64,12 @@ class SessionDeliveryTest {
     private @Nullable SessionDelivery delivery;
 
     @BeforeEach
-    void nothingOnThisThread() throws Exception {
+    void assertNoTransactionBeforeTest() throws Exception {
         assertThat(manager.getStatus()).isEqualTo(Status.STATUS_NO_TRANSACTION);
     }
 
     @AfterEach
-    void nothingStaysOnTheThread() throws Exception {
+    void assertNoTransactionOrInterruptRemains() throws Exception {
         assertThat(manager.getStatus()).isEqualTo(Status.STATUS_NO_TRANSACTION);
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
         assertThat(registry.size()).isZero();
@@ -138,7 +138,7 @@ class SessionDeliveryTest {
     }
 
     @Test
-    void trap3BringsTheMessageAgainWhenTheCommitIsRefused() {
+    void trap3RedeliversWhenTheCommitIsRejected() {
         vpn.put("q", "a");
         vpn.script(new CommitOutcome.Rejected(ErrorCode.NOT_STORED, "the database said no"));
 
@@ -151,29 +151,29 @@ class SessionDeliveryTest {
     @Test
     void trap4ClearsTheThreadWhenBeforeDeliveryFailsHalfWay() {
         vpn.put("q", "a");
-        container.failBefore(new IllegalStateException("enlisting failed"));
+        container.failBeforeDelivery(new IllegalStateException("enlisting failed"));
 
         start();
-        works.runOne();
+        executor.runOne();
 
         assertThat(received).isEmpty();
         assertThat(queue.releases()).isEqualTo(1);
         assertThat(queue.failures()).isZero();
 
-        container.failBefore(null);
-        works.elapse();
-        works.runAll();
+        container.failBeforeDelivery(null);
+        executor.elapseDelays();
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
     }
 
     @Test
-    void trap5GivesBackUncountedWhileTheApplicationIsUndeployed() {
+    void trap5ReturnsTheMessageUncountedDuringUndeployment() {
         vpn.put("q", "a");
-        container = new TestContainer(manager, new Undeploying());
+        container = new TestContainer(manager, new UndeployingBean());
 
         start();
-        works.runOne();
+        executor.runOne();
 
         assertThat(queue.releases()).isEqualTo(1);
         assertThat(queue.failures()).isZero();
@@ -183,27 +183,27 @@ class SessionDeliveryTest {
     @Test
     void trap5CountsAnAttemptWhenTheBeanItselfCalledAnUndeployedOne() {
         vpn.put("q", "a");
-        container = new TestContainer(manager, new CallingAnUndeployedOne());
+        container = new TestContainer(manager, new BeanCallingAnUndeployedBean());
 
         start();
-        works.runOne();
+        executor.runOne();
 
         assertThat(queue.failures()).isEqualTo(2);
         assertThat(queue.releases()).isZero();
     }
 
     @Test
-    void trap5RestsLongerWithEachRefusalAndDoesNotSpin() {
+    void trap5BacksOffExponentiallyWhileEndpointsAreUnavailable() {
         vpn.put("q", "a");
         container.refuseEndpoints(new UnavailableException("not yet"));
         start();
 
         for (int i = 0; i < 8; i++) {
-            works.runAll();
-            works.elapse();
+            executor.runAll();
+            executor.elapseDelays();
         }
 
-        assertThat(works.delays())
+        assertThat(executor.delays())
                 .startsWith(Duration.ofMillis(100), Duration.ofMillis(200), Duration.ofMillis(400))
                 .endsWith(Duration.ofSeconds(5));
         assertThat(queue.inFlightCount())
@@ -211,13 +211,13 @@ class SessionDeliveryTest {
                 .isZero();
 
         container.refuseEndpoints(null);
-        works.runAll();
+        executor.runAll();
 
         assertThat(received).containsExactly("a");
     }
 
     @Test
-    void aPoisonousMessageDoesNotSpin() {
+    void poisonMessageIsRetriedWithBackoff() {
         vpn.put("q", "a");
         listener = message -> {
             throw new IllegalStateException("always");
@@ -225,11 +225,11 @@ class SessionDeliveryTest {
         start();
 
         for (int i = 0; i < 12; i++) {
-            works.runAll();
-            works.elapse();
+            executor.runAll();
+            executor.elapseDelays();
         }
 
-        assertThat(works.delays())
+        assertThat(executor.delays())
                 .hasSizeGreaterThan(5)
                 .startsWith(Duration.ofMillis(10))
                 .contains(Duration.ofSeconds(1));
@@ -237,27 +237,27 @@ class SessionDeliveryTest {
     }
 
     @Test
-    void aSingleFailureCostsNoRest() {
+    void singleFailureCausesNoBackoff() {
         vpn.put("q", "a");
         vpn.put("q", "b");
         listener = failingOnce(new IllegalStateException("once"));
 
         deliver();
 
-        assertThat(works.delays()).isEmpty();
+        assertThat(executor.delays()).isEmpty();
         assertThat(received).as("it returns to its old place").containsExactly("a", "a redelivered 2", "b");
     }
 
     @Test
-    void trap7DoesNotRedeliverBeforeTheDeliveryThreadHasComeBack() {
+    void trap7DoesNotRedeliverAfterATimeoutUntilTheBeanReturns() {
         vpn.put("q", "a");
         transactionTimeout = Duration.ofSeconds(1);
         listener = message -> {
             if (received.size() == 1) {
-                Transaction mine = unchecked(manager::getTransaction);
+                Transaction transaction = unchecked(manager::getTransaction);
                 Awaitility.await()
                         .atMost(Duration.ofSeconds(20))
-                        .until(() -> mine.getStatus() == Status.STATUS_ROLLEDBACK);
+                        .until(() -> transaction.getStatus() == Status.STATUS_ROLLEDBACK);
                 assertThat(queue.readyCount()).as("the bean still runs").isZero();
             }
         };
@@ -269,7 +269,7 @@ class SessionDeliveryTest {
     }
 
     @Test
-    void trap8LeavesNoTimeoutToTheNextBeanOnTheThread() throws Exception {
+    void trap8ResetsTheThreadsTransactionTimeout() throws Exception {
         vpn.put("q", "a");
         transactionTimeout = Duration.ofSeconds(77);
 
@@ -284,13 +284,13 @@ class SessionDeliveryTest {
     @Test
     void trap13RestoresTheThreadsClassLoader() {
         vpn.put("q", "a");
-        ClassLoader own = Thread.currentThread().getContextClassLoader();
+        ClassLoader original = Thread.currentThread().getContextClassLoader();
         listener = message -> Thread.currentThread()
                 .setContextClassLoader(ClassLoader.getSystemClassLoader().getParent());
 
         deliver();
 
-        assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(own);
+        assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(original);
     }
 
     @Test
@@ -299,7 +299,7 @@ class SessionDeliveryTest {
         SessionDelivery session = start();
         listener = message -> session.stop();
 
-        works.runAll();
+        executor.runAll();
         session.stop();
 
         assertThat(container.calls()).containsExactly("before", "onMessage", "after", "release");
@@ -329,7 +329,7 @@ class SessionDeliveryTest {
         };
 
         start();
-        works.runAll();
+        executor.runAll();
 
         assertThat(vpn.calls()).startsWith("prepare", "commitPrepared");
         assertThat(queue.failures()).isZero();
@@ -341,13 +341,13 @@ class SessionDeliveryTest {
     @Test
     void keepsNoThreadWhileThereIsNoMessage() {
         start();
-        works.runAll();
-        assertThat(works.waiting()).isZero();
+        executor.runAll();
+        assertThat(executor.waitingTasks()).isZero();
 
         vpn.put("q", "a");
 
-        assertThat(works.waiting()).isEqualTo(1);
-        works.runAll();
+        assertThat(executor.waitingTasks()).isEqualTo(1);
+        executor.runAll();
         assertThat(received).containsExactly("a");
     }
 
@@ -366,7 +366,7 @@ class SessionDeliveryTest {
     }
 
     @Test
-    void acknowledgesInBatchesWhereDuplicatesAreFine() {
+    void dupsOkAcknowledgesInBatches() {
         container = new TestContainer(manager, this::onMessage).withoutTransaction();
         for (int i = 0; i < 300; i++) {
             vpn.put("q", "m" + i);
@@ -379,7 +379,7 @@ class SessionDeliveryTest {
     }
 
     @Test
-    void bringsABatchAgainThatWasNotAcknowledged() {
+    void dupsOkRedeliversABatchWhoseAcknowledgementFailed() {
         container = new TestContainer(manager, this::onMessage).withoutTransaction();
         vpn.put("q", "a");
         vpn.put("q", "b");
@@ -392,7 +392,7 @@ class SessionDeliveryTest {
     }
 
     @Test
-    void waitsForItsRunningDeliveryAndGivesBackWhatItTookAfterTheStop() throws Exception {
+    void stopCompletesOnlyAfterTheRunningDelivery() throws Exception {
         vpn.put("q", "a");
         CountDownLatch inBean = new CountDownLatch(1);
         CountDownLatch leave = new CountDownLatch(1);
@@ -401,7 +401,7 @@ class SessionDeliveryTest {
             unchecked(() -> leave.await());
         };
         SessionDelivery session = start();
-        Thread thread = new Thread(works::runAll);
+        Thread thread = new Thread(executor::runAll);
         thread.start();
         inBean.await();
 
@@ -434,23 +434,23 @@ class SessionDeliveryTest {
 
     private void deliver() {
         start();
-        works.runAll();
+        executor.runAll();
     }
 
     private void deliver(Function<CreditReceiver, Settlement> settlement) {
         start(settlement);
-        works.runAll();
+        executor.runAll();
     }
 
     private SessionDelivery start() {
-        return start(receiver -> new TransactedSettlement(receiver, access(), new ManualWorks(broker)));
+        return start(receiver -> new TransactedSettlement(receiver, access(), new ManualAdapterExecutor(broker)));
     }
 
     private SessionDelivery start(Function<CreditReceiver, Settlement> settlement) {
         flow = broker.spi()
                 .redelivery()
                 .bindFlow(Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "test"));
-        Function<CreditReceiver, Presenter> presenting = receiver -> {
+        Function<CreditReceiver, Presenter> presenterFactory = receiver -> {
             Settlement settling = settlement.apply(receiver);
             BeanEndpoint endpoint =
                     new BeanEndpoint(container, TestTransactions.server(), transactionTimeout, settling.resource());
@@ -460,12 +460,12 @@ class SessionDeliveryTest {
                     settling,
                     DeserializationAllowList.EVERYTHING,
                     new BatchLimit(1, 0, InstantSource.system()),
-                    (delivered, ending) -> {});
+                    (delivered, outcome) -> {});
         };
-        SessionDelivery made = new SessionDelivery(vpn.spi(), flow, presenting, works, () -> ended.add("ended"));
-        delivery = made;
-        made.start();
-        return made;
+        SessionDelivery sessionDelivery = new SessionDelivery(vpn.spi(), flow, presenterFactory, executor, () -> ended.add("ended"));
+        delivery = sessionDelivery;
+        sessionDelivery.start();
+        return sessionDelivery;
     }
 
     private void finishBranches() throws Exception {
@@ -505,7 +505,7 @@ class SessionDeliveryTest {
         });
     }
 
-    private static final class CallingAnUndeployedOne implements MessageListener {
+    private static final class BeanCallingAnUndeployedBean implements MessageListener {
         @Override
         public void onMessage(Message message) {
             throw new EJBException("WFLYEJB0421: Invocation cannot proceed as component is shutting down");
@@ -516,7 +516,7 @@ class SessionDeliveryTest {
      * Throws like WildFly's interceptor during undeployment: before the bean's code runs, with the transaction active
      * and not marked for rollback.
      */
-    private static final class Undeploying implements MessageListener {
+    private static final class UndeployingBean implements MessageListener {
         @Override
         public void onMessage(Message message) {
             EJBException refusal =

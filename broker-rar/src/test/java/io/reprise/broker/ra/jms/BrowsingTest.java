@@ -29,7 +29,7 @@ class BrowsingTest extends ClientFixture {
     }
 
     @Test
-    void showsEverythingEachTimeAndChangesNothing() throws JMSException {
+    void eachEnumerationListsAllMessagesWithoutConsumingThem() throws JMSException {
         put("a", "b");
         QueueBrowser browser = session(Session.AUTO_ACKNOWLEDGE).createBrowser(orders);
 
@@ -37,7 +37,7 @@ class BrowsingTest extends ClientFixture {
         put("c");
         assertThat(texts(browser.getEnumeration())).containsExactly("a", "b", "c");
 
-        assertThat(waiting()).isEqualTo("a:0 b:0 c:0");
+        assertThat(queuedMessages()).isEqualTo("a:0 b:0 c:0");
         assertThat(vpn.queue("orders").binds()).isEmpty();
         assertThat(browser.getQueue()).isEqualTo(orders);
         assertThat(browser.getMessageSelector()).isNull();
@@ -52,19 +52,19 @@ class BrowsingTest extends ClientFixture {
         message.acknowledge();
 
         assertThatThrownBy(() -> message.setText("x")).isInstanceOf(MessageNotWriteableException.class);
-        assertThat(waiting()).isEqualTo("a:0");
+        assertThat(queuedMessages()).isEqualTo("a:0");
     }
 
     @Test
-    void endsWithItsSessionOrByItself() throws JMSException {
+    void browserIsUnusableAfterItOrItsSessionCloses() throws JMSException {
         put("a");
         Session session = session(Session.AUTO_ACKNOWLEDGE);
-        QueueBrowser one = session.createBrowser(orders);
+        QueueBrowser browser = session.createBrowser(orders);
         QueueBrowser other = session.createBrowser(orders);
         Enumeration<?> messages = other.getEnumeration();
 
-        one.close();
-        assertThatThrownBy(one::getEnumeration).isInstanceOf(IllegalStateException.class);
+        browser.close();
+        assertThatThrownBy(browser::getEnumeration).isInstanceOf(IllegalStateException.class);
         session.close();
         assertThatThrownBy(other::getEnumeration).isInstanceOf(IllegalStateException.class);
         assertThat(messages.hasMoreElements()).isFalse();
@@ -72,7 +72,7 @@ class BrowsingTest extends ClientFixture {
     }
 
     @Test
-    void isRefusedOfWhatIsNotThereAndBySelectorsThatAreNone() throws JMSException {
+    void missingQueueAndInvalidSelectorAreRejected() throws JMSException {
         Session session = session(Session.AUTO_ACKNOWLEDGE);
 
         assertThatThrownBy(() -> session.createBrowser(new RepriseQueue("nowhere")))

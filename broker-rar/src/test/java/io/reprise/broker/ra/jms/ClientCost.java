@@ -59,12 +59,12 @@ public final class ClientCost {
         consumer.receiveNoWait();
     }
 
-    private static void measure(String what, int times, Step step) throws JMSException {
+    private static void measure(String label, int times, Step step) throws JMSException {
         long start = System.nanoTime();
         for (int i = 0; i < times; i++) {
             step.run();
         }
-        System.out.printf("%-32s %8.2f us%n", what, (System.nanoTime() - start) / 1000.0 / times);
+        System.out.printf("%-32s %8.2f us%n", label, (System.nanoTime() - start) / 1000.0 / times);
     }
 
     /** The operation to measure. */

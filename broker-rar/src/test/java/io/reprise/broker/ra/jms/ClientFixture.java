@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** An in-memory broker with the queue {@code orders}, and one started connection to it. */
 public abstract class ClientFixture {
     /** A timeout that expires only in a failing test. */
-    public static final long LONG = 10_000;
+    public static final long TIMEOUT_MILLIS = 10_000;
 
     @RegisterExtension
     public final ObservedBroker broker = new ObservedBroker();
@@ -56,7 +56,7 @@ public abstract class ClientFixture {
     }
 
     /** Sets publisher id {@code gauge-7} and sequence number 42 on the message. */
-    public static Message stamped(Message message) throws JMSException {
+    public static Message withPublisherStamp(Message message) throws JMSException {
         message.setStringProperty("JMS_Reprise_PublisherId", "gauge-7");
         message.setLongProperty("JMS_Reprise_PublisherSequence", 42);
         return message;
@@ -67,11 +67,11 @@ public abstract class ClientFixture {
     }
 
     public static String receive(MessageConsumer consumer) throws JMSException {
-        return text(consumer.receive(LONG));
+        return text(consumer.receive(TIMEOUT_MILLIS));
     }
 
     /** Returns the messages that wait on the queue, each as {@code text:failed attempts}. */
-    public String waiting() {
+    public String queuedMessages() {
         return String.join(" ", vpn.queue("orders").waiting());
     }
 }

@@ -130,11 +130,11 @@ final class DeclaredDestinationTest extends ClientFixture {
             receive(consumer);
             transacted.rollback();
         }
-        await().until(() -> alarms.holds(AlarmCode.REDELIVERY_UNBOUNDED, "default", "queue 'orders'"));
+        await().until(() -> alarms.isActive(AlarmCode.REDELIVERY_UNBOUNDED, "default", "queue 'orders'"));
 
         receive(consumer);
         transacted.commit();
-        await().until(() -> alarms.holding(AlarmCode.REDELIVERY_UNBOUNDED, "default") == 0);
+        await().until(() -> alarms.activeCount(AlarmCode.REDELIVERY_UNBOUNDED, "default") == 0);
     }
 
     @Test

@@ -28,8 +28,8 @@ final class DirectSendingTest extends ClientFixture {
         session = session(Session.AUTO_ACKNOWLEDGE);
     }
 
-    private static TextMessage message(Session of, String mode) throws JMSException {
-        TextMessage message = of.createTextMessage("a");
+    private static TextMessage message(Session senderSession, String mode) throws JMSException {
+        TextMessage message = senderSession.createTextMessage("a");
         message.setStringProperty(MODE, mode);
         return message;
     }
@@ -43,7 +43,7 @@ final class DirectSendingTest extends ClientFixture {
     }
 
     @Test
-    void aMessageSaysSoByItsProperty() throws JMSException {
+    void deliveryModePropertySelectsADirectSend() throws JMSException {
         TextMessage message = message(session, "DIRECT");
         message.setBooleanProperty("JMS_Reprise_Retained", true);
 
@@ -59,7 +59,7 @@ final class DirectSendingTest extends ClientFixture {
     }
 
     @Test
-    void aQueueIsATopicForItToo() throws JMSException {
+    void directSendToAQueueUsesTheQueuesTopic() throws JMSException {
         session.createProducer(orders).send(message(session, "DIRECT"));
 
         assertThat(vpn.live().direct())
@@ -68,17 +68,17 @@ final class DirectSendingTest extends ClientFixture {
     }
 
     @Test
-    void theConnectionsDefaultCountsWhereTheMessageSaysNothing() throws JMSException {
+    void connectionDefaultAppliesUnlessTheMessageSetsAMode() throws JMSException {
         try (Connection direct = directByDefault()) {
-            Session of = direct.createSession();
-            MessageProducer producer = of.createProducer(topic);
+            Session senderSession = direct.createSession();
+            MessageProducer producer = senderSession.createProducer(topic);
 
-            producer.send(of.createTextMessage("a"));
+            producer.send(senderSession.createTextMessage("a"));
             assertThat(vpn.live().direct()).hasSize(1);
 
-            producer.send(message(of, "PERSISTENT"));
+            producer.send(message(senderSession, "PERSISTENT"));
             producer.setDeliveryMode(jakarta.jms.DeliveryMode.NON_PERSISTENT);
-            producer.send(message(of, "PERSISTENT"));
+            producer.send(message(senderSession, "PERSISTENT"));
         }
         assertThat(vpn.live().direct()).hasSize(1);
         assertThat(vpn.published())
@@ -87,9 +87,9 @@ final class DirectSendingTest extends ClientFixture {
     }
 
     @Test
-    void aReceivedMessageThatIsSentOnGoesAsTheConnectionSays() throws JMSException {
+    void forwardedMessageUsesTheConnectionDefault() throws JMSException {
         put("a");
-        Message received = session.createConsumer(orders).receive(LONG);
+        Message received = session.createConsumer(orders).receive(TIMEOUT_MILLIS);
         try (Connection direct = directByDefault()) {
             direct.createSession().createProducer(topic).send(received);
         }
@@ -98,13 +98,13 @@ final class DirectSendingTest extends ClientFixture {
     }
 
     @Test
-    void inATransactionItIsAnError() throws JMSException {
+    void directSendInALocalTransactionFails() throws JMSException {
         Session transacted = session(Session.SESSION_TRANSACTED);
 
         assertRefused(transacted, message(transacted, "DIRECT"));
         try (Connection direct = directByDefault()) {
-            Session of = direct.createSession(Session.SESSION_TRANSACTED);
-            assertRefused(of, of.createTextMessage("a"));
+            Session senderSession = direct.createSession(Session.SESSION_TRANSACTED);
+            assertRefused(senderSession, senderSession.createTextMessage("a"));
         }
         transacted.commit();
 
@@ -112,14 +112,14 @@ final class DirectSendingTest extends ClientFixture {
     }
 
     @Test
-    void inABranchItIsAnError() throws JMSException {
+    void directSendInAnXaBranchFails() throws JMSException {
         ((RepriseConnection) connection).branch().join(new WorkUnit());
 
         assertRefused(session, message(session, "DIRECT"));
     }
 
-    private void assertRefused(Session of, Message message) throws JMSException {
-        MessageProducer producer = of.createProducer(topic);
+    private void assertRefused(Session senderSession, Message message) throws JMSException {
+        MessageProducer producer = senderSession.createProducer(topic);
         assertThatThrownBy(() -> producer.send(message))
                 .isInstanceOf(JMSException.class)
                 .extracting(e -> ((JMSException) e).getErrorCode())
@@ -128,35 +128,35 @@ final class DirectSendingTest extends ClientFixture {
     }
 
     @Test
-    void aCompletionListenerHearsOfItAtOnce() throws Exception {
-        CompletableFuture<String> heard = new CompletableFuture<>();
+    void directSendNotifiesTheCompletionListener() throws Exception {
+        CompletableFuture<String> completion = new CompletableFuture<>();
 
-        session.createProducer(topic).send(message(session, "DIRECT"), into(heard));
+        session.createProducer(topic).send(message(session, "DIRECT"), listenerCompleting(completion));
 
-        assertThat(heard.get(10, TimeUnit.SECONDS)).isEqualTo("sent");
+        assertThat(completion.get(10, TimeUnit.SECONDS)).isEqualTo("sent");
         assertThat(vpn.live().direct()).hasSize(1);
     }
 
     @Test
-    void aCompletionListenerHearsThatATransactionRefusesIt() throws Exception {
-        CompletableFuture<String> heard = new CompletableFuture<>();
+    void completionListenerGetsTheErrorOfADirectSendInATransaction() throws Exception {
+        CompletableFuture<String> completion = new CompletableFuture<>();
         Session transacted = session(Session.SESSION_TRANSACTED);
 
-        transacted.createProducer(topic).send(message(transacted, "DIRECT"), into(heard));
+        transacted.createProducer(topic).send(message(transacted, "DIRECT"), listenerCompleting(completion));
 
-        assertThat(heard.get(10, TimeUnit.SECONDS)).contains("in a transaction");
+        assertThat(completion.get(10, TimeUnit.SECONDS)).contains("in a transaction");
     }
 
-    private static CompletionListener into(CompletableFuture<String> heard) {
+    private static CompletionListener listenerCompleting(CompletableFuture<String> completion) {
         return new CompletionListener() {
             @Override
             public void onCompletion(Message sent) {
-                heard.complete("sent");
+                completion.complete("sent");
             }
 
             @Override
             public void onException(Message sent, Exception e) {
-                heard.complete(e.getMessage());
+                completion.complete(e.getMessage());
             }
         };
     }

@@ -31,7 +31,7 @@ class DurableSubscriptionTest extends ClientFixture {
     }
 
     @Test
-    void isMadeByTheFirstSubscriberAndKeepsWhatComesWhileNobodyListens() throws JMSException {
+    void firstSubscriberCreatesAnEndpointThatStoresMessagesWhileOffline() throws JMSException {
         connection.close();
         connection = factory.createConnection();
         connection.setClientID("station");
@@ -43,13 +43,13 @@ class DurableSubscriptionTest extends ClientFixture {
 
         assertThat(vpn.topicEndpoint("station.strong").waiting()).hasSize(1);
         MessageConsumer again = session.createDurableConsumer(quakes, "strong");
-        var received = again.receive(LONG);
+        var received = again.receive(TIMEOUT_MILLIS);
         assertThat(text(received)).isEqualTo("a");
         assertThat(received.getJMSDestination()).isEqualTo(new RepriseTopic("quakes/us/earthquake"));
     }
 
     @Test
-    void aSelectorIsTheEndpointsAndAnotherOneBeginsAnew() throws JMSException {
+    void selectorIsSetOnTheEndpointAndChangingItDiscardsTheBacklog() throws JMSException {
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         session.createSharedDurableConsumer(quakes, "all", "magnitude > 5").close();
         publish("quakes/us/earthquake", "a");
@@ -67,7 +67,7 @@ class DurableSubscriptionTest extends ClientFixture {
     }
 
     @Test
-    void isSwitchedOnAndRespectsTimesToLive() throws JMSException {
+    void newEndpointIsEnabledAndRespectsTimeToLive() throws JMSException {
         session(Session.AUTO_ACKNOWLEDGE).createSharedDurableConsumer(quakes, "all");
 
         var settings = vpn.topicEndpoint("all").view().settings();
@@ -78,13 +78,13 @@ class DurableSubscriptionTest extends ClientFixture {
     }
 
     @Test
-    void unsharedNeedsAClientId() {
+    void unsharedSubscriptionRequiresAClientId() {
         assertThatThrownBy(() -> session(Session.AUTO_ACKNOWLEDGE).createDurableConsumer(quakes, "strong"))
                 .isInstanceOf(IllegalStateException.class);
     }
 
     @Test
-    void sharedHasManyConsumersAndUnsharedOne() throws JMSException {
+    void onlyASharedSubscriptionAllowsSeveralConsumers() throws JMSException {
         connection.close();
         connection = factory.createConnection();
         connection.setClientID("station");
@@ -103,7 +103,7 @@ class DurableSubscriptionTest extends ClientFixture {
     }
 
     @Test
-    void anotherTopicMakesItAnewUnlessItIsInUse() throws JMSException {
+    void changingTheTopicRecreatesTheSubscriptionUnlessInUse() throws JMSException {
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         MessageConsumer consumer = session.createSharedDurableConsumer(quakes, "all");
         publish("quakes/us/earthquake", "a");
@@ -118,7 +118,7 @@ class DurableSubscriptionTest extends ClientFixture {
     }
 
     @Test
-    void anAdministratorsEndpointWithoutTopicTakesTheSubscribersAndKeepsItsSettings() throws JMSException {
+    void provisionedEndpointAdoptsTheSubscribersTopicAndKeepsItsSettings() throws JMSException {
         EndpointSettings settings = EndpointSettings.clientCreated(EndpointKind.TOPIC_ENDPOINT)
                 .with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE)
                 .with(EndpointAttributes.MAX_BIND_COUNT, 3L);
@@ -132,7 +132,7 @@ class DurableSubscriptionTest extends ClientFixture {
     }
 
     @Test
-    void unsubscribingDeletesItUnlessItIsInUse() throws JMSException {
+    void unsubscribeDeletesTheEndpointUnlessInUse() throws JMSException {
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         MessageConsumer consumer = session.createSharedDurableConsumer(quakes, "all");
 
@@ -145,14 +145,14 @@ class DurableSubscriptionTest extends ClientFixture {
     }
 
     @Test
-    void namesOfDifferentSubscriptionsNeverMeet() {
+    void endpointNamesOfDifferentSubscriptionsDoNotCollide() {
         assertThat(SubscriptionEndpoint.nameOf("a.b", "c")).isNotEqualTo(SubscriptionEndpoint.nameOf("a", "b.c"));
         assertThat(SubscriptionEndpoint.nameOf("a", "b")).isNotEqualTo(SubscriptionEndpoint.nameOf(null, "a.b"));
         assertThat(SubscriptionEndpoint.nameOf("a\\", "b")).isNotEqualTo(SubscriptionEndpoint.nameOf("a", "\\.b"));
     }
 
     @Test
-    void clientIdNamesOneConnectionAtATime() throws JMSException {
+    void clientIdCanBeUsedByOnlyOneConnectionAtATime() throws JMSException {
         connection.close();
         connection = factory.createConnection();
         connection.setClientID("station");

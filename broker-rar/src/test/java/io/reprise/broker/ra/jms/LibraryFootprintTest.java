@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Checks which threads the Qpid JMS client library starts. */
 final class LibraryFootprintTest extends ClientFixture {
     @Test
-    void connectionHasOneThreadOfItsOwnWithTheLoaderOfTheAdapter() throws JMSException {
+    void connectionStartsOneDaemonThreadWithTheAdaptersClassLoader() throws JMSException {
         Thread.currentThread().setContextClassLoader(new ClassLoader(getClass().getClassLoader()) {});
         try (var another = factory.createConnection()) {
             another.start();

@@ -37,41 +37,41 @@ class NonDurableConsumerTest extends ClientFixture {
         producer.send(session.createTextMessage(text));
     }
 
-    private EndpointSettings only() {
+    private EndpointSettings endpointSettings() {
         List<String> names = vpn.temporaries();
         assertThat(names).hasSize(1);
         return Objects.requireNonNull(vpn.topicEndpoint(names.get(0))).view().settings();
     }
 
     @Test
-    void getWhatIsPublishedWhileTheyAreThereEachForItself() throws JMSException {
+    void eachConsumerGetsItsOwnCopyOfLaterMessages() throws JMSException {
         publish("before");
-        MessageConsumer one = session.createConsumer(quakes);
+        MessageConsumer first = session.createConsumer(quakes);
         MessageConsumer other = session.createConsumer(quakes);
 
         publish("a");
 
-        assertThat(receive(one)).isEqualTo("a");
+        assertThat(receive(first)).isEqualTo("a");
         assertThat(receive(other)).isEqualTo("a");
     }
 
     @Test
-    void theSelectorIsTheEndpoints() throws JMSException {
+    void selectorIsSetOnTheEndpoint() throws JMSException {
         session.createConsumer(quakes, " magnitude > 5 ");
 
-        assertThat(only().selector()).isEqualTo("magnitude > 5");
-        assertThat(only().accessType()).isEqualTo(AccessType.EXCLUSIVE);
+        assertThat(endpointSettings().selector()).isEqualTo("magnitude > 5");
+        assertThat(endpointSettings().accessType()).isEqualTo(AccessType.EXCLUSIVE);
     }
 
     @Test
-    void whatIsRolledBackComesAgain() throws JMSException {
+    void rolledBackMessageIsRedelivered() throws JMSException {
         Session transacted = session(Session.SESSION_TRANSACTED);
         MessageConsumer consumer = transacted.createConsumer(quakes);
         publish("a");
         assertThat(receive(consumer)).isEqualTo("a");
 
         transacted.rollback();
-        Message again = consumer.receive(LONG);
+        Message again = consumer.receive(TIMEOUT_MILLIS);
 
         assertThat(text(again)).isEqualTo("a");
         assertThat(again.getJMSRedelivered()).isTrue();
@@ -80,7 +80,7 @@ class NonDurableConsumerTest extends ClientFixture {
     }
 
     @Test
-    void leaveNothingBehind() throws JMSException {
+    void closingTheConsumerOrConnectionDeletesTheEndpoint() throws JMSException {
         MessageConsumer consumer = session.createConsumer(quakes);
         publish("never read");
 
@@ -93,7 +93,7 @@ class NonDurableConsumerTest extends ClientFixture {
     }
 
     @Test
-    void anAcknowledgementAfterTheConsumerHasGoneIsVoid() throws JMSException {
+    void commitAfterTheConsumerClosedSucceedsWithoutEffect() throws JMSException {
         Session transacted = session(Session.SESSION_TRANSACTED);
         MessageConsumer consumer = transacted.createConsumer(quakes);
         publish("a");
@@ -106,16 +106,16 @@ class NonDurableConsumerTest extends ClientFixture {
     }
 
     @Test
-    void sharedOnesGetEachMessageOnceAndKeepTheSubscriptionUntilTheLastIsGone() throws JMSException {
-        MessageConsumer one = session.createSharedConsumer(quakes, "s");
+    void sharedSubscriptionDeliversOnceAndLastsUntilItsLastConsumerCloses() throws JMSException {
+        MessageConsumer first = session.createSharedConsumer(quakes, "s");
         MessageConsumer other = session(Session.AUTO_ACKNOWLEDGE).createSharedConsumer(quakes, "s");
 
         publish("a");
-        assertThat(only().accessType()).isEqualTo(AccessType.NON_EXCLUSIVE);
-        assertThat(receive(one)).isEqualTo("a");
+        assertThat(endpointSettings().accessType()).isEqualTo(AccessType.NON_EXCLUSIVE);
+        assertThat(receive(first)).isEqualTo("a");
         assertThat(other.receiveNoWait()).isNull();
 
-        one.close();
+        first.close();
         publish("b");
         assertThat(receive(other)).isEqualTo("b");
         other.close();
@@ -123,7 +123,7 @@ class NonDurableConsumerTest extends ClientFixture {
     }
 
     @Test
-    void sharedOnesOfDifferentClientIdsShareNothing() throws JMSException {
+    void sharedSubscriptionsAreScopedByClientId() throws JMSException {
         session.createSharedConsumer(quakes, "s");
         try (var named = factory.createConnection()) {
             named.setClientID("station");
@@ -134,7 +134,7 @@ class NonDurableConsumerTest extends ClientFixture {
     }
 
     @Test
-    void aReplayIsRefusedByName() {
+    void replayIsRejectedWithItsErrorCode() {
         assertThatThrownBy(
                         () -> session.createConsumer(session.createTopic("quakes/>?replayFrom=beginning&replayId=x")))
                 .isInstanceOf(JMSException.class)
@@ -153,9 +153,9 @@ class NonDurableConsumerTest extends ClientFixture {
                 throw new java.lang.IllegalStateException(e);
             }
         });
-        TopicSession asking = ((TopicConnection) connection).createTopicSession(false, Session.AUTO_ACKNOWLEDGE);
-        TopicRequestor requestor = new TopicRequestor(asking, asking.createTopic("quakes/us"));
+        TopicSession requestorSession = ((TopicConnection) connection).createTopicSession(false, Session.AUTO_ACKNOWLEDGE);
+        TopicRequestor requestor = new TopicRequestor(requestorSession, requestorSession.createTopic("quakes/us"));
 
-        assertThat(text(requestor.request(asking.createTextMessage("ping")))).isEqualTo("pong");
+        assertThat(text(requestor.request(requestorSession.createTextMessage("ping")))).isEqualTo("pong");
     }
 }

@@ -35,14 +35,14 @@ final class RefusalTest extends ClientFixture {
     }
 
     @Test
-    void connectionConsumers() {
+    void connectionConsumerIsNotSupported() {
         assertRefused("connection consumer", () -> connection.createConnectionConsumer(orders, null, () -> null, 1));
     }
 
     @Test
-    void usersWithAWrongPassword() throws JMSException {
+    void wrongPasswordIsRejectedWithoutRevealingIt() throws JMSException {
         broker.shared(Credentials.class, Credentials::new)
-                .checkedBy((username, password) ->
+                .setCheck((username, password) ->
                         password.equals("right") ? Optional.of(ClientIdentity.inServer(username)) : Optional.empty());
 
         assertThatThrownBy(() -> factory.createConnection("ann", "secret"))
@@ -57,14 +57,14 @@ final class RefusalTest extends ClientFixture {
     }
 
     @Test
-    void queuesThatDoNotExist() {
+    void consumerOnAMissingQueueIsRejected() {
         assertThatThrownBy(() -> session.createConsumer(new RepriseQueue("nowhere")))
                 .isInstanceOf(InvalidDestinationException.class)
                 .hasMessageContaining("nowhere");
     }
 
     @Test
-    void namesThatNoQueueCanHave() {
+    void invalidQueueNameIsRejected() {
         assertThatThrownBy(() -> session.createConsumer(new RepriseQueue("q*")))
                 .isInstanceOf(JMSException.class)
                 .hasMessageContaining("contains *");

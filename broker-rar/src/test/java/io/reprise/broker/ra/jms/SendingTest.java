@@ -46,11 +46,11 @@ final class SendingTest extends ClientFixture {
     void returnsWhenTheMessageIsStored() throws JMSException {
         producer.send(session.createTextMessage("a"));
 
-        assertThat(waiting()).isEqualTo("a:0");
+        assertThat(queuedMessages()).isEqualTo("a:0");
     }
 
     @Test
-    void nonPersistentIsAnsweredToo() throws JMSException {
+    void nonPersistentSendAlsoReportsRejections() throws JMSException {
         producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
         vpn.script(new CommitOutcome.Rejected(ErrorCode.QUEUE_QUOTA_EXCEEDED, "full"));
 
@@ -62,13 +62,13 @@ final class SendingTest extends ClientFixture {
     }
 
     @Test
-    void textThatWouldArriveChangedIsRefused() throws JMSException {
+    void textWithAnUnpairedSurrogateIsRejected() throws JMSException {
         assertThatThrownBy(() -> producer.send(session.createTextMessage("a\ud83d")))
                 .isInstanceOf(JMSException.class)
                 .hasMessageContaining("unpaired surrogate at index 1");
         producer.send(session.createTextMessage("a\ud83d\ude00"));
 
-        assertThat(waiting()).isEqualTo("a\ud83d\ude00:0");
+        assertThat(queuedMessages()).isEqualTo("a\ud83d\ude00:0");
     }
 
     @Test
@@ -83,7 +83,7 @@ final class SendingTest extends ClientFixture {
     }
 
     @Test
-    void unknownOutcomeIsItsOwnException() {
+    void unknownOutcomeThrowsOutcomeUnknownException() {
         vpn.script(new CommitOutcome.Unknown("publish timeout after 30 s"));
 
         assertThatThrownBy(() -> producer.send(session.createTextMessage("a")))
@@ -123,11 +123,11 @@ final class SendingTest extends ClientFixture {
         message.setText("b");
         producer.send(message);
 
-        assertThat(waiting()).isEqualTo("b:0");
+        assertThat(queuedMessages()).isEqualTo("b:0");
     }
 
     @Test
-    void priorityTimeToLiveAndDeliveryModeAreTheProducers() throws JMSException {
+    void producerSetsPriorityTimeToLiveAndDeliveryMode() throws JMSException {
         TextMessage message = session.createTextMessage("a");
         message.setJMSPriority(1);
 
@@ -141,7 +141,7 @@ final class SendingTest extends ClientFixture {
     }
 
     @Test
-    void messageIdIsGivenBeforeTheCommitAndCanBeLeftOut() throws JMSException {
+    void messageIdIsAssignedBeforeTheCommitAndCanBeDisabled() throws JMSException {
         TextMessage message = session.createTextMessage("a");
         producer.send(message);
         assertThat(message.getJMSMessageID()).startsWith("ID:").isEqualTo(stored().messageId());
@@ -170,7 +170,7 @@ final class SendingTest extends ClientFixture {
     }
 
     @Test
-    void aDeliveryDelayPastTheEndOfTimeIsForEver() throws JMSException {
+    void overflowingDeliveryDelayIsCappedAtTheMaximumTime() throws JMSException {
         producer.setDeliveryDelay(Long.MAX_VALUE);
 
         producer.send(session.createTextMessage("a"));
@@ -179,15 +179,15 @@ final class SendingTest extends ClientFixture {
     }
 
     @Test
-    void publisherStampIsTheMessages() throws JMSException {
-        producer.send(stamped(session.createTextMessage("a")));
+    void publisherPropertiesBecomeThePublisherStamp() throws JMSException {
+        producer.send(withPublisherStamp(session.createTextMessage("a")));
 
         assertThat(stored().publisher()).isEqualTo(new PublisherStamp("gauge-7", 42));
         assertThat(stored().properties()).isEmpty();
     }
 
     @Test
-    void halfAPublisherStampIsRefused() throws JMSException {
+    void publisherIdWithoutASequenceIsRejected() throws JMSException {
         TextMessage message = session.createTextMessage("a");
         message.setStringProperty("JMS_Reprise_PublisherId", "gauge-7");
 
@@ -197,7 +197,7 @@ final class SendingTest extends ClientFixture {
     }
 
     @Test
-    void propertyOfOursThatDoesNotExistIsRefused() throws JMSException {
+    void unknownOrMistypedReprisePropertyIsRejected() throws JMSException {
         TextMessage message = session.createTextMessage("a");
 
         assertThatThrownBy(() -> message.setStringProperty("JMS_Reprise_Retain", "yes"))
@@ -243,7 +243,7 @@ final class SendingTest extends ClientFixture {
         message.setLongProperty("JMS_Reprise_PublisherSequence", 42);
         message.setBooleanProperty("JMS_Reprise_Retained", true);
         producer.send(message);
-        var received = session.createConsumer(orders).receive(LONG);
+        var received = session.createConsumer(orders).receive(TIMEOUT_MILLIS);
         assertThat(received.getStringProperty("JMS_Reprise_PublisherId")).isEqualTo("gauge-7");
 
         producer.send(received);
@@ -254,35 +254,35 @@ final class SendingTest extends ClientFixture {
 
     @Test
     void completionsComeInOrderWhenStored() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<String> completions = new LinkedBlockingQueue<>();
         vpn.hold();
         for (String text : new String[] {"a", "b", "c"}) {
-            producer.send(session.createTextMessage(text), listener(heard));
+            producer.send(session.createTextMessage(text), listener(completions));
         }
-        assertThat(heard).isEmpty();
+        assertThat(completions).isEmpty();
 
         vpn.settleAll();
 
-        assertThat(heard.poll(LONG, MILLISECONDS)).isEqualTo("done a");
-        assertThat(heard.poll(LONG, MILLISECONDS)).isEqualTo("done b");
-        assertThat(heard.poll(LONG, MILLISECONDS)).isEqualTo("done c");
+        assertThat(completions.poll(TIMEOUT_MILLIS, MILLISECONDS)).isEqualTo("done a");
+        assertThat(completions.poll(TIMEOUT_MILLIS, MILLISECONDS)).isEqualTo("done b");
+        assertThat(completions.poll(TIMEOUT_MILLIS, MILLISECONDS)).isEqualTo("done c");
     }
 
     @Test
-    void completionOfARefusedMessageIsItsException() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    void rejectedAsynchronousSendCallsOnException() throws Exception {
+        BlockingQueue<String> completions = new LinkedBlockingQueue<>();
         vpn.script(new CommitOutcome.Rejected(ErrorCode.INGRESS_DISABLED, "queue 'orders' takes none"));
 
-        producer.send(session.createTextMessage("a"), listener(heard));
+        producer.send(session.createTextMessage("a"), listener(completions));
 
-        assertThat(heard.poll(LONG, MILLISECONDS)).isEqualTo("failed a: ingress-disabled");
+        assertThat(completions.poll(TIMEOUT_MILLIS, MILLISECONDS)).isEqualTo("failed a: ingress-disabled");
     }
 
     @Test
     void closingWaitsForCompletions() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<String> completions = new LinkedBlockingQueue<>();
         vpn.hold();
-        producer.send(session.createTextMessage("a"), listener(heard));
+        producer.send(session.createTextMessage("a"), listener(completions));
         FutureTask<Void> closing = new FutureTask<>(() -> {
             session.close();
             return null;
@@ -296,19 +296,19 @@ final class SendingTest extends ClientFixture {
         vpn.settleAll();
         closing.get();
 
-        assertThat(heard).containsExactly("done a");
+        assertThat(completions).containsExactly("done a");
     }
 
-    private static CompletionListener listener(BlockingQueue<String> heard) {
+    private static CompletionListener listener(BlockingQueue<String> completions) {
         return new CompletionListener() {
             @Override
             public void onCompletion(jakarta.jms.Message message) {
-                heard.add("done " + textOf(message));
+                completions.add("done " + textOf(message));
             }
 
             @Override
             public void onException(jakarta.jms.Message message, Exception e) {
-                heard.add("failed " + textOf(message) + ": " + ((JMSException) e).getErrorCode());
+                completions.add("failed " + textOf(message) + ": " + ((JMSException) e).getErrorCode());
             }
         };
     }

@@ -18,6 +18,6 @@ class SessionCloseTest extends ClientFixture {
 
         ThreadPoolExecutor completions = (ThreadPoolExecutor) LibraryThreads.completionsOf(session);
         assertThat(completions.getLargestPoolSize()).isZero();
-        assertThat(waiting()).isEqualTo("a:0");
+        assertThat(queuedMessages()).isEqualTo("a:0");
     }
 }

@@ -36,26 +36,26 @@ class TemporaryDestinationTest extends ClientFixture {
     }
 
     /** Receives a request from {@code orders} on another connection, replies to it and returns the request. */
-    private Message answer() throws JMSException {
+    private Message replyToRequest() throws JMSException {
         try (Connection server = factory.createConnection()) {
             server.start();
-            Session at = server.createSession();
-            Message request = at.createConsumer(orders).receive(LONG);
-            TextMessage reply = at.createTextMessage("pong");
+            Session otherSession = server.createSession();
+            Message request = otherSession.createConsumer(orders).receive(TIMEOUT_MILLIS);
+            TextMessage reply = otherSession.createTextMessage("pong");
             reply.setJMSCorrelationID(request.getJMSMessageID());
-            at.createProducer(request.getJMSReplyTo()).send(reply);
+            otherSession.createProducer(request.getJMSReplyTo()).send(reply);
             return request;
         }
     }
 
     @Test
-    void aReplyComesToATemporaryQueue() throws JMSException {
+    void temporaryQueueReceivesAReply() throws JMSException {
         TemporaryQueue replies = session.createTemporaryQueue();
         MessageConsumer consumer = session.createConsumer(replies);
         request(orders, replies);
 
-        Message request = answer();
-        Message reply = Objects.requireNonNull(consumer.receive(LONG));
+        Message request = replyToRequest();
+        Message reply = Objects.requireNonNull(consumer.receive(TIMEOUT_MILLIS));
 
         assertThat(request.getJMSReplyTo()).isEqualTo(replies);
         assertThat(text(reply)).isEqualTo("pong");
@@ -64,23 +64,23 @@ class TemporaryDestinationTest extends ClientFixture {
     }
 
     @Test
-    void aReplyComesToATemporaryTopicWhileItHasAConsumer() throws JMSException {
+    void temporaryTopicWithAConsumerReceivesAReply() throws JMSException {
         TemporaryTopic replies = session.createTemporaryTopic();
         MessageConsumer consumer = session.createConsumer(replies);
         request(orders, replies);
 
-        assertThat(answer().getJMSReplyTo()).isEqualTo(replies);
+        assertThat(replyToRequest().getJMSReplyTo()).isEqualTo(replies);
         assertThat(receive(consumer)).isEqualTo("pong");
     }
 
     @Test
-    void eachIsAnother() throws JMSException {
+    void eachTemporaryDestinationIsUnique() throws JMSException {
         assertThat(session.createTemporaryQueue()).isNotEqualTo(session.createTemporaryQueue());
         assertThat(session.createTemporaryTopic()).isNotEqualTo(session.createTemporaryTopic());
     }
 
     @Test
-    void aConnectionThatClosesDeletesItsQueuesAndNoOthers() throws JMSException {
+    void closingAConnectionDeletesOnlyItsOwnQueues() throws JMSException {
         TemporaryQueue kept = session.createTemporaryQueue();
         Connection other = factory.createConnection();
         other.createSession().createTemporaryQueue();
@@ -94,7 +94,7 @@ class TemporaryDestinationTest extends ClientFixture {
     }
 
     @Test
-    void oneThatIsDeletedTakesNothingMore() throws JMSException {
+    void deletedQueueRejectsSendsAndConsumers() throws JMSException {
         TemporaryQueue queue = session.createTemporaryQueue();
         Queue byName = session.createQueue(queue.getQueueName());
 
@@ -108,7 +108,7 @@ class TemporaryDestinationTest extends ClientFixture {
     }
 
     @Test
-    void aTopicThatIsDeletedHasNoConsumersAnyMore() throws JMSException {
+    void deletedTopicRejectsConsumers() throws JMSException {
         TemporaryTopic topic = session.createTemporaryTopic();
 
         topic.delete();
@@ -118,7 +118,7 @@ class TemporaryDestinationTest extends ClientFixture {
     }
 
     @Test
-    void isNotDeletedWhileItHasAConsumer() throws JMSException {
+    void queueWithAConsumerCannotBeDeleted() throws JMSException {
         TemporaryQueue queue = session.createTemporaryQueue();
         MessageConsumer consumer = session.createConsumer(queue);
 
@@ -130,16 +130,16 @@ class TemporaryDestinationTest extends ClientFixture {
     }
 
     @Test
-    void anotherConnectionSendsToItAndDoesNotConsumeFromIt() throws JMSException {
+    void anotherConnectionMaySendButNotConsume() throws JMSException {
         TemporaryQueue queue = session.createTemporaryQueue();
         try (Connection other = factory.createConnection()) {
-            Session at = other.createSession();
+            Session otherSession = other.createSession();
 
-            assertThatThrownBy(() -> at.createConsumer(queue)).isInstanceOf(InvalidDestinationException.class);
-            assertThatThrownBy(() -> at.createConsumer(at.createQueue(queue.getQueueName())))
+            assertThatThrownBy(() -> otherSession.createConsumer(queue)).isInstanceOf(InvalidDestinationException.class);
+            assertThatThrownBy(() -> otherSession.createConsumer(otherSession.createQueue(queue.getQueueName())))
                     .isInstanceOf(InvalidDestinationException.class)
                     .hasMessageContaining("not this connection's");
-            at.createProducer(queue).send(at.createTextMessage("hello"));
+            otherSession.createProducer(queue).send(otherSession.createTextMessage("hello"));
         }
 
         assertThat(receive(session.createConsumer(queue))).isEqualTo("hello");

@@ -28,23 +28,23 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests {@link LiveFlow}, which presents a live subscription as a flow. */
 class LiveFlowTest {
-    private static final Duration LONG = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();
 
     private final ObservedVpn vpn = broker.vpn("default");
     private final ScriptedLive live = vpn.live();
-    private final LivePlace place = new LivePlace();
+    private final ResumePosition resumePosition = new ResumePosition();
 
     private LiveFlow open(String selector) {
         return LiveFlow.open(
                 vpn.spi(),
                 TopicFilter.ofDirectSubscriber("s"),
-                LiveWish.of(0, true, Duration.ofMillis(5)),
+                LiveSubscriptionSpec.of(0, true, Duration.ofMillis(5)),
                 selector,
                 "me",
-                place);
+                resumePosition);
     }
 
     private static String text(@Nullable Delivery delivery) {
@@ -58,7 +58,7 @@ class LiveFlowTest {
     }
 
     @Test
-    void asksForWhatIsWanted() {
+    void subscribesWithTheRequestedOptions() {
         open("");
 
         assertThat(live.requests()).singleElement().satisfies(request -> {
@@ -70,73 +70,73 @@ class LiveFlowTest {
     }
 
     @Test
-    void givesMessagesInTurnWithWhatIsKnownOfThem() {
-        ConsumerSession line = open("").openSession();
+    void deliversMessagesInOrderWithTypeAndDiscardCount() {
+        ConsumerSession session = open("").openSession();
         live.stream().received(LiveMessageType.SNAPSHOT, "a", 1, 0);
         live.stream().add(new LiveEvent.Begun(1));
         live.stream().received(LiveMessageType.UPDATE, "b", 2, 7);
 
-        LiveDelivery first = (LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(line).receiveNow());
-        LiveDelivery second = (LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(line).receiveNow());
+        LiveDelivery first = (LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(session).receiveNow());
+        LiveDelivery second = (LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(session).receiveNow());
 
         assertThat(first.type()).isEqualTo(LiveMessageType.SNAPSHOT);
         assertThat(text(second)).isEqualTo("b");
         assertThat(second.discardedBefore()).isEqualTo(7);
         assertThat(second.msgId()).isGreaterThan(first.msgId());
-        assertThat(new SynchronousReceiver(line).receiveNow()).isNull();
+        assertThat(new SynchronousReceiver(session).receiveNow()).isNull();
     }
 
     @Test
-    void aSelectorPassesOverTheOthersAndTheirLossesAreToldWithTheNext() {
-        ConsumerSession line = open("JMSType = 'b'").openSession();
+    void discardCountsOfUnselectedMessagesAreAddedToTheNextMatch() {
+        ConsumerSession session = open("JMSType = 'b'").openSession();
         live.stream().received(LiveMessageType.UPDATE, "a", 1, 2);
         live.stream().received(LiveMessageType.UPDATE, "b", 2, 3);
 
-        LiveDelivery delivery = (LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(line).receiveNow());
+        LiveDelivery delivery = (LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(session).receiveNow());
 
         assertThat(text(delivery)).isEqualTo("b");
         assertThat(delivery.discardedBefore()).isEqualTo(5);
     }
 
     @Test
-    void aReceiverWaitsForTheNext() throws Exception {
-        ConsumerSession line = open("").openSession();
+    void receiveBlocksUntilAMessageArrives() throws Exception {
+        ConsumerSession session = open("").openSession();
         CompletableFuture<String> received =
-                CompletableFuture.supplyAsync(() -> text(new SynchronousReceiver(line).receive(LONG)));
+                CompletableFuture.supplyAsync(() -> text(new SynchronousReceiver(session).receive(TIMEOUT)));
 
         live.stream().update("a", 1);
 
         assertThat(received.get(10, TimeUnit.SECONDS)).isEqualTo("a");
-        assertThat(new SynchronousReceiver(line).receive(Duration.ZERO)).isNull();
+        assertThat(new SynchronousReceiver(session).receive(Duration.ZERO)).isNull();
     }
 
     @Test
-    void whoFoundNothingIsWokenOnceThereIsSomething() {
-        ConsumerSession line = open("").openSession();
+    void idleSessionIsWokenWhenAMessageArrives() {
+        ConsumerSession session = open("").openSession();
         List<String> woken = new ArrayList<>();
-        assertThat(line.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
-        line.whenAvailable(() -> woken.add("first"));
+        assertThat(session.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        session.whenAvailable(() -> woken.add("first"));
         assertThat(woken).isEmpty();
 
         live.stream().update("a", 1);
         assertThat(woken).containsExactly("first");
 
-        assertThat(text(line.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
-        assertThat(line.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(text(session.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
+        assertThat(session.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
         live.stream().update("b", 2);
-        line.whenAvailable(() -> woken.add("at once"));
+        session.whenAvailable(() -> woken.add("at once"));
         assertThat(woken).containsExactly("first", "at once");
     }
 
     @Test
-    void everySessionThatFoundNothingIsWoken() {
+    void everyIdleSessionIsWoken() {
         LiveFlow flow = open("");
-        ConsumerSession one = flow.openSession();
+        ConsumerSession firstSession = flow.openSession();
         ConsumerSession other = flow.openSession();
         List<String> woken = new ArrayList<>();
-        assertThat(one.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(firstSession.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
         assertThat(other.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
-        one.whenAvailable(() -> woken.add("one"));
+        firstSession.whenAvailable(() -> woken.add("one"));
         other.whenAvailable(() -> woken.add("other"));
 
         live.stream().update("a", 1);
@@ -145,58 +145,58 @@ class LiveFlowTest {
     }
 
     @Test
-    void whatIsGivenBackComesFirstInItsOrder() {
+    void returnedMessagesAreDeliveredFirstInTheirOriginalOrder() {
         LiveFlow flow = open("");
-        ConsumerSession line = flow.openSession();
+        ConsumerSession session = flow.openSession();
         live.stream().update("a", 1);
         live.stream().update("b", 2);
         live.stream().update("c", 3);
-        Delivery a = Objects.requireNonNull(line.takeNow(ConsumerSession.NO_TIME_OUT));
-        Delivery b = Objects.requireNonNull(line.takeNow(ConsumerSession.NO_TIME_OUT));
+        Delivery a = Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
+        Delivery b = Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
 
-        line.apply(b, DeliveryAction.RELEASE);
-        line.apply(a, DeliveryAction.RELEASE);
+        session.apply(b, DeliveryAction.RELEASE);
+        session.apply(a, DeliveryAction.RELEASE);
 
-        assertThat(text(line.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
-        assertThat(text(line.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("b");
-        assertThat(text(line.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("c");
+        assertThat(text(session.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
+        assertThat(text(session.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("b");
+        assertThat(text(session.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("c");
     }
 
     @Test
-    void whatFailedDoesNotComeAgain() {
-        ConsumerSession line = open("").openSession();
+    void failedMessageIsNotRedelivered() {
+        ConsumerSession session = open("").openSession();
         live.stream().update("a", 1);
-        Delivery a = Objects.requireNonNull(new SynchronousReceiver(line).receiveNow());
+        Delivery a = Objects.requireNonNull(new SynchronousReceiver(session).receiveNow());
 
-        line.apply(a, DeliveryAction.FAIL);
+        session.apply(a, DeliveryAction.FAIL);
 
-        assertThat(new SynchronousReceiver(line).receiveNow()).isNull();
+        assertThat(new SynchronousReceiver(session).receiveNow()).isNull();
     }
 
     @Test
-    void whoReturnsGoesOnBehindWhatWasPresented() {
+    void reopenedFlowResumesBeforeTheFirstUnpresentedMessage() {
         LiveFlow flow = open("");
-        ConsumerSession line = flow.openSession();
+        ConsumerSession session = flow.openSession();
         live.stream().add(new LiveEvent.Begun(0));
         live.stream().update("a", 1);
         live.stream().update("b", 2);
         live.stream().update("c", 3);
-        Delivery a = Objects.requireNonNull(line.takeNow(ConsumerSession.NO_TIME_OUT));
-        Delivery b = Objects.requireNonNull(line.takeNow(ConsumerSession.NO_TIME_OUT));
-        line.present(b);
-        line.apply(Objects.requireNonNull(line.takeNow(ConsumerSession.NO_TIME_OUT)), DeliveryAction.RELEASE);
+        Delivery a = Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
+        Delivery b = Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
+        session.present(b);
+        session.apply(Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT)), DeliveryAction.RELEASE);
         flow.close();
 
         open("").close();
         assertThat(lastStart()).as("a was not presented").isEqualTo(new LiveStart.AfterMessage(0));
 
-        line.present(a);
+        session.present(a);
         open("");
         assertThat(lastStart()).as("c was not presented").isEqualTo(new LiveStart.AfterMessage(2));
     }
 
     @Test
-    void whoGotNowhereBeginsAnew() {
+    void reopenedFlowWithoutAPositionStartsWithTheSnapshot() {
         LiveFlow flow = open("");
         live.stream().received(LiveMessageType.SNAPSHOT, "a", 1, 0);
         new SynchronousReceiver(flow.openSession()).receiveNow();
@@ -208,31 +208,31 @@ class LiveFlowTest {
     }
 
     @Test
-    void oneThatTheBrokerEndedAsTooSlowRecoversByItself() {
+    void flowResubscribesAfterTheBrokerEndsItAsTooSlow() {
         LiveFlow flow = open("");
-        ConsumerSession line = flow.openSession();
+        ConsumerSession session = flow.openSession();
         live.stream().update("a", 1);
         live.stream().end("too slow");
 
-        assertThat(text(new SynchronousReceiver(line).receiveNow())).isEqualTo("a");
-        assertThat(new SynchronousReceiver(line).receiveNow()).isNull();
+        assertThat(text(new SynchronousReceiver(session).receiveNow())).isEqualTo("a");
+        assertThat(new SynchronousReceiver(session).receiveNow()).isNull();
         assertThat(lastStart()).isEqualTo(new LiveStart.AfterMessage(1));
         live.stream().received(LiveMessageType.RECOVERED, "b", 2, 0);
         live.stream().add(new LiveEvent.Recovered(true));
 
-        assertThat(text(new SynchronousReceiver(line).receiveNow())).isEqualTo("b");
+        assertThat(text(new SynchronousReceiver(session).receiveNow())).isEqualTo("b");
         assertThat(flow.end()).isEmpty();
     }
 
     @Test
-    void whatAnotherSessionHasInHandIsNotRecovered() {
+    void recoverySkipsMessagesThatAnotherSessionHasTaken() {
         LiveFlow flow = open("");
-        ConsumerSession one = flow.openSession();
+        ConsumerSession firstSession = flow.openSession();
         live.stream().update("a", 1);
         live.stream().update("b", 2);
         live.stream().end("too slow");
-        Objects.requireNonNull(one.takeNow(ConsumerSession.NO_TIME_OUT));
-        Objects.requireNonNull(one.takeNow(ConsumerSession.NO_TIME_OUT));
+        Objects.requireNonNull(firstSession.takeNow(ConsumerSession.NO_TIME_OUT));
+        Objects.requireNonNull(firstSession.takeNow(ConsumerSession.NO_TIME_OUT));
 
         assertThat(flow.openSession().takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
 
@@ -243,67 +243,67 @@ class LiveFlowTest {
     }
 
     @Test
-    void howARecoveryEndedIsToldWithTheNextMessageOnly() {
-        ConsumerSession line = open("").openSession();
+    void recoveryResultIsReportedOnlyOnTheNextMessage() {
+        ConsumerSession session = open("").openSession();
         live.stream().received(LiveMessageType.SNAPSHOT, "a", 1, 0);
         live.stream().add(new LiveEvent.Recovered(false));
         live.stream().add(new LiveEvent.Begun(1));
         live.stream().update("b", 2);
         live.stream().update("c", 3);
 
-        List<@Nullable Boolean> told = new ArrayList<>();
+        List<@Nullable Boolean> recoveredFlags = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            told.add(((LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(line).receiveNow())).recovered());
+            recoveredFlags.add(((LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(session).receiveNow())).recoveryComplete());
         }
 
-        assertThat(told).containsExactly(null, false, null);
+        assertThat(recoveredFlags).containsExactly(null, false, null);
     }
 
     @Test
-    void oneThatCantRecoverHasEnded() {
+    void flowEndsWithTheReasonIfResubscribingFails() {
         LiveFlow flow = open("");
-        ConsumerSession line = flow.openSession();
+        ConsumerSession session = flow.openSession();
         List<String> woken = new ArrayList<>();
         live.stream().update("a", 1);
-        assertThat(text(line.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
-        assertThat(line.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
-        line.whenAvailable(() -> woken.add("end"));
-        live.down();
+        assertThat(text(session.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
+        assertThat(session.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        session.whenAvailable(() -> woken.add("end"));
+        live.refuseSubscriptions();
 
         live.stream().end("VPN steps down");
         assertThat(woken).containsExactly("end");
 
-        assertThat(line.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(session.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
         assertThat(flow.end().orElseThrow().reason()).contains("VPN steps down").contains("not served");
-        line.whenAvailable(() -> woken.add("at once"));
+        session.whenAvailable(() -> woken.add("at once"));
         assertThat(woken).containsExactly("end", "at once");
     }
 
     @Test
-    void oneThatGetsNothingFromAnySubscriptionDoesNotSubscribeForEver() {
+    void flowDoesNotResubscribeIfTheSubscriptionDeliveredNothing() {
         LiveFlow flow = open("");
-        ConsumerSession line = flow.openSession();
+        ConsumerSession session = flow.openSession();
 
         live.stream().end("refused");
 
-        assertThat(line.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(session.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
         assertThat(flow.end().orElseThrow().reason()).isEqualTo("refused");
         assertThat(live.requests()).hasSize(1);
     }
 
     @Test
-    void closedItGivesNothingMoreAndItsReceiversCome() throws Exception {
+    void closeUnblocksReceiversAndStopsDelivery() throws Exception {
         LiveFlow flow = open("");
-        ConsumerSession line = flow.openSession();
+        ConsumerSession session = flow.openSession();
         CompletableFuture<String> waiting =
-                CompletableFuture.supplyAsync(() -> text(new SynchronousReceiver(line).receive(LONG)));
+                CompletableFuture.supplyAsync(() -> text(new SynchronousReceiver(session).receive(TIMEOUT)));
 
         flow.close();
 
         assertThat(waiting.get(10, TimeUnit.SECONDS)).isEqualTo("none");
         assertThat(live.stream().isClosed()).isTrue();
         live.stream().update("a", 1);
-        assertThat(new SynchronousReceiver(line).receiveNow()).isNull();
+        assertThat(new SynchronousReceiver(session).receiveNow()).isNull();
     }
 
     @Test

@@ -44,7 +44,7 @@ abstract class MqttFixture {
 
     private static WireServer listen(BrokerSpi broker) {
         broker.shared(Credentials.class, Credentials::new)
-                .checkedBy((user, password) ->
+                .setCheck((user, password) ->
                         Optional.of(ClientIdentity.inServer(user)).filter(known -> password.equals("secret")));
         Map<String, String> settings = Map.of(
                 "reprise.wire.mqtt.enabled",

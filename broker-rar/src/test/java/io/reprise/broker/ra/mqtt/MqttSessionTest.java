@@ -108,10 +108,10 @@ class MqttSessionTest extends MqttFixture {
 
     /** Sends the peer's buffered packet while nothing can be stored; a later ping must overtake the reply. */
     private void assertWaitsForTheDatabase(MqttPeer peer, String reply) throws IOException {
-        engine.store(VPN).goAway();
+        engine.store(VPN).beginOutage();
         peer.send(0xC0, "");
         Packet first = peer.reply();
-        engine.store(VPN).comeBack();
+        engine.store(VPN).endOutage();
         assertThat(first).hasToString("PINGRESP");
         assertThat(peer.reply()).hasToString(reply);
     }
@@ -124,7 +124,7 @@ class MqttSessionTest extends MqttFixture {
         for (int i = 0; i < 24; i++) {
             waiting.add(clean("waiting" + i));
         }
-        engine.store(VPN).goAway();
+        engine.store(VPN).beginOutage();
 
         for (MqttPeer peer : waiting) {
             peer.send(0x82, "0001 00" + text("u") + "00");
@@ -134,7 +134,7 @@ class MqttSessionTest extends MqttFixture {
         }
 
         assertThat(live.receive(3)).containsOnly("t q0 x");
-        engine.store(VPN).comeBack();
+        engine.store(VPN).endOutage();
         for (MqttPeer peer : waiting) {
             assertThat(peer.read()).hasToString("SUBACK 00");
         }
@@ -265,7 +265,7 @@ class MqttSessionTest extends MqttFixture {
 
         assertThat(queueOf("a").spooledMsgCount()).isEqualTo(1);
         eventually(() -> engine.ownerAlarms()
-                .holds(AlarmCode.ENDPOINT_FILLING, VPN, "queue '" + SessionQueues.nameOf("a") + "'"));
+                .isActive(AlarmCode.ENDPOINT_FILLING, VPN, "queue '" + SessionQueues.nameOf("a") + "'"));
     }
 
     @Test

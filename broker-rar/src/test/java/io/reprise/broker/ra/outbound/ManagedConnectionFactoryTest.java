@@ -8,7 +8,7 @@ import io.reprise.broker.ra.adapter.RepriseResourceAdapter;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.Login;
-import io.reprise.broker.ra.fake.ManualWorks;
+import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.TestTransactions;
 import jakarta.resource.ResourceException;
@@ -34,7 +34,7 @@ class ManagedConnectionFactoryTest {
 
     @BeforeEach
     void startAdapter() {
-        ManualWorks works = new ManualWorks(broker);
+        ManualAdapterExecutor works = new ManualAdapterExecutor(broker);
         EngineAccess engine = new EngineAccess(works, () -> broker::spi);
         engine.open();
         works.runAll();

@@ -19,7 +19,7 @@ class StartupWaitTest {
 
     @Test
     void returnsOnceTheBrokerHasStarted() {
-        startup.until(failing(2, ErrorCode.VPN_STARTING));
+        startup.retry(failing(2, ErrorCode.VPN_STARTING));
 
         assertThat(attempts).hasValue(3);
     }
@@ -28,15 +28,15 @@ class StartupWaitTest {
     void givesUpAtTheDeadlineAndDoesNotWaitAgain() {
         Runnable neverStarts = failing(100, ErrorCode.VPN_STARTING);
 
-        assertThatThrownBy(() -> startup.until(neverStarts)).hasMessageContaining("startupTimeout PT3S: the cause");
+        assertThatThrownBy(() -> startup.retry(neverStarts)).hasMessageContaining("startupTimeout PT3S: the cause");
         assertThat(attempts).hasValue(4);
-        assertThatThrownBy(() -> startup.until(neverStarts)).isInstanceOf(BrokerException.class);
+        assertThatThrownBy(() -> startup.retry(neverStarts)).isInstanceOf(BrokerException.class);
         assertThat(attempts).hasValue(5);
     }
 
     @Test
     void doesNotRepeatAWrongPassword() {
-        assertThatThrownBy(() -> startup.until(failing(1, ErrorCode.UNAUTHORIZED)))
+        assertThatThrownBy(() -> startup.retry(failing(1, ErrorCode.UNAUTHORIZED)))
                 .hasMessage("the cause");
     }
 

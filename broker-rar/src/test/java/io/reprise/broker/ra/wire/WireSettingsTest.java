@@ -22,7 +22,7 @@ final class WireSettingsTest {
     }
 
     @Test
-    void plainTextBeyondLoopbackNeedsConsent() {
+    void plainTextBeyondLoopbackMustBeAllowedExplicitly() {
         Map<String, String> properties =
                 new HashMap<>(Map.of("reprise.wire.mqtt.enabled", "true", "reprise.wire.address", "0.0.0.0"));
         assertThatThrownBy(() -> WireSettings.read(properties)).hasMessageContaining("reprise.wire.allowPlainText");
@@ -39,7 +39,7 @@ final class WireSettingsTest {
     }
 
     @Test
-    void namesEveryProblem() {
+    void reportsEveryInvalidSetting() {
         Map<String, String> wrong = Map.of(
                 "reprise.wire.amqp.port", "70000", "reprise.wire.maxLinks", "many", "reprise.wire.amqp.enable", "true");
 
@@ -58,7 +58,7 @@ final class WireSettingsTest {
                         key.defaultValue().equals("") ? "empty" : "`" + key.defaultValue() + "`",
                         key.text()));
 
-        CheckedInDocument.named("listener-settings.md").mustBe("""
+        CheckedInDocument.named("listener-settings.md").assertContentEquals("""
                 # Listener settings
 
                 Generated from `WireKeys`; do not edit. These system properties configure the

@@ -29,7 +29,7 @@ class WireThreadsTest {
     }
 
     @Test
-    void anOrderlyStopIsNot() throws InterruptedException {
+    void orderlyStopIsNotFatal() throws InterruptedException {
         threads.stop();
         for (Thread thread : started) {
             thread.join();

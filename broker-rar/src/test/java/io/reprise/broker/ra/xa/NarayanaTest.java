@@ -28,13 +28,13 @@ class NarayanaTest {
 
     private final ObservedVpn vpn = broker.vpn("default");
     private final BranchRegistry registry = new BranchRegistry();
-    private final Worker bean = new Worker();
-    private final Worker connection = new Worker();
-    private final VpnXaResource ofBean = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), bean);
-    private final VpnXaResource ofConnection = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), connection);
+    private final RecordingParticipant bean = new RecordingParticipant();
+    private final RecordingParticipant connection = new RecordingParticipant();
+    private final VpnXaResource beanResource = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), bean);
+    private final VpnXaResource connectionResource = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), connection);
 
     @AfterEach
-    void nothingIsLeft() throws Exception {
+    void assertNoTransactionOrBranchRemains() throws Exception {
         assertThat(manager.getStatus()).isEqualTo(Status.STATUS_NO_TRANSACTION);
         assertThat(registry.size()).isZero();
     }
@@ -42,20 +42,20 @@ class NarayanaTest {
     @Test
     void commitsInOnePhaseWhenAlone() throws Exception {
         manager.begin();
-        manager.getTransaction().enlistResource(ofBean);
+        manager.getTransaction().enlistResource(beanResource);
         bean.publish("x");
 
         manager.commit();
 
         assertThat(vpn.calls()).containsExactly("commit");
-        assertThat(bean.told).endsWith("settled COMMITTED");
+        assertThat(bean.callbacks).endsWith("settled COMMITTED");
     }
 
     @Test
     void joinsDeliveryAndSendsInOneBranchThatCommitsInOnePhase() throws Exception {
         manager.begin();
-        manager.getTransaction().enlistResource(ofBean);
-        manager.getTransaction().enlistResource(ofConnection);
+        manager.getTransaction().enlistResource(beanResource);
+        manager.getTransaction().enlistResource(connectionResource);
         bean.publish("x");
         connection.publish("y");
 
@@ -63,47 +63,47 @@ class NarayanaTest {
 
         assertThat(vpn.calls()).containsExactly("commit");
         assertThat(vpn.published()).hasSize(2);
-        assertThat(connection.told).endsWith("settled COMMITTED");
+        assertThat(connection.callbacks).endsWith("settled COMMITTED");
     }
 
     @Test
     void preparesWithAForeignResource() throws Exception {
         ForeignResource database = new ForeignResource();
         manager.begin();
-        manager.getTransaction().enlistResource(ofBean);
+        manager.getTransaction().enlistResource(beanResource);
         manager.getTransaction().enlistResource(database);
-        manager.getTransaction().enlistResource(ofConnection);
+        manager.getTransaction().enlistResource(connectionResource);
         bean.publish("x");
         connection.publish("y");
 
         manager.commit();
 
         assertThat(vpn.calls()).containsExactly("prepare", "commitPrepared");
-        assertThat(database.asked).endsWith("prepare", "commit");
+        assertThat(database.calls).endsWith("prepare", "commit");
     }
 
     @Test
     void rollsBackThePreparedBranchWhenTheForeignResourceRefuses() throws Exception {
         manager.begin();
-        manager.getTransaction().enlistResource(ofBean);
+        manager.getTransaction().enlistResource(beanResource);
         manager.getTransaction().enlistResource(new ForeignResource().refusingToPrepare());
         bean.publish("x");
 
         assertThatThrownBy(manager::commit).isInstanceOf(RollbackException.class);
         assertThat(vpn.published()).isEmpty();
         assertThat(vpn.spi().preparedBranches()).isEmpty();
-        assertThat(bean.told).last().asString().endsWith("ROLLED_BACK");
+        assertThat(bean.callbacks).last().asString().endsWith("ROLLED_BACK");
     }
 
     @Test
     void keepsTwoVpnsInTwoBranches() throws Exception {
         ObservedVpn other = broker.createVpn("other");
-        Worker elsewhere = new Worker();
+        RecordingParticipant otherVpnParticipant = new RecordingParticipant();
         manager.begin();
-        manager.getTransaction().enlistResource(ofBean);
-        manager.getTransaction().enlistResource(VpnXaResource.of(new FixedAccess(other.spi(), registry), elsewhere));
+        manager.getTransaction().enlistResource(beanResource);
+        manager.getTransaction().enlistResource(VpnXaResource.of(new FixedAccess(other.spi(), registry), otherVpnParticipant));
         bean.publish("x");
-        elsewhere.publish("y");
+        otherVpnParticipant.publish("y");
 
         manager.commit();
 
@@ -112,33 +112,33 @@ class NarayanaTest {
     }
 
     @Test
-    void tellsTheApplicationThatARefusedCommitIsARollback() throws Exception {
+    void rejectedCommitIsReportedAsARollback() throws Exception {
         manager.begin();
-        manager.getTransaction().enlistResource(ofBean);
+        manager.getTransaction().enlistResource(beanResource);
         bean.publish("x");
         vpn.script(new CommitOutcome.Rejected(ErrorCode.QUEUE_QUOTA_EXCEEDED, "queue 'q' full"));
 
         assertThatThrownBy(manager::commit).isInstanceOf(RollbackException.class);
-        assertThat(bean.told).endsWith("returned ROLLED_BACK");
+        assertThat(bean.callbacks).endsWith("returned ROLLED_BACK");
     }
 
     @Test
-    void doesNotTellTheApplicationThatAnUnknownCommitIsACommit() throws Exception {
+    void engineExceptionDuringCommitIsNotReportedAsSuccess() throws Exception {
         manager.begin();
-        manager.getTransaction().enlistResource(ofBean);
+        manager.getTransaction().enlistResource(beanResource);
         bean.publish("x");
         vpn.script(() -> {
             throw new IllegalStateException("bug");
         });
 
         assertThatThrownBy(manager::commit).isInstanceOf(RollbackException.class);
-        assertThat(bean.told).endsWith("returned ROLLED_BACK");
+        assertThat(bean.callbacks).endsWith("returned ROLLED_BACK");
     }
 
     @Test
-    void suspendsAndResumesWithoutDoubtAboutWhatIsInTheBranch() throws Exception {
+    void branchKeepsItsWorkAcrossSuspendAndResume() throws Exception {
         manager.begin();
-        manager.getTransaction().enlistResource(ofBean);
+        manager.getTransaction().enlistResource(beanResource);
         bean.publish("x");
         var suspended = manager.suspend();
         manager.resume(suspended);
@@ -152,10 +152,10 @@ class NarayanaTest {
     @Test
     void reEnlistsAResourceThatWasDelisted() throws Exception {
         manager.begin();
-        manager.getTransaction().enlistResource(ofBean);
+        manager.getTransaction().enlistResource(beanResource);
         bean.publish("x");
-        manager.getTransaction().delistResource(ofBean, javax.transaction.xa.XAResource.TMSUCCESS);
-        manager.getTransaction().enlistResource(ofBean);
+        manager.getTransaction().delistResource(beanResource, javax.transaction.xa.XAResource.TMSUCCESS);
+        manager.getTransaction().enlistResource(beanResource);
         bean.publish("y");
 
         manager.commit();
@@ -169,12 +169,12 @@ class NarayanaTest {
         manager.setTransactionTimeout(1);
         manager.begin();
         manager.setTransactionTimeout(0);
-        manager.getTransaction().enlistResource(ofBean);
+        manager.getTransaction().enlistResource(beanResource);
         bean.publish("x");
 
         Awaitility.await()
                 .atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(bean.told).contains("returned ROLLED_BACK"));
+                .untilAsserted(() -> assertThat(bean.callbacks).contains("returned ROLLED_BACK"));
 
         assertThatThrownBy(manager::commit).isInstanceOf(RollbackException.class);
         assertThat(vpn.calls()).isEmpty();

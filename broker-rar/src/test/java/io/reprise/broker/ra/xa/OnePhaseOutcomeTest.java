@@ -35,11 +35,11 @@ class OnePhaseOutcomeTest implements TransactionHost {
 
     @Test
     void commitsWhenTheDatabaseReturnsAfterThePublishTimeout() {
-        try (InMemoryBroker broker = impatientBroker()) {
+        try (InMemoryBroker broker = brokerWithShortPublishTimeout()) {
             InMemoryVpnStore store = broker.store(Broker.DEFAULT_VPN);
             CompletableFuture<String> commit = commitInOutage(broker, 0);
 
-            store.comeBack();
+            store.endOutage();
 
             assertThat(commit.join()).isEqualTo(COMMITTED);
             assertThat(depth(broker.broker())).isOne();
@@ -49,12 +49,12 @@ class OnePhaseOutcomeTest implements TransactionHost {
 
     @Test
     void rollsBackWhenATakeoverFencedTheEntry() {
-        try (InMemoryBroker broker = impatientBroker()) {
+        try (InMemoryBroker broker = brokerWithShortPublishTimeout()) {
             InMemoryVpnStore store = broker.store(Broker.DEFAULT_VPN);
             CompletableFuture<String> commit = commitInOutage(broker, 0);
 
             store.takeOver();
-            store.comeBack();
+            store.endOutage();
 
             assertThat(commit.join()).isEqualTo(ROLLED_BACK);
             assertThat(depth(broker.broker())).isZero();
@@ -63,23 +63,23 @@ class OnePhaseOutcomeTest implements TransactionHost {
 
     @Test
     void reportsTheRecordWhenTheOutageOutlastsTheTransactionTimeout() {
-        try (InMemoryBroker broker = impatientBroker()) {
+        try (InMemoryBroker broker = brokerWithShortPublishTimeout()) {
             assertThat(commitInOutage(broker, 1).join()).isEqualTo(HEURISTIC);
 
             assertThat(reported).containsExactly(Broker.DEFAULT_VPN);
-            broker.store(Broker.DEFAULT_VPN).comeBack();
+            broker.store(Broker.DEFAULT_VPN).endOutage();
         }
     }
 
     @Test
     void stopsWaitingWhenTheServerStops() {
-        try (InMemoryBroker broker = impatientBroker()) {
+        try (InMemoryBroker broker = brokerWithShortPublishTimeout()) {
             stopping = true;
 
             assertThat(commitInOutage(broker, 3_600).join()).isEqualTo(HEURISTIC);
 
             assertThat(reported).containsExactly(Broker.DEFAULT_VPN);
-            broker.store(Broker.DEFAULT_VPN).comeBack();
+            broker.store(Broker.DEFAULT_VPN).endOutage();
         }
     }
 
@@ -118,7 +118,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
         }
     }
 
-    private static InMemoryBroker impatientBroker() {
+    private static InMemoryBroker brokerWithShortPublishTimeout() {
         InMemoryBroker broker = InMemoryBroker.start(
                 InstantSource.system(), settings -> settings.withPublishTimeout(Duration.ofMillis(500)));
         createQueue(broker.broker());
@@ -148,7 +148,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
     /** Returns when the commit has timed out. */
     private CompletableFuture<String> commitInOutage(InMemoryBroker broker, int timeoutSeconds) {
         VpnAccess access = access(broker.broker());
-        broker.store(Broker.DEFAULT_VPN).goAway();
+        broker.store(Broker.DEFAULT_VPN).beginOutage();
         CompletableFuture<String> commit = commit(access, timeoutSeconds, "x");
         soon().until(() -> searching || commit.isDone());
         return commit;
@@ -156,7 +156,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
 
     private VpnAccess access(BrokerSpi broker) {
         var commits = new OnePhaseCommits(() -> false, new OnePhaseCommits.Limits(Duration.ZERO, Duration.ZERO));
-        commits.runIn(this);
+        commits.setHostIfAbsent(this);
         return new FixedAccess(broker.vpn(Broker.DEFAULT_VPN), new BranchRegistry(commits));
     }
 
@@ -165,7 +165,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        Worker worker = new Worker();
+                        RecordingParticipant worker = new RecordingParticipant();
                         VpnXaResource resource = VpnXaResource.of(access, worker);
                         manager.begin();
                         manager.getTransaction().enlistResource(resource);

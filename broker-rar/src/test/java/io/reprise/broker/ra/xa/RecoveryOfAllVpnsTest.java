@@ -32,18 +32,18 @@ class RecoveryOfAllVpnsTest {
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();
 
-    private final ObservedVpn home = broker.vpn("default");
+    private final ObservedVpn defaultVpn = broker.vpn("default");
     private final ObservedVpn orders = broker.createVpn("orders");
     private final BranchRegistry registry = new BranchRegistry();
-    private final Worker worker = new Worker();
+    private final RecordingParticipant worker = new RecordingParticipant();
     private final VpnXaResource factory =
-            VpnXaResource.of(new FixedAccess(home.spi(), registry, List.of(orders.spi())), new Worker());
+            VpnXaResource.of(new FixedAccess(defaultVpn.spi(), registry, List.of(orders.spi())), new RecordingParticipant());
     private final VpnXaResource bean = VpnXaResource.of(new FixedAccess(orders.spi(), registry), worker);
 
     @Test
     void listsAndCommitsTheBranchesOfEveryVpn() throws Exception {
-        prepareOfAnEarlierLife(home, "1");
-        prepareOfAnEarlierLife(orders, "2");
+        prepareBeforeRestart(defaultVpn, "1");
+        prepareBeforeRestart(orders, "2");
 
         Xid[] found = factory.recover(XAResource.TMSTARTRSCAN);
         for (Xid xid : found) {
@@ -51,14 +51,14 @@ class RecoveryOfAllVpnsTest {
         }
 
         assertThat(found).hasSize(2);
-        assertThat(home.published()).hasSize(1);
+        assertThat(defaultVpn.published()).hasSize(1);
         assertThat(orders.published()).hasSize(1);
         assertThat(factory.recover(XAResource.TMSTARTRSCAN)).isEmpty();
     }
 
     @Test
-    void rollsBackWhatAnotherVpnHasPrepared() throws Exception {
-        prepareOfAnEarlierLife(orders, "2");
+    void rollsBackABranchPreparedInAnotherVpn() throws Exception {
+        prepareBeforeRestart(orders, "2");
 
         factory.rollback(factory.recover(XAResource.TMSTARTRSCAN)[0]);
 
@@ -67,13 +67,13 @@ class RecoveryOfAllVpnsTest {
     }
 
     @Test
-    void tellsTheBeanOfAnotherVpnWhoseBranchItDecides() throws Exception {
-        work();
+    void recoveryNotifiesTheParticipantOfABranchInAnotherVpn() throws Exception {
+        publishInBranch();
         bean.prepare(Xids.of("2"));
 
         factory.commit(factory.recover(XAResource.TMSTARTRSCAN)[0], false);
 
-        assertThat(worker.told).endsWith("settled COMMITTED");
+        assertThat(worker.callbacks).endsWith("settled COMMITTED");
         assertThat(registry.size()).isZero();
     }
 
@@ -82,24 +82,24 @@ class RecoveryOfAllVpnsTest {
      * back later.
      */
     @Test
-    void listsNothingIfOneVpnCantTell() throws Exception {
-        prepareOfAnEarlierLife(home, "1");
+    void recoverFailsIfOneVpnCannotListItsBranches() throws Exception {
+        prepareBeforeRestart(defaultVpn, "1");
         orders.failListings(new BrokerException(ErrorCode.VPN_STARTING, "recovering"));
 
         assertXaError(XAException.XAER_RMFAIL, () -> factory.recover(XAResource.TMSTARTRSCAN));
-        assertThat(VpnXaResource.forRecovery(new FixedAccess(home.spi(), registry))
+        assertThat(VpnXaResource.forRecovery(new FixedAccess(defaultVpn.spi(), registry))
                         .recover(XAResource.TMSTARTRSCAN))
                 .as("listed by the resource of its own VPN")
                 .hasSize(1);
     }
 
     @Test
-    void decidesNothingDuringAnOutageInsteadOfWaiting() throws Exception {
-        prepareOfAnEarlierLife(home, "1");
-        work();
+    void completionFailsImmediatelyDuringAnOutage() throws Exception {
+        prepareBeforeRestart(defaultVpn, "1");
+        publishInBranch();
         bean.prepare(Xids.of("2"));
         Xid[] found = factory.recover(XAResource.TMSTARTRSCAN);
-        List.of(home, orders).forEach(ObservedVpn::reportOutage);
+        List.of(defaultVpn, orders).forEach(ObservedVpn::reportOutage);
 
         for (Xid xid : found) {
             assertXaError(XAException.XAER_RMFAIL, () -> factory.commit(xid, false));
@@ -108,19 +108,19 @@ class RecoveryOfAllVpnsTest {
         }
 
         assertThat(found).hasSize(2);
-        assertThat(List.of(home.calls(), orders.calls())).containsOnly(List.of("prepare"));
+        assertThat(List.of(defaultVpn.calls(), orders.calls())).containsOnly(List.of("prepare"));
     }
 
     @Test
     void aVpnThatWasDeletedHasNoBranches() throws Exception {
-        prepareOfAnEarlierLife(home, "1");
+        prepareBeforeRestart(defaultVpn, "1");
         orders.failListings(new BrokerException(ErrorCode.NOT_FOUND, "VPN 'orders' does not exist"));
 
         assertThat(factory.recover(XAResource.TMSTARTRSCAN)).hasSize(1);
     }
 
     @Test
-    void doesNotCallABranchUnknownWhileOneVpnCantTell() throws Exception {
+    void branchIsNotReportedUnknownWhileAVpnIsUnavailable() throws Exception {
         factory.recover(XAResource.TMSTARTRSCAN);
         orders.script(DOWN);
 
@@ -129,7 +129,7 @@ class RecoveryOfAllVpnsTest {
     }
 
     @Test
-    void asksItsOwnVpnAloneWhileItIsNotForRecovery() {
+    void searchesOnlyItsOwnVpnBeforeARecoveryScan() {
         orders.script(DOWN);
 
         assertXaError(XAException.XAER_NOTA, () -> factory.commit(Xids.of("2"), false));
@@ -137,23 +137,23 @@ class RecoveryOfAllVpnsTest {
     }
 
     @Test
-    void isNotTheResourceThatListsOneVpn() {
-        VpnXaResource ofOne = VpnXaResource.forRecovery(new FixedAccess(home.spi(), registry));
+    void isNotTheSameResourceManagerAsASingleVpnRecoveryResource() {
+        VpnXaResource singleVpnResource = VpnXaResource.forRecovery(new FixedAccess(defaultVpn.spi(), registry));
 
-        assertThat(factory.isSameRM(ofOne)).isFalse();
-        assertThat(ofOne.isSameRM(factory)).isFalse();
-        assertThat(ofOne.isSameRM(VpnXaResource.forRecovery(new FixedAccess(home.spi(), registry))))
+        assertThat(factory.isSameRM(singleVpnResource)).isFalse();
+        assertThat(singleVpnResource.isSameRM(factory)).isFalse();
+        assertThat(singleVpnResource.isSameRM(VpnXaResource.forRecovery(new FixedAccess(defaultVpn.spi(), registry))))
                 .isTrue();
     }
 
-    private void work() throws XAException {
+    private void publishInBranch() throws XAException {
         bean.start(Xids.of("2"), XAResource.TMNOFLAGS);
         worker.publish("x");
         bean.end(Xids.of("2"), XAResource.TMSUCCESS);
     }
 
-    private static void prepareOfAnEarlierLife(ObservedVpn vpn, String id) throws XAException {
-        Worker earlier = new Worker();
+    private static void prepareBeforeRestart(ObservedVpn vpn, String id) throws XAException {
+        RecordingParticipant earlier = new RecordingParticipant();
         VpnXaResource resource = VpnXaResource.of(new FixedAccess(vpn.spi(), new BranchRegistry()), earlier);
         resource.start(Xids.of(id), XAResource.TMNOFLAGS);
         earlier.publish("x");
@@ -172,9 +172,9 @@ class RecoveryOfAllVpnsTest {
     void reportsAHeuristicOutcomeUntilItIsForgotten(boolean commit, boolean afterRestart) throws Exception {
         Xid xid = Xids.of("2");
         if (afterRestart) {
-            prepareOfAnEarlierLife(orders, "2");
+            prepareBeforeRestart(orders, "2");
         } else {
-            work();
+            publishInBranch();
             bean.prepare(xid);
         }
         Transactions transactions = broker.administration("orders").transactions();

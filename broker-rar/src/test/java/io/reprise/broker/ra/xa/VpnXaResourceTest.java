@@ -30,46 +30,46 @@ class VpnXaResourceTest {
 
     private final ObservedVpn vpn = broker.vpn("default");
     private final BranchRegistry registry = new BranchRegistry();
-    private final Worker worker = new Worker();
+    private final RecordingParticipant worker = new RecordingParticipant();
     private final VpnXaResource resource = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), worker);
     private final VpnXaResource recovery = VpnXaResource.forRecovery(new FixedAccess(vpn.spi(), registry));
 
     @Test
     void commitsInOnePhaseWithoutPrepare() throws Exception {
-        work();
+        publishInBranch();
 
         resource.commit(Xids.of("1"), true);
 
         assertThat(vpn.calls()).containsExactly("commit");
         assertThat(vpn.published()).hasSize(1);
-        assertThat(worker.told).containsExactly("join", "leave", "settled COMMITTED");
+        assertThat(worker.callbacks).containsExactly("join", "leave", "settled COMMITTED");
         assertThat(registry.size()).isZero();
     }
 
     @Test
-    void saysRollbackWhenAOnePhaseCommitIsRefused() throws Exception {
-        work();
+    void rejectedOnePhaseCommitReportsRollback() throws Exception {
+        publishInBranch();
         vpn.script(FULL);
 
         assertXaError(XAException.XA_RBROLLBACK, () -> resource.commit(XID, true))
                 .hasMessageContaining("queue 'q' full");
-        assertThat(worker.told).contains("returned ROLLED_BACK");
+        assertThat(worker.callbacks).contains("returned ROLLED_BACK");
         assertThat(registry.size()).isZero();
     }
 
     @Test
     void rollsBackAnUnknownOnePhaseCommitThatWasNotStored() throws Exception {
-        work();
+        publishInBranch();
         vpn.script(UNKNOWN);
 
         assertXaError(XAException.XA_RBROLLBACK, () -> resource.commit(XID, true));
-        assertThat(worker.told).contains("returned ROLLED_BACK");
+        assertThat(worker.callbacks).contains("returned ROLLED_BACK");
         assertThat(registry.size()).isZero();
     }
 
     @Test
-    void takesAnExceptionOutOfTheEngineForUnknownAndThrowsXaExceptionsOnly() throws Exception {
-        work();
+    void engineExceptionInCommitBecomesAnXaException() throws Exception {
+        publishInBranch();
         vpn.script(() -> {
             throw new IllegalStateException("bug");
         });
@@ -79,8 +79,8 @@ class VpnXaResourceTest {
     }
 
     @Test
-    void takesAnErrorOutOfTheEngineForUnknownToo() throws Exception {
-        work();
+    void engineErrorInPrepareIsReportedAsResourceFailure() throws Exception {
+        publishInBranch();
         vpn.script(() -> {
             throw new OutOfMemoryError("bug");
         });
@@ -89,25 +89,25 @@ class VpnXaResourceTest {
     }
 
     @Test
-    void saysRollbackWhenTheEngineIsNotReachedBeforeAnythingWasAsked() throws Exception {
-        VpnXaResource cut = VpnXaResource.of(unreachable(), worker);
-        cut.start(XID, XAResource.TMNOFLAGS);
+    void onePhaseCommitReportsRollbackIfTheEngineIsUnreachable() throws Exception {
+        VpnXaResource disconnected = VpnXaResource.of(unreachable(), worker);
+        disconnected.start(XID, XAResource.TMNOFLAGS);
         worker.publish("x");
-        cut.end(XID, XAResource.TMSUCCESS);
+        disconnected.end(XID, XAResource.TMSUCCESS);
 
-        assertXaError(XAException.XA_RBROLLBACK, () -> cut.commit(XID, true));
+        assertXaError(XAException.XA_RBROLLBACK, () -> disconnected.commit(XID, true));
     }
 
     @Test
     void preparesAndCommitsInTwoPhases() throws Exception {
-        work();
+        publishInBranch();
 
         int vote = resource.prepare(XID);
         resource.commit(Xids.of("1"), false);
 
         assertThat(vote).isEqualTo(XAResource.XA_OK);
         assertThat(vpn.calls()).containsExactly("prepare", "commitPrepared");
-        assertThat(worker.told).endsWith("settled COMMITTED");
+        assertThat(worker.callbacks).endsWith("settled COMMITTED");
         assertThat(registry.size()).isZero();
     }
 
@@ -122,42 +122,42 @@ class VpnXaResourceTest {
     }
 
     @Test
-    void saysRollbackWhenAPrepareIsRefusedAndNeedsNoRollbackThen() throws Exception {
-        work();
+    void rejectedPrepareReportsRollbackAndDiscardsTheBranch() throws Exception {
+        publishInBranch();
         vpn.script(FULL);
 
         assertXaError(XAException.XA_RBROLLBACK, () -> resource.prepare(XID));
-        assertThat(worker.told).endsWith("returned ROLLED_BACK");
+        assertThat(worker.callbacks).endsWith("returned ROLLED_BACK");
         assertThat(registry.size()).isZero();
     }
 
     @Test
-    void rollsAPrepareOfUnknownOutcomeBackInTheEngine() throws Exception {
-        work();
+    void rollbackAfterAnUnknownPrepareCallsTheEngine() throws Exception {
+        publishInBranch();
         vpn.script(UNKNOWN);
         assertXaError(XAException.XAER_RMFAIL, () -> resource.prepare(XID));
 
         resource.rollback(XID);
 
         assertThat(vpn.calls()).containsExactly("prepare", "rollbackPrepared");
-        assertThat(worker.told).endsWith("returned ROLLED_BACK");
+        assertThat(worker.callbacks).endsWith("returned ROLLED_BACK");
     }
 
     @Test
-    void returnsItsWorkWhenNeitherPrepareNorRollbackIsKnown() throws Exception {
-        work();
+    void returnsDeliveriesWhenPrepareAndRollbackOutcomesAreUnknown() throws Exception {
+        publishInBranch();
         vpn.script(UNKNOWN);
         vpn.script(UNKNOWN);
         assertXaError(XAException.XAER_RMFAIL, () -> resource.prepare(XID));
 
         assertXaError(XAException.XAER_RMFAIL, () -> resource.rollback(XID));
-        assertThat(worker.told).endsWith("returned OUTCOME_UNKNOWN");
+        assertThat(worker.callbacks).endsWith("returned OUTCOME_UNKNOWN");
         assertThat(registry.size()).isZero();
     }
 
     @Test
     void retriesASecondPhaseOfUnknownOutcomeUntilItIsKnownCommitted() throws Exception {
-        work();
+        publishInBranch();
         resource.prepare(XID);
         vpn.script(UNKNOWN);
         assertXaError(XAException.XAER_RMFAIL, () -> resource.commit(XID, false));
@@ -165,13 +165,13 @@ class VpnXaResourceTest {
         vpn.script(new CommitOutcome.Rejected(ErrorCode.XA_UNKNOWN_BRANCH, "it was committed the first time"));
         recovery.commit(Xids.of("1"), false);
 
-        assertThat(worker.told).endsWith("settled COMMITTED");
+        assertThat(worker.callbacks).endsWith("settled COMMITTED");
         assertThat(registry.size()).isZero();
     }
 
     @Test
-    void neverSaysRollbackInTheSecondPhase() throws Exception {
-        work();
+    void secondPhaseCommitNeverReportsRollback() throws Exception {
+        publishInBranch();
         resource.prepare(XID);
         vpn.script(FULL);
 
@@ -182,24 +182,24 @@ class VpnXaResourceTest {
     }
 
     @Test
-    void rollsAPreparedBranchBackWithTheEngineReturningItsDeliveries() throws Exception {
-        work();
+    void rollbackOfAPreparedBranchIsSettledByTheEngine() throws Exception {
+        publishInBranch();
         resource.prepare(XID);
 
         resource.rollback(XID);
 
         assertThat(vpn.spi().preparedBranches()).isEmpty();
-        assertThat(worker.told).endsWith("settled ROLLED_BACK");
+        assertThat(worker.callbacks).endsWith("settled ROLLED_BACK");
     }
 
     @Test
-    void rollsBackWithoutAskingTheEngineWhatItNeverHeardOf() throws Exception {
-        work();
+    void rollbackOfAnUnpreparedBranchDoesNotCallTheEngine() throws Exception {
+        publishInBranch();
 
         resource.rollback(XID);
 
         assertThat(vpn.calls()).isEmpty();
-        assertThat(worker.told).endsWith("returned ROLLED_BACK");
+        assertThat(worker.callbacks).endsWith("returned ROLLED_BACK");
     }
 
     @Test
@@ -214,9 +214,9 @@ class VpnXaResourceTest {
 
     @Test
     void letsASecondResourceOfTheVpnJoin() throws Exception {
-        Worker other = new Worker();
+        RecordingParticipant other = new RecordingParticipant();
         VpnXaResource second = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), other);
-        work();
+        publishInBranch();
 
         second.start(Xids.of("1"), XAResource.TMJOIN);
         other.publish("of the other");
@@ -225,7 +225,7 @@ class VpnXaResourceTest {
 
         assertThat(resource.isSameRM(second)).isTrue();
         assertThat(vpn.published()).hasSize(2);
-        assertThat(other.told).endsWith("settled COMMITTED");
+        assertThat(other.callbacks).endsWith("settled COMMITTED");
     }
 
     @Test
@@ -240,8 +240,8 @@ class VpnXaResourceTest {
     @Test
     void keepsBranchesOfDifferentVpnsApartThoughTheirXidsAreEqual() throws Exception {
         ObservedVpn other = broker.createVpn("other");
-        VpnXaResource second = VpnXaResource.of(new FixedAccess(other.spi(), registry), new Worker());
-        work();
+        VpnXaResource second = VpnXaResource.of(new FixedAccess(other.spi(), registry), new RecordingParticipant());
+        publishInBranch();
 
         second.start(XID, XAResource.TMNOFLAGS);
 
@@ -249,8 +249,8 @@ class VpnXaResourceTest {
     }
 
     @Test
-    void refusesTheSameXidTwiceAndAnUnknownOneToJoin() throws Exception {
-        work();
+    void refusesDuplicateAndUnknownXids() throws Exception {
+        publishInBranch();
 
         assertXaError(XAException.XAER_DUPID, () -> resource.start(XID, XAResource.TMNOFLAGS));
         assertXaError(XAException.XAER_NOTA, () -> resource.start(Xids.of("2"), XAResource.TMJOIN));
@@ -259,7 +259,7 @@ class VpnXaResourceTest {
 
     @Test
     void refusesWorkOnceItIsPrepared() throws Exception {
-        work();
+        publishInBranch();
         resource.prepare(XID);
 
         assertXaError(XAException.XAER_PROTO, () -> resource.start(XID, XAResource.TMJOIN));
@@ -267,7 +267,7 @@ class VpnXaResourceTest {
 
     @Test
     void refusesASecondPhaseBeforeTheFirst() throws Exception {
-        work();
+        publishInBranch();
 
         assertXaError(XAException.XAER_PROTO, () -> resource.commit(XID, false));
         resource.commit(XID, true);
@@ -276,11 +276,11 @@ class VpnXaResourceTest {
     }
 
     @Test
-    void decidesBranchesOfAnEarlierLife() throws Exception {
-        work();
+    void completesBranchesPreparedBeforeARestart() throws Exception {
+        publishInBranch();
         resource.prepare(XID);
-        BranchRegistry nextLife = new BranchRegistry();
-        VpnXaResource fresh = VpnXaResource.forRecovery(new FixedAccess(vpn.spi(), nextLife));
+        BranchRegistry registryAfterRestart = new BranchRegistry();
+        VpnXaResource fresh = VpnXaResource.forRecovery(new FixedAccess(vpn.spi(), registryAfterRestart));
 
         Xid[] found = fresh.recover(XAResource.TMSTARTRSCAN);
         fresh.commit(found[0], false);
@@ -293,36 +293,36 @@ class VpnXaResourceTest {
     }
 
     @Test
-    void saysResourceFailureWhileTheEngineIsAway() {
-        VpnXaResource cut = VpnXaResource.forRecovery(unreachable());
+    void reportsResourceFailureWhileTheEngineIsUnavailable() {
+        VpnXaResource disconnected = VpnXaResource.forRecovery(unreachable());
 
-        assertXaError(XAException.XAER_RMFAIL, () -> cut.recover(XAResource.TMSTARTRSCAN));
-        assertXaError(XAException.XAER_RMFAIL, () -> cut.commit(XID, false));
-        assertXaError(XAException.XAER_RMFAIL, () -> cut.rollback(XID));
+        assertXaError(XAException.XAER_RMFAIL, () -> disconnected.recover(XAResource.TMSTARTRSCAN));
+        assertXaError(XAException.XAER_RMFAIL, () -> disconnected.commit(XID, false));
+        assertXaError(XAException.XAER_RMFAIL, () -> disconnected.rollback(XID));
     }
 
     @Test
-    void concludesAForgottenBranchSoThatALateCommitDoesNothing() throws Exception {
-        work();
+    void abandonedBranchIsRolledBackAndALateCommitFails() throws Exception {
+        publishInBranch();
         Branch branch = java.util.Objects.requireNonNull(worker.branch());
 
-        BranchState state = branch.conclude();
+        BranchState state = branch.rollBackIfAbandoned();
 
         assertThat(state).isEqualTo(BranchState.ROLLED_BACK);
-        assertThat(worker.told).endsWith("returned ROLLED_BACK");
+        assertThat(worker.callbacks).endsWith("returned ROLLED_BACK");
         assertXaError(XAException.XAER_NOTA, () -> resource.commit(XID, true));
         assertThat(vpn.published()).isEmpty();
     }
 
     @Test
     void leavesNothingBehindWhenAParticipantDoesNotJoin() {
-        VpnXaResource refusing = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), new RefusingWorker());
+        VpnXaResource refusing = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), new RefusingParticipant());
 
         assertXaError(XAException.XAER_RMERR, () -> refusing.start(XID, XAResource.TMNOFLAGS));
         assertThat(registry.size()).isZero();
     }
 
-    private void work() throws XAException {
+    private void publishInBranch() throws XAException {
         resource.start(XID, XAResource.TMNOFLAGS);
         worker.publish("x");
         resource.end(XID, XAResource.TMSUCCESS);
@@ -364,7 +364,7 @@ class VpnXaResourceTest {
                         XAException.class, e -> assertThat(e.errorCode).isEqualTo(code));
     }
 
-    private static final class RefusingWorker implements BranchParticipant {
+    private static final class RefusingParticipant implements BranchParticipant {
         @Override
         public void join(Branch branch) {
             throw new IllegalStateException("joined to another");

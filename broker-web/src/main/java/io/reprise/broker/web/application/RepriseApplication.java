@@ -14,7 +14,7 @@ import io.reprise.broker.web.live.ConsumeResource;
 import io.reprise.broker.web.live.ProduceResource;
 import io.reprise.broker.web.live.SnapshotResource;
 import io.reprise.broker.web.management.AboutResource;
-import io.reprise.broker.web.management.NotBuilt;
+import io.reprise.broker.web.management.UnsupportedCollections;
 import io.reprise.broker.web.management.client.ActivationResource;
 import io.reprise.broker.web.management.client.ClientProfiles;
 import io.reprise.broker.web.management.client.ClientResource;
@@ -48,7 +48,7 @@ import io.reprise.broker.web.openapi.OpenApiResource;
 import io.reprise.broker.web.receive.ConsumerResource;
 import io.reprise.broker.web.request.MediaTypeWeights;
 import io.reprise.broker.web.request.RequestTarget;
-import io.reprise.broker.web.request.SingleHeaders;
+import io.reprise.broker.web.request.DuplicateHeaderFilter;
 import io.reprise.broker.web.security.AuditLog;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
@@ -101,7 +101,7 @@ public final class RepriseApplication extends Application {
                 new AboutResource(),
                 new ClientProfiles(),
                 new ClearStats(),
-                new NotBuilt(),
+                new UnsupportedCollections(),
                 new PublishResource(clock),
                 new ConsumerResource(),
                 new ProduceResource(clock),
@@ -114,7 +114,7 @@ public final class RepriseApplication extends Application {
                 new MediaTypeWeights(),
                 new RequestTarget(),
                 new DestinationPath(),
-                new SingleHeaders(),
+                new DuplicateHeaderFilter(),
                 new ConditionalHeaders(),
                 new BrokerExceptionMapper(),
                 new HttpExceptionMapper(),

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Validates the attributes of a CloudEvent [CloudEvents 1.0.2 §3]. Stateless. */
 final class AttributeRule {
-    static final String NAMES = "names of a–z and 0–9, except 'data'";
+    static final String ALLOWED_NAMES = "names of a–z and 0–9, except 'data'";
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9]{1,100}");
     private static final Pattern TIME =
@@ -19,32 +19,32 @@ final class AttributeRule {
     private AttributeRule() {}
 
     /** Returns a description of the allowed names or values if the attribute is invalid, and otherwise empty. */
-    static Optional<String> broken(String name, String value) {
+    static Optional<String> findViolation(String name, String value) {
         if (!NAME.matcher(name).matches() || name.equals("data")) {
-            return Optional.of(NAMES);
+            return Optional.of(ALLOWED_NAMES);
         }
-        if (value.chars().anyMatch(Character::isISOControl) || !isWhole(value)) {
+        if (value.chars().anyMatch(Character::isISOControl) || !isWellFormedUnicode(value)) {
             return Optional.of("text without control characters");
         }
-        return brokenOfItsOwn(name, value);
+        return findAttributeSpecificViolation(name, value);
     }
 
-    private static Optional<String> brokenOfItsOwn(String name, String value) {
+    private static Optional<String> findAttributeSpecificViolation(String name, String value) {
         return switch (name) {
-            case CloudEvent.SPEC_VERSION -> unless(value.equals("1.0"), "1.0");
-            case "id", "type", "subject" -> unless(!value.isEmpty(), "text that is not empty");
-            case "source" -> unless(!value.isEmpty() && isUri(value, false), "a URI-reference that is not empty");
-            case "dataschema" -> unless(isUri(value, true), "an absolute URI");
+            case CloudEvent.SPEC_VERSION -> violationUnless(value.equals("1.0"), "1.0");
+            case "id", "type", "subject" -> violationUnless(!value.isEmpty(), "text that is not empty");
+            case "source" -> violationUnless(!value.isEmpty() && isUri(value, false), "a URI-reference that is not empty");
+            case "dataschema" -> violationUnless(isUri(value, true), "an absolute URI");
             case "time" ->
-                unless(
+                violationUnless(
                         isTime(value),
                         "an RFC 3339 time such as 2026-11-30T10:00:00Z, with at most 9 fractional digits");
             default -> Optional.empty();
         };
     }
 
-    private static Optional<String> unless(boolean right, String allowed) {
-        return right ? Optional.empty() : Optional.of(allowed);
+    private static Optional<String> violationUnless(boolean valid, String allowed) {
+        return valid ? Optional.empty() : Optional.of(allowed);
     }
 
     private static boolean isUri(String value, boolean absolute) {
@@ -65,7 +65,7 @@ final class AttributeRule {
     }
 
     /** Returns whether the text has no unpaired surrogates, which cannot be encoded in UTF-8. */
-    private static boolean isWhole(String value) {
+    private static boolean isWellFormedUnicode(String value) {
         return value.codePoints()
                 .noneMatch(point -> point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE);
     }

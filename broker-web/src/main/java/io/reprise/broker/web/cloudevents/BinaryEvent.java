@@ -24,8 +24,8 @@ public final class BinaryEvent {
 
     /** Reads the event. Returns empty if the request has no {@code ce-} header. */
     public static Optional<CloudEvent> read(MultivaluedMap<String, String> headers, Problems problems) {
-        EventReading event = readHeaders(headers, problems);
-        return event.isEmpty() ? Optional.empty() : Optional.of(event.end());
+        CloudEventBuilder event = readHeaders(headers, problems);
+        return event.isEmpty() ? Optional.empty() : Optional.of(event.build());
     }
 
     /** Returns the attributes in the headers, without requiring a complete event. */
@@ -33,8 +33,8 @@ public final class BinaryEvent {
         return readHeaders(headers, problems).attributes();
     }
 
-    private static EventReading readHeaders(MultivaluedMap<String, String> headers, Problems problems) {
-        EventReading event = new EventReading(name -> "header " + HEADER_PREFIX + name, problems);
+    private static CloudEventBuilder readHeaders(MultivaluedMap<String, String> headers, Problems problems) {
+        CloudEventBuilder event = new CloudEventBuilder(name -> "header " + HEADER_PREFIX + name, problems);
         headers.forEach((header, values) -> {
             String lower = header.toLowerCase(Locale.ROOT);
             if (lower.startsWith(HEADER_PREFIX)) {
@@ -44,26 +44,26 @@ public final class BinaryEvent {
         return event;
     }
 
-    private static void readHeader(String name, List<String> values, EventReading event) {
+    private static void readHeader(String name, List<String> values, CloudEventBuilder event) {
         String header = event.label(name);
         if (name.equals(CloudEvent.CONTENT_TYPE)) {
-            event.problems().refuse(header, "'" + values.get(0) + "'", "Content-Type for this attribute");
+            event.problems().addInvalid(header, "'" + values.get(0) + "'", "Content-Type for this attribute");
         } else if (values.size() > 1) {
-            event.problems().refuse(header, values.size() + " times", "once");
+            event.problems().addInvalid(header, values.size() + " times", "once");
         } else {
             HeaderText.decode(header, values.get(0), event.problems())
-                    .flatMap(text -> decoded(header, text, event.problems()))
+                    .flatMap(text -> decodeHeaderValue(header, text, event.problems()))
                     .ifPresent(value -> event.add(name, value));
         }
     }
 
     /** Removes surrounding quotation marks and percent-decodes the value once [§3.1.3.2]. */
-    private static Optional<String> decoded(String header, String text, Problems problems) {
+    private static Optional<String> decodeHeaderValue(String header, String text, Problems problems) {
         boolean quoted = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"");
         String plain = quoted ? text.substring(1, text.length() - 1).replaceAll("\\\\(.)", "$1") : text;
         Optional<String> value = percentDecoded(plain);
         if (value.isEmpty()) {
-            problems.refuse(header, "'" + text + "'", "UTF-8, percent-encoded: a % is %25");
+            problems.addInvalid(header, "'" + text + "'", "UTF-8, percent-encoded: a % is %25");
         }
         return value;
     }
@@ -85,7 +85,7 @@ public final class BinaryEvent {
      * Encodes a value for a header [§3.1.3.2]. Spaces, quotation marks, percent signs and all bytes outside printable
      * ASCII are percent-encoded.
      */
-    public static String encoded(String value) {
+    public static String encodeHeaderValue(String value) {
         StringBuilder text = new StringBuilder(value.length());
         for (byte octet : value.getBytes(StandardCharsets.UTF_8)) {
             boolean plain = octet > ' ' && octet < 0x7F && octet != '"' && octet != '%';

@@ -36,10 +36,10 @@ public record CloudEvent(Map<String, String> attributes) {
                 found.put(name.substring(PROPERTY_PREFIX.length()), String.valueOf(value));
             }
         });
-        boolean legal = found.keySet().containsAll(REQUIRED)
+        boolean valid = found.keySet().containsAll(REQUIRED)
                 && found.entrySet().stream()
-                        .noneMatch(attribute -> AttributeRule.broken(attribute.getKey(), attribute.getValue())
+                        .noneMatch(attribute -> AttributeRule.findViolation(attribute.getKey(), attribute.getValue())
                                 .isPresent());
-        return legal ? Optional.of(new CloudEvent(found)) : Optional.empty();
+        return valid ? Optional.of(new CloudEvent(found)) : Optional.empty();
     }
 }

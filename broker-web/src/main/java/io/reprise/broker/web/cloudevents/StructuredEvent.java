@@ -39,34 +39,34 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
      */
     public static StructuredEvent read(byte[] body, Problems problems) {
         JsonObject json = JsonText.parseObject(body);
-        EventReading event = new EventReading(name -> "attribute " + name, problems);
+        CloudEventBuilder event = new CloudEventBuilder(name -> "attribute " + name, problems);
         json.forEach((name, value) -> readMember(name, value, event));
         JsonValue data = json.get(DATA);
         JsonValue base64 = json.get(DATA_BASE64);
         if (data != null && base64 != null) {
-            problems.refuse(DATA + " and " + DATA_BASE64, "both", "one of the two");
+            problems.addInvalid(DATA + " and " + DATA_BASE64, "both", "one of the two");
         }
-        String named = json.get(CloudEvent.CONTENT_TYPE) instanceof JsonString text ? text.getString() : null;
+        String declaredType = json.get(CloudEvent.CONTENT_TYPE) instanceof JsonString text ? text.getString() : null;
         boolean hasData = data != null || base64 != null;
         PayloadType type =
-                PayloadType.of(event.label(CloudEvent.CONTENT_TYPE), named == null && hasData ? JSON : named, problems);
+                PayloadType.of(event.label(CloudEvent.CONTENT_TYPE), declaredType == null && hasData ? JSON : declaredType, problems);
         return new StructuredEvent(
-                event.end(), base64 == null ? type.inUtf8() : type, data(data, base64, type, problems));
+                event.build(), base64 == null ? type.inUtf8() : type, data(data, base64, type, problems));
     }
 
-    private static void readMember(String name, JsonValue value, EventReading event) {
+    private static void readMember(String name, JsonValue value, CloudEventBuilder event) {
         if (name.equals(DATA) || name.equals(DATA_BASE64) || value.getValueType() == JsonValue.ValueType.NULL) {
             return; // A null value means that the attribute is absent.
         }
         if (name.equals(CloudEvent.CONTENT_TYPE)) {
             if (!(value instanceof JsonString)) {
-                event.problems().refuse(event.label(name), value.toString(), "a media type as text");
+                event.problems().addInvalid(event.label(name), value.toString(), "a media type as text");
             }
             return;
         }
         String text = text(value);
         if (text == null) {
-            event.problems().refuse(event.label(name), value.toString(), "a string, a boolean or a 32-bit integer");
+            event.problems().addInvalid(event.label(name), value.toString(), "a string, a boolean or a 32-bit integer");
         } else {
             event.add(name, text);
         }
@@ -77,15 +77,15 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
         return switch (value.getValueType()) {
             case STRING -> ((JsonString) value).getString();
             case TRUE, FALSE -> value.toString();
-            case NUMBER -> whole((JsonNumber) value);
+            case NUMBER -> integerText((JsonNumber) value);
             default -> null;
         };
     }
 
-    private static @Nullable String whole(JsonNumber number) {
+    private static @Nullable String integerText(JsonNumber number) {
         try {
             return Integer.toString(number.bigDecimalValue().intValueExact());
-        } catch (ArithmeticException otherNumber) {
+        } catch (ArithmeticException notAnInteger) {
             return null;
         }
     }
@@ -96,16 +96,16 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
             try {
                 return Base64.getDecoder().decode(text.getString());
             } catch (IllegalArgumentException malformed) {
-                problems.refuse(DATA_BASE64, String.valueOf(malformed.getMessage()), "Base64");
+                problems.addInvalid(DATA_BASE64, String.valueOf(malformed.getMessage()), "Base64");
             }
         } else if (base64 != null) {
-            problems.refuse(DATA_BASE64, base64.toString(), "Base64 as text");
+            problems.addInvalid(DATA_BASE64, base64.toString(), "Base64 as text");
         } else if (data instanceof JsonString text && !type.isJson()) {
             return Utf8Text.encode(text.getString());
         } else if (data != null && type.isJson()) {
             return Utf8Text.encode(data.toString());
         } else if (data != null) {
-            problems.refuse(DATA, data.toString(), "text where datacontenttype is " + type.contentType());
+            problems.addInvalid(DATA, data.toString(), "text where datacontenttype is " + type.contentType());
         }
         return new byte[0];
     }
@@ -123,9 +123,9 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
     public static Map<String, Object> write(CloudEvent event, Message message) {
         Map<String, Object> json = new LinkedHashMap<>(event.attributes());
         boolean text = message.bodyKind() == BodyKind.TEXT;
-        String named = message.contentType();
-        if (message.body().length > 0 || named != null) {
-            json.put(CloudEvent.CONTENT_TYPE, named != null ? named : text ? "text/plain" : "application/octet-stream");
+        String declaredType = message.contentType();
+        if (message.body().length > 0 || declaredType != null) {
+            json.put(CloudEvent.CONTENT_TYPE, declaredType != null ? declaredType : text ? "text/plain" : "application/octet-stream");
         }
         if (message.body().length > 0) {
             Optional<Object> data = text ? textData(message) : Optional.empty();

@@ -33,8 +33,8 @@ record EntityTags(boolean any, List<EntityTag> tags) {
         }
         List<EntityTag> tags = new ArrayList<>();
         Matcher element = ELEMENT.matcher(value);
-        for (int at = 0; at < value.length(); at = element.end()) {
-            if (!element.region(at, value.length()).lookingAt()) {
+        for (int offset = 0; offset < value.length(); offset = element.end()) {
+            if (!element.region(offset, value.length()).lookingAt()) {
                 throw malformed(header, value);
             }
             if (element.group(1) != null) {

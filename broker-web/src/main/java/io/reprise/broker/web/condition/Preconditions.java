@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Preconditions {
     private final Optional<EntityTags> ifMatch;
     private final Optional<EntityTags> ifNoneMatch;
-    private final String subject;
+    private final String objectDescription;
 
     /**
      * Reads the conditions of a request.
@@ -24,10 +24,10 @@ public final class Preconditions {
      * @param objectDescription names the object in error messages
      * @throws BrokerException INVALID_PARAMETER if a header is malformed
      */
-    public Preconditions(HttpHeaders headers, String subject) {
+    public Preconditions(HttpHeaders headers, String objectDescription) {
         this.ifMatch = tags(headers, HttpHeaders.IF_MATCH);
         this.ifNoneMatch = tags(headers, HttpHeaders.IF_NONE_MATCH);
-        this.subject = subject;
+        this.objectDescription = objectDescription;
     }
 
     private static Optional<EntityTags> tags(HttpHeaders headers, String name) {
@@ -40,12 +40,12 @@ public final class Preconditions {
     }
 
     /** Returns whether the request has any conditions. */
-    public boolean given() {
+    public boolean isPresent() {
         return ifMatch.isPresent() || ifNoneMatch.isPresent();
     }
 
     /** Like {@link #notModifiedResponse(EntityTag)}, for a version number. */
-    public @Nullable Response unchanged(long version) {
+    public @Nullable Response notModifiedResponse(long version) {
         return unchanged(tag(version));
     }
 
@@ -59,13 +59,13 @@ public final class Preconditions {
     }
 
     /** Like {@link #notModifiedResponse(EntityTag)}, for an object without a version. */
-    public @Nullable Response unchangedUnversioned() {
+    public @Nullable Response notModifiedResponseUnversioned() {
         return unchanged(Optional.empty());
     }
 
     private @Nullable Response unchanged(Optional<EntityTag> version) {
         requireMatch(version);
-        return isKnown(version)
+        return matchesIfNoneMatch(version)
                 ? Response.notModified().tag(version.orElse(null)).build()
                 : null;
     }
@@ -91,8 +91,8 @@ public final class Preconditions {
 
     private void require(Optional<EntityTag> version) {
         requireMatch(version);
-        if (isKnown(version)) {
-            throw failed(version, HttpHeaders.IF_NONE_MATCH, ifNoneMatch);
+        if (matchesIfNoneMatch(version)) {
+            throw failure(version, HttpHeaders.IF_NONE_MATCH, ifNoneMatch);
         }
     }
 
@@ -103,28 +103,28 @@ public final class Preconditions {
      */
     public void requireMissing() {
         if (ifMatch.isPresent()) {
-            throw new PreconditionFailed(subject + " does not exist, and the request has " + HttpHeaders.IF_MATCH);
+            throw new PreconditionFailed(objectDescription + " does not exist, and the request has " + HttpHeaders.IF_MATCH);
         }
     }
 
     private void requireMatch(Optional<EntityTag> version) {
         if (ifMatch.isPresent() && !matches(ifMatch.get(), version)) {
-            throw failed(version, HttpHeaders.IF_MATCH, ifMatch);
+            throw failure(version, HttpHeaders.IF_MATCH, ifMatch);
         }
     }
 
-    private static boolean matches(EntityTags wanted, Optional<EntityTag> version) {
-        return version.map(wanted::matchStrongly).orElse(wanted.any());
+    private static boolean matches(EntityTags expectedTags, Optional<EntityTag> version) {
+        return version.map(expectedTags::matchStrongly).orElse(expectedTags.any());
     }
 
-    private boolean isKnown(Optional<EntityTag> version) {
+    private boolean matchesIfNoneMatch(Optional<EntityTag> version) {
         return ifNoneMatch
-                .map(known -> version.map(known::matchWeakly).orElse(known.any()))
+                .map(excludedTags -> version.map(excludedTags::matchWeakly).orElse(excludedTags.any()))
                 .orElse(false);
     }
 
-    private PreconditionFailed failed(Optional<EntityTag> version, String header, Optional<EntityTags> tags) {
-        return new PreconditionFailed(subject
+    private PreconditionFailed failure(Optional<EntityTag> version, String header, Optional<EntityTags> tags) {
+        return new PreconditionFailed(objectDescription
                 + version.map(tag -> " has ETag \"" + tag.getValue() + "\"").orElse(" exists and has no ETag")
                 + ", which the request's " + header + ": "
                 + tags.map(EntityTags::text).orElse("") + " does not allow");

@@ -2,7 +2,7 @@ package io.reprise.broker.web.console;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.web.error.ServletAnswers;
+import io.reprise.broker.web.error.ServletErrors;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -76,7 +76,7 @@ public final class SessionFilter extends HttpFilter {
         if (refusal.code() == ErrorCode.UNAUTHORIZED) {
             challenge(response);
         }
-        ServletAnswers.problem(response, refusal);
+        ServletErrors.writeProblem(response, refusal);
     }
 
     /** A 401 must carry a challenge [RFC 9110 §11.6.1]. Browsers ignore a scheme that they do not know. */

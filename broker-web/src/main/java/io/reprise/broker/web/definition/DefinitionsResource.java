@@ -13,7 +13,7 @@ import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import io.reprise.broker.web.semp.SempCall;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
@@ -44,23 +44,23 @@ import java.util.function.Supplier;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class DefinitionsResource extends EngineResource {
-    private static final String OF_ALL = "config/definitions";
-    private static final String OF_VPN = "config/msgVpns/{vpn}/definitions";
+    private static final String ALL_VPNS_PATH = "config/definitions";
+    private static final String VPN_PATH = "config/msgVpns/{vpn}/definitions";
 
     @GET
-    @Path(OF_ALL)
+    @Path(ALL_VPNS_PATH)
     @Conditional
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@Context UriInfo uri, @Context Request request, @Context HttpHeaders headers) {
         BrokerSpi broker = broker();
-        return answer(
+        return exportResponse(
                 new SempCall(request.getMethod(), uri),
                 conditions(headers),
                 () -> broker.definitions().export(broker.vpnNames()));
     }
 
     @GET
-    @Path(OF_VPN)
+    @Path(VPN_PATH)
     @Conditional
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response readVpn(
@@ -68,7 +68,7 @@ public final class DefinitionsResource extends EngineResource {
             @Context UriInfo uri,
             @Context Request request,
             @Context HttpHeaders headers) {
-        return answer(
+        return exportResponse(
                 new SempCall(request.getMethod(), uri),
                 conditions(headers),
                 () -> broker().definitions().export(List.of(vpn)));
@@ -78,30 +78,30 @@ public final class DefinitionsResource extends EngineResource {
         return new Preconditions(headers, "the definitions document");
     }
 
-    private static Response answer(SempCall call, Preconditions conditions, Supplier<Definitions> definitions) {
+    private static Response exportResponse(SempCall call, Preconditions conditions, Supplier<Definitions> definitions) {
         call.requireNoParameters();
         byte[] document = DefinitionsText.document(definitions.get());
         EntityTag version = DefinitionsText.tag(document);
         Response unchanged = conditions.unchanged(version);
-        Response.ResponseBuilder answer =
+        Response.ResponseBuilder response =
                 unchanged == null ? Response.ok(document).tag(version) : Response.fromResponse(unchanged);
-        return answer.header(HttpHeaders.CACHE_CONTROL, "no-store").build();
+        return response.header(HttpHeaders.CACHE_CONTROL, "no-store").build();
     }
 
     @PUT
-    @Path(OF_ALL)
+    @Path(ALL_VPNS_PATH)
     @Conditional
     @Consumes(MediaType.APPLICATION_JSON)
     @RolesAllowed(Roles.ADMIN)
     public Response replace(
             @Context UriInfo uri, @Context Request request, @Context HttpHeaders headers, InputStream json) {
-        return imported(
+        return importDefinitions(
                 new SempCall(request.getMethod(), uri), conditions(headers), json, document -> {}, BrokerSpi::vpnNames);
     }
 
     /** Imports a document that contains exactly this VPN. The VPN is created if it does not exist. */
     @PUT
-    @Path(OF_VPN)
+    @Path(VPN_PATH)
     @Conditional
     @Consumes(MediaType.APPLICATION_JSON)
     @RolesAllowed(Roles.ADMIN)
@@ -111,7 +111,7 @@ public final class DefinitionsResource extends EngineResource {
             @Context Request request,
             @Context HttpHeaders headers,
             InputStream json) {
-        return imported(
+        return importDefinitions(
                 new SempCall(request.getMethod(), uri),
                 conditions(headers),
                 json,
@@ -120,12 +120,12 @@ public final class DefinitionsResource extends EngineResource {
     }
 
     private static void requireOnly(String vpn, DefinitionsDocument document) {
-        List<String> named = document.readable().vpns().stream()
+        List<String> vpnNames = document.readable().vpns().stream()
                 .map(each -> "'" + each.name() + "'")
                 .toList();
-        if (document.problems().isEmpty() && !named.equals(List.of("'" + vpn + "'"))) {
+        if (document.problems().isEmpty() && !vpnNames.equals(List.of("'" + vpn + "'"))) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, "VPNs of the document", named, "'" + vpn + "' alone, as in the path");
+                    ErrorCode.INVALID_PARAMETER, "VPNs of the document", vpnNames, "'" + vpn + "' alone, as in the path");
         }
     }
 
@@ -133,25 +133,25 @@ public final class DefinitionsResource extends EngineResource {
      * Checks the preconditions and returns the current definitions of those VPNs that exist. The import requires them
      * to be unchanged. Returns empty if the request has no preconditions.
      */
-    private static Optional<Definitions> expected(Preconditions conditions, BrokerSpi broker, List<String> vpns) {
-        if (!conditions.given()) {
+    private static Optional<Definitions> expectedDefinitions(Preconditions conditions, BrokerSpi broker, List<String> vpns) {
+        if (!conditions.isPresent()) {
             return Optional.empty();
         }
-        List<String> there = broker.vpnNames();
-        Definitions now = broker.definitions()
-                .export(vpns.stream().filter(there::contains).toList());
-        if (now.vpns().isEmpty()) {
+        List<String> existingVpns = broker.vpnNames();
+        Definitions current = broker.definitions()
+                .export(vpns.stream().filter(existingVpns::contains).toList());
+        if (current.vpns().isEmpty()) {
             conditions.requireMissing();
         } else {
-            conditions.require(DefinitionsText.tag(DefinitionsText.document(now)));
+            conditions.require(DefinitionsText.tag(DefinitionsText.document(current)));
         }
-        return Optional.of(now);
+        return Optional.of(current);
     }
 
     /**
      * @param vpns returns the VPNs whose definitions the document replaces
      */
-    private Response imported(
+    private Response importDefinitions(
             SempCall call,
             Preconditions conditions,
             InputStream json,
@@ -164,12 +164,12 @@ public final class DefinitionsResource extends EngineResource {
                 DefinitionsReader.read(JsonText.readBytes(json, Definitions.MAX_BYTES), "the request's body");
         problems.check(() -> check.accept(document));
         problems.throwIfAny();
-        Optional<Definitions> expected = expected(conditions, broker, vpns.apply(broker));
+        Optional<Definitions> expected = expectedDefinitions(conditions, broker, vpns.apply(broker));
         ImportPlan plan = broker.definitions().importDocument(document, query.options(expected));
         if (!query.dryRun()) {
             plan.problems().forEach(problem -> problems.add(problem.code(), problem.text()));
             problems.throwIfAny();
         }
-        return SempAnswers.done(call, DefinitionsText.plan(plan));
+        return SempResponses.done(call, DefinitionsText.plan(plan));
     }
 }

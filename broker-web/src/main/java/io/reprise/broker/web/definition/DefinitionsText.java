@@ -32,8 +32,8 @@ final class DefinitionsText {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(document);
             return new EntityTag(HexFormat.of().formatHex(Arrays.copyOf(digest, TAG_BYTES)));
-        } catch (NoSuchAlgorithmException notJava) {
-            throw new IllegalStateException(notJava);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
         }
     }
 

@@ -18,18 +18,18 @@ record ImportQuery(boolean dryRun, boolean prune, boolean pruneMessages, OnConfl
     private static final String PRUNE = "prune";
     private static final String PRUNE_MESSAGES = "pruneMessages";
     private static final String ON_CONFLICT = "onConflict";
-    private static final Set<String> KNOWN = Set.of(DRY_RUN, PRUNE, PRUNE_MESSAGES, ON_CONFLICT);
+    private static final Set<String> PARAMETER_NAMES = Set.of(DRY_RUN, PRUNE, PRUNE_MESSAGES, ON_CONFLICT);
 
     /** Parses the query, and adds errors to {@code problems}. */
-    static ImportQuery read(MultivaluedMap<String, String> given, Problems problems) {
-        QueryParameters parameters = QueryParameters.read(given, KNOWN, problems);
+    static ImportQuery read(MultivaluedMap<String, String> queryParameters, Problems problems) {
+        QueryParameters parameters = QueryParameters.read(queryParameters, PARAMETER_NAMES, problems);
         ImportQuery query = new ImportQuery(
                 flag(parameters, DRY_RUN, problems),
                 flag(parameters, PRUNE, problems),
                 flag(parameters, PRUNE_MESSAGES, problems),
                 conflict(parameters.get(ON_CONFLICT), problems));
         if (query.pruneMessages && !query.prune) {
-            problems.refuse(PRUNE_MESSAGES, "true without " + PRUNE, "with " + PRUNE + "=true");
+            problems.addInvalid(PRUNE_MESSAGES, "true without " + PRUNE, "with " + PRUNE + "=true");
         }
         return query;
     }
@@ -37,22 +37,22 @@ record ImportQuery(boolean dryRun, boolean prune, boolean pruneMessages, OnConfl
     private static boolean flag(QueryParameters parameters, String name, Problems problems) {
         String value = parameters.get(name);
         if (value != null && !value.equals("true") && !value.equals("false")) {
-            problems.refuse("parameter " + name, "'" + value + "'", "true, false");
+            problems.addInvalid("parameter " + name, "'" + value + "'", "true, false");
         }
         return "true".equals(value);
     }
 
     private static OnConflict conflict(@Nullable String value, Problems problems) {
-        Optional<OnConflict> known = Arrays.stream(OnConflict.values())
+        Optional<OnConflict> match = Arrays.stream(OnConflict.values())
                 .filter(each -> each.word().equals(value))
                 .findFirst();
-        if (value != null && known.isEmpty()) {
-            problems.refuse(
+        if (value != null && match.isEmpty()) {
+            problems.addInvalid(
                     "parameter " + ON_CONFLICT,
                     "'" + value + "'",
                     Arrays.stream(OnConflict.values()).map(OnConflict::word).collect(Collectors.joining(", ")));
         }
-        return known.orElse(OnConflict.FAIL);
+        return match.orElse(OnConflict.FAIL);
     }
 
     /**

@@ -16,9 +16,9 @@ public final class AnyExceptionMapper extends ErrorMapper implements ExceptionMa
         String incident = UUID.randomUUID().toString();
         String method = request.getMethod();
         if (EngineResource.isUnavailable(fault)) {
-            return answer(ErrorCode.VPN_DOWN, "The broker is not running in this server");
+            return errorResponse(ErrorCode.VPN_DOWN, "The broker is not running in this server");
         }
         LOG.log(System.Logger.Level.ERROR, "incident " + incident + ": " + method + " " + uri.getPath(), fault);
-        return answer(ErrorCode.INTERNAL_ERROR, "internal error; see the server log for incident " + incident);
+        return errorResponse(ErrorCode.INTERNAL_ERROR, "internal error; see the server log for incident " + incident);
     }
 }

@@ -10,10 +10,10 @@ public final class BrokerExceptionMapper extends ErrorMapper implements Exceptio
     private static final System.Logger LOG = SafeLogger.of(BrokerExceptionMapper.class);
 
     @Override
-    public Response toResponse(BrokerException refusal) {
-        if (refusal.code().httpStatus() >= 500) {
-            LOG.log(System.Logger.Level.DEBUG, "answered " + refusal.code().slug(), refusal);
+    public Response toResponse(BrokerException exception) {
+        if (exception.code().httpStatus() >= 500) {
+            LOG.log(System.Logger.Level.DEBUG, "answered " + exception.code().slug(), exception);
         }
-        return answer(refusal.code(), String.valueOf(refusal.getMessage()));
+        return errorResponse(exception.code(), String.valueOf(exception.getMessage()));
     }
 }

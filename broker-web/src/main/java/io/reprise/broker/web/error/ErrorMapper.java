@@ -15,7 +15,7 @@ abstract class ErrorMapper {
     @Context
     Request request;
 
-    final Response answer(ErrorCode code, String text) {
-        return ErrorAnswers.of(code, text, request.getMethod(), uri);
+    final Response errorResponse(ErrorCode code, String text) {
+        return ErrorResponses.of(code, text, request.getMethod(), uri);
     }
 }

@@ -33,12 +33,12 @@ public final class ErrorPageServlet extends HttpServlet {
     private static void write(HttpServletRequest request, HttpServletResponse response, int status, String uri)
             throws IOException {
         String contextPath = request.getContextPath();
-        boolean semp = uri.startsWith(contextPath) && ErrorAnswers.isSemp(uri.substring(contextPath.length()));
-        HttpExceptionMapper.HttpStatusText words = HttpExceptionMapper.HttpStatusText.of(status);
-        String text = request.getMethod() + " " + uri + ": " + words.text();
-        byte[] body = ErrorAnswers.body(semp, words.code(), status, text, request.getMethod(), uri);
+        boolean semp = uri.startsWith(contextPath) && ErrorResponses.isSemp(uri.substring(contextPath.length()));
+        HttpExceptionMapper.HttpStatusText statusText = HttpExceptionMapper.HttpStatusText.of(status);
+        String text = request.getMethod() + " " + uri + ": " + statusText.text();
+        byte[] body = ErrorResponses.body(semp, statusText.code(), status, text, request.getMethod(), uri);
         response.setStatus(status);
-        response.setContentType(semp ? "application/json" : ErrorAnswers.PROBLEM_JSON);
+        response.setContentType(semp ? "application/json" : ErrorResponses.PROBLEM_JSON);
         response.setContentLength(body.length);
         response.getOutputStream().write(body);
     }

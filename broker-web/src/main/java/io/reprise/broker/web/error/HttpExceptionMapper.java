@@ -13,20 +13,20 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 public final class HttpExceptionMapper extends ErrorMapper implements ExceptionMapper<WebApplicationException> {
 
     @Override
-    public Response toResponse(WebApplicationException refusal) {
-        Response original = refusal.getResponse();
+    public Response toResponse(WebApplicationException exception) {
+        Response original = exception.getResponse();
         if (original.getStatus() < 400) {
             return original;
         }
-        HttpStatusText words = HttpStatusText.of(original.getStatus());
+        HttpStatusText statusText = HttpStatusText.of(original.getStatus());
         String method = request.getMethod();
         String allow = original.getHeaderString(HttpHeaders.ALLOW);
-        String text = method + " " + uri.getRequestUri().getRawPath() + ": " + words.text()
+        String text = method + " " + uri.getRequestUri().getRawPath() + ": " + statusText.text()
                 + (allow == null ? "" : "; allowed: " + allow);
-        Response answer = ErrorAnswers.of(words.code(), original.getStatus(), text, method, uri);
+        Response response = ErrorResponses.of(statusText.code(), original.getStatus(), text, method, uri);
         return allow == null
-                ? answer
-                : Response.fromResponse(answer).header(HttpHeaders.ALLOW, allow).build();
+                ? response
+                : Response.fromResponse(response).header(HttpHeaders.ALLOW, allow).build();
     }
 
     /**

@@ -20,7 +20,7 @@ import org.eclipse.microprofile.health.Readiness;
 final class HealthProcedures {
     private HealthProcedures() {}
 
-    static void offer(AfterBeanDiscovery discovery) {
+    static void register(AfterBeanDiscovery discovery) {
         BrokerHealth health = new BrokerHealth(new JndiBrokerSource());
         discovery.addBean(new ProcedureBean(Liveness.Literal.INSTANCE, () -> live(health.fatalFailures())));
         discovery.addBean(new ProcedureBean(Readiness.Literal.INSTANCE, () -> ready(health.checks())));

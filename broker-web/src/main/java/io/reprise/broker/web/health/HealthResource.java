@@ -34,7 +34,7 @@ public final class HealthResource {
     @PermitAll
     public Response live() {
         List<HealthCheck> failures = health.fatalFailures();
-        return answer(failures.isEmpty(), failures);
+        return response(failures.isEmpty(), failures);
     }
 
     @GET
@@ -42,7 +42,7 @@ public final class HealthResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
     public Response ready() {
         List<HealthCheck> checks = health.checks();
-        return answer(BrokerHealth.isReady(checks), checks);
+        return response(BrokerHealth.isReady(checks), checks);
     }
 
     @GET
@@ -50,7 +50,7 @@ public final class HealthResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
     public Response vpnReady(@PathParam("vpn") String vpn) {
         List<HealthCheck> checks = health.checksOf(vpn);
-        return answer(checks.stream().allMatch(HealthCheck::up), checks);
+        return response(checks.stream().allMatch(HealthCheck::up), checks);
     }
 
     @GET
@@ -59,7 +59,7 @@ public final class HealthResource {
         return ready();
     }
 
-    private static Response answer(boolean up, List<HealthCheck> checks) {
+    private static Response response(boolean up, List<HealthCheck> checks) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("status", status(up));
         body.put("checks", checks.stream().map(HealthResource::toJson).toList());

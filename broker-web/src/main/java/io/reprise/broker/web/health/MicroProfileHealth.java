@@ -12,13 +12,13 @@ public final class MicroProfileHealth implements Extension {
     /** Visible to applications only if the server has the subsystem. */
     private static final String API = "org.eclipse.microprofile.health.HealthCheck";
 
-    void offerProcedures(@Observes AfterBeanDiscovery discovery) {
-        if (isThere()) {
-            HealthProcedures.offer(discovery);
+    void registerProcedures(@Observes AfterBeanDiscovery discovery) {
+        if (isApiAvailable()) {
+            HealthProcedures.register(discovery);
         }
     }
 
-    private static boolean isThere() {
+    private static boolean isApiAvailable() {
         try {
             Class.forName(API, false, MicroProfileHealth.class.getClassLoader());
             return true;

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * procedure.
  */
 final class ProcedureBean implements Bean<HealthCheck> {
-    private final Annotation kind;
+    private final Annotation qualifier;
     private final HealthCheck procedure;
 
-    ProcedureBean(Annotation kind, HealthCheck procedure) {
-        this.kind = kind;
+    ProcedureBean(Annotation qualifier, HealthCheck procedure) {
+        this.qualifier = qualifier;
         this.procedure = procedure;
     }
 
@@ -50,7 +50,7 @@ final class ProcedureBean implements Bean<HealthCheck> {
 
     @Override
     public Set<Annotation> getQualifiers() {
-        return Set.of(kind, Any.Literal.INSTANCE);
+        return Set.of(qualifier, Any.Literal.INSTANCE);
     }
 
     @Override

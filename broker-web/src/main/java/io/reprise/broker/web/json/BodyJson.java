@@ -43,11 +43,11 @@ public final class BodyJson {
 
     /** Falls back to Base64, because a map or stream body that Reprise did not encode may be malformed. */
     private static void putTyped(Map<String, @Nullable Object> json, Message message) {
-        typed(message).ifPresentOrElse(body -> json.put(BODY, body), () -> putBase64(json, message));
+        decodeTyped(message).ifPresentOrElse(body -> json.put(BODY, body), () -> putBase64(json, message));
     }
 
     /** Decodes a map body to a map and a stream body to a list. Returns empty for any other or malformed body. */
-    private static Optional<Object> typed(Message message) {
+    private static Optional<Object> decodeTyped(Message message) {
         WireReader in = new WireReader(message.body());
         try {
             return switch (message.bodyKind()) {
@@ -55,7 +55,7 @@ public final class BodyJson {
                 case STREAM -> Optional.of(list(TypedValues.readList(in)));
                 default -> Optional.empty();
             };
-        } catch (MalformedWireException otherBytes) {
+        } catch (MalformedWireException malformed) {
             return Optional.empty();
         }
     }
@@ -69,16 +69,16 @@ public final class BodyJson {
 
     /** Returns a map or stream body as UTF-8 JSON, or empty for any other body. */
     public static Optional<byte[]> typedText(Message message) {
-        return typed(message)
+        return decodeTyped(message)
                 .map(body -> body instanceof Map<?, ?> map
-                        ? JsonText.writeObject(named(map))
+                        ? JsonText.writeObject(withStringKeys(map))
                         : JsonText.writeList((List<?>) body));
     }
 
-    private static Map<String, @Nullable Object> named(Map<?, ?> map) {
-        Map<String, @Nullable Object> named = new LinkedHashMap<>();
-        map.forEach((name, value) -> named.put(String.valueOf(name), value));
-        return named;
+    private static Map<String, @Nullable Object> withStringKeys(Map<?, ?> map) {
+        Map<String, @Nullable Object> result = new LinkedHashMap<>();
+        map.forEach((name, value) -> result.put(String.valueOf(name), value));
+        return result;
     }
 
     private static List<@Nullable Object> list(List<@Nullable Object> values) {
@@ -98,7 +98,7 @@ public final class BodyJson {
         if (value instanceof byte[] bytes) {
             return base64(bytes);
         }
-        return value instanceof Character letter ? letter.toString() : value;
+        return value instanceof Character character ? character.toString() : value;
     }
 
     private static String base64(byte[] bytes) {

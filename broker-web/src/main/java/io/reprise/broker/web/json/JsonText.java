@@ -59,7 +59,7 @@ public final class JsonText {
             String inObject = "{\"value\":" + StrictJson.decode(utf8, BODY) + "}";
             JsonObject read = StrictJson.parse(inObject, BODY);
             return Optional.ofNullable(read.get("value")).filter(value -> read.size() == 1);
-        } catch (BrokerException otherText) {
+        } catch (BrokerException invalid) {
             return Optional.empty();
         }
     }
@@ -107,7 +107,7 @@ public final class JsonText {
                         "at most " + maxBytes + " bytes");
             }
             return bytes;
-        } catch (IOException brokenOff) {
+        } catch (IOException truncated) {
             throw StrictJson.unreadable(BODY, "it is incomplete");
         }
     }

@@ -29,14 +29,14 @@ sealed interface ClientFrame {
             long history,
             Duration conflation,
             @Nullable ReplicationGroupMsgId position,
-            @Nullable SubjectPosition place)
+            @Nullable SubjectPosition subjectPosition)
             implements ClientFrame {
 
         StreamStart start(long origin) {
             if (position != null) {
                 return StreamStart.after(position, origin);
             }
-            return place == null ? StreamStart.history(history) : StreamStart.after(place);
+            return subjectPosition == null ? StreamStart.history(history) : StreamStart.after(subjectPosition);
         }
     }
 

@@ -48,7 +48,7 @@ final class ClientFrames {
                 number(fields, "conflate", StreamQuery.MAX_CONFLATION_MILLIS).orElse(0L);
         Optional<String> position = text(fields, "position");
         position.ifPresent(text -> fields.problems().check(() -> ReplicationGroupMsgId.parse(text)));
-        Optional<SubjectPosition> place = place(fields);
+        Optional<SubjectPosition> subjectPosition = subjectPosition(fields);
         requireOneStart(fields);
         fields.problems().throwIfAny();
         return new ClientFrame.Subscribe(
@@ -57,10 +57,10 @@ final class ClientFrames {
                 history,
                 Duration.ofMillis(conflationMillis),
                 position.map(ReplicationGroupMsgId::parse).orElse(null),
-                place.orElse(null));
+                subjectPosition.orElse(null));
     }
 
-    private static Optional<SubjectPosition> place(JsonFields fields) {
+    private static Optional<SubjectPosition> subjectPosition(JsonFields fields) {
         Optional<Long> epoch = number(fields, "epoch", Long.MAX_VALUE);
         Optional<Long> seq = number(fields, "seq", Long.MAX_VALUE);
         if (fields.has("epoch") != fields.has("seq")) {
@@ -77,7 +77,7 @@ final class ClientFrames {
                 .filter(fields::has)
                 .count();
         if (starts > 1) {
-            fields.problems().refuse("fields history, epoch, position", starts + " of them", "one of them");
+            fields.problems().addInvalid("fields history, epoch, position", starts + " of them", "one of them");
         }
     }
 
@@ -113,7 +113,7 @@ final class ClientFrames {
         }
         try {
             return binary ? Base64.getDecoder().decode(content) : content.getBytes(StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException noBase64) {
+        } catch (IllegalArgumentException notBase64) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER, "field content", "is not Base64", "Base64, as declared by encoding");
         }
@@ -122,7 +122,7 @@ final class ClientFrames {
     private static void requireKnown(JsonFields fields, Set<String> known) {
         for (String name : fields.names()) {
             if (!known.contains(name)) {
-                fields.problems().refuse("field " + name, "unknown", String.join(", ", new TreeSet<>(known)));
+                fields.problems().addInvalid("field " + name, "unknown", String.join(", ", new TreeSet<>(known)));
             }
         }
     }

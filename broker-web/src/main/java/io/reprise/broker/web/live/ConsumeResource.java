@@ -34,12 +34,12 @@ public final class ConsumeResource extends EngineResource {
     @GET
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response consume(@Context UriInfo uri, @Context HttpServletRequest request) {
-        SubjectQuery query = SubjectQuery.ofOne(uri.getQueryParameters(), PARAMETERS);
+        SubjectQuery query = SubjectQuery.forSingleSubject(uri.getQueryParameters(), PARAMETERS);
         Optional<TopicName> subject = query.subject();
         LiveStart start = start(query);
         Optional<TopicFilter> filter = start instanceof LiveStart.Snapshot
                 ? Optional.empty()
-                : subject.flatMap(name -> query.checked(() -> SubjectText.filterOfOne(name)));
+                : subject.flatMap(name -> query.checked(() -> SubjectText.exactFilter(name)));
         query.problems().throwIfAny();
         LiveSubjects live = Callers.vpn(routing, query.vpn(), request).live();
         ResponseMemory memory = new ResponseMemory(MemoryBudget.of(broker()));
@@ -48,20 +48,20 @@ public final class ConsumeResource extends EngineResource {
                 ? snapshot(live, subject.orElseThrow(), empty)
                 : new ContentReader(live)
                         .read(LiveRequest.of(List.of(filter.get()), start, "GET /rest/consume"), empty);
-        return response(memory.writing(JsonText.writeObject(content.toJson(query.subjectText()))));
+        return response(memory.chargeBody(JsonText.writeObject(content.toJson(query.subjectText()))));
     }
 
     private static LiveStart start(SubjectQuery query) {
         Optional<Long> history = query.number("history", Integer.MAX_VALUE);
         Optional<SubjectPosition> position = query.position();
         if (history.isPresent() && position.isPresent()) {
-            query.problems().refuse("parameters history and epoch", "both", "one of them");
+            query.problems().addInvalid("parameters history and epoch", "both", "one of them");
         }
         if (position.isPresent()) {
             return new LiveStart.AfterPosition(position.get());
         }
-        return history.filter(newest -> newest > 0)
-                .<LiveStart>map(newest -> new LiveStart.History(newest.intValue()))
+        return history.filter(count -> count > 0)
+                .<LiveStart>map(count -> new LiveStart.History(count.intValue()))
                 .orElseGet(LiveStart.Snapshot::new);
     }
 
@@ -70,8 +70,8 @@ public final class ConsumeResource extends EngineResource {
         return content;
     }
 
-    private static Response response(byte[] answer) {
-        return Response.ok(answer, MediaType.APPLICATION_JSON_TYPE)
+    private static Response response(byte[] body) {
+        return Response.ok(body, MediaType.APPLICATION_JSON_TYPE)
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")
                 .build();
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * request thread.
  */
 final class ContentReader {
-    private static final long LIMIT_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final LiveSubjects live;
     private final Semaphore ready = new Semaphore(0);
@@ -28,7 +28,7 @@ final class ContentReader {
      */
     SubjectContent read(LiveRequest request, SubjectContent content) {
         try (LiveSubscription subscription = live.subscribe(request, ready::release)) {
-            while (!takesAll(subscription, content)) {
+            while (!drainInitialMessages(subscription, content)) {
                 awaitMore(subscription);
             }
         }
@@ -36,7 +36,7 @@ final class ContentReader {
     }
 
     /** Adds the available events to the content, and returns whether all initial messages have arrived. */
-    private static boolean takesAll(LiveSubscription subscription, SubjectContent content) {
+    private static boolean drainInitialMessages(LiveSubscription subscription, SubjectContent content) {
         for (LiveEvent event = subscription.poll(); event != null; event = subscription.poll()) {
             if (event instanceof LiveEvent.Begun) {
                 return true;
@@ -55,9 +55,9 @@ final class ContentReader {
             throw new BrokerException(ErrorCode.VPN_DOWN, "the subject can't be read: " + subscription.endReason());
         }
         try {
-            if (!ready.tryAcquire(LIMIT_SECONDS, TimeUnit.SECONDS)) {
+            if (!ready.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new BrokerException(
-                        ErrorCode.VPN_DOWN, "the subject could not be read within " + LIMIT_SECONDS + " s");
+                        ErrorCode.VPN_DOWN, "the subject could not be read within " + TIMEOUT_SECONDS + " s");
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

@@ -26,14 +26,14 @@ final class EventStream implements LiveConnection, WriteListener {
     private static final System.Logger LOG = SafeLogger.of(EventStream.class);
 
     /** The number of events after which the stream yields its thread to other streams. */
-    private static final int BURST = 64;
+    private static final int MAX_EVENTS_PER_RUN = 64;
 
     private final StreamFrames frames;
     private final LiveConnections connections;
     private final SerialWork work;
     private final StreamMemory memory;
     private volatile boolean started;
-    private volatile boolean aliveDue = true;
+    private volatile boolean heartbeatDue = true;
     private @Nullable LiveSubscription subscription;
     private @Nullable AsyncContext context;
     private @Nullable ServletOutputStream out;
@@ -56,7 +56,7 @@ final class EventStream implements LiveConnection, WriteListener {
     void subscribe(LiveSubjects live, LiveRequest request) {
         try {
             connections.add(this);
-            hold(live.subscribe(request, work::signal));
+            attachSubscription(live.subscribe(request, work::signal));
         } catch (RuntimeException refused) {
             connections.remove(this);
             memory.end();
@@ -66,7 +66,7 @@ final class EventStream implements LiveConnection, WriteListener {
 
     /** Starts writing once the request thread has returned to the container. */
     void start(AsyncContext asyncContext, ServletOutputStream output) {
-        if (take(asyncContext, output)) {
+        if (attachOutput(asyncContext, output)) {
             ClientConnection.afterResponse(memory::sent);
             output.setWriteListener(this);
         } else {
@@ -74,14 +74,14 @@ final class EventStream implements LiveConnection, WriteListener {
         }
     }
 
-    private synchronized void hold(LiveSubscription made) {
-        subscription = made;
+    private synchronized void attachSubscription(LiveSubscription newSubscription) {
+        subscription = newSubscription;
         if (closed) {
-            made.close();
+            newSubscription.close();
         }
     }
 
-    private synchronized boolean take(AsyncContext asyncContext, ServletOutputStream output) {
+    private synchronized boolean attachOutput(AsyncContext asyncContext, ServletOutputStream output) {
         if (closed) {
             return false;
         }
@@ -98,25 +98,25 @@ final class EventStream implements LiveConnection, WriteListener {
     }
 
     @Override
-    public void tick() {
-        aliveDue = true;
+    public void sendHeartbeat() {
+        heartbeatDue = true;
         work.signal();
     }
 
     private void step() {
-        LiveSubscription from;
-        ServletOutputStream to;
+        LiveSubscription source;
+        ServletOutputStream sink;
         synchronized (this) {
-            from = subscription;
-            to = out;
-            if (!started || closed || from == null || to == null) {
+            source = subscription;
+            sink = out;
+            if (!started || closed || source == null || sink == null) {
                 return;
             }
         }
         try {
-            write(from, to);
-        } catch (IOException | RuntimeException broken) {
-            LOG.log(System.Logger.Level.DEBUG, "a live stream was interrupted", broken);
+            write(source, sink);
+        } catch (IOException | RuntimeException failure) {
+            LOG.log(System.Logger.Level.DEBUG, "a live stream was interrupted", failure);
             close("it is incomplete");
         } catch (Error e) {
             // The event that was being written must not be skipped.
@@ -125,35 +125,35 @@ final class EventStream implements LiveConnection, WriteListener {
         }
     }
 
-    private void write(LiveSubscription from, ServletOutputStream to) throws IOException {
-        for (int written = 0; written < BURST; written++) {
-            if (!to.isReady()) {
-                closeIf(!from.endReason().isEmpty(), from);
+    private void write(LiveSubscription source, ServletOutputStream sink) throws IOException {
+        for (int written = 0; written < MAX_EVENTS_PER_RUN; written++) {
+            if (!sink.isReady()) {
+                closeIf(!source.endReason().isEmpty(), source);
                 return;
             }
             memory.sent();
-            byte[] next = next(from);
+            byte[] next = next(source);
             if (next == null) {
-                flush(to);
-                closeIf(from.isEnded(), from);
+                flush(sink);
+                closeIf(source.isEnded(), source);
                 return;
             }
             memory.sending(next.length);
-            to.write(next);
+            sink.write(next);
             unflushed = true;
         }
         work.signal();
     }
 
-    private byte @Nullable [] next(LiveSubscription from) {
-        if (aliveDue) {
-            aliveDue = false;
-            return EventText.alive();
+    private byte @Nullable [] next(LiveSubscription source) {
+        if (heartbeatDue) {
+            heartbeatDue = false;
+            return EventText.heartbeat();
         }
         if (!memory.hasRoom()) {
             return null;
         }
-        for (LiveEvent event = from.poll(); event != null; event = from.poll()) {
+        for (LiveEvent event = source.poll(); event != null; event = source.poll()) {
             Optional<StreamFrame> frame = frames.of(event);
             if (frame.isPresent()) {
                 return EventText.of(frame.get());
@@ -162,41 +162,41 @@ final class EventStream implements LiveConnection, WriteListener {
         return null;
     }
 
-    private void flush(ServletOutputStream to) throws IOException {
+    private void flush(ServletOutputStream sink) throws IOException {
         if (unflushed) {
             unflushed = false;
-            to.flush();
+            sink.flush();
         }
     }
 
     /** Closes the stream if the subscription has ended. The client recovers the unwritten events when it reconnects. */
-    private void closeIf(boolean ended, LiveSubscription from) {
+    private void closeIf(boolean ended, LiveSubscription source) {
         if (ended) {
-            close(from.endReason());
+            close(source.endReason());
         }
     }
 
     @Override
     public void close(String reason) {
-        if (leaves()) {
+        if (markClosed()) {
             LOG.log(System.Logger.Level.DEBUG, "a live stream ends: {0}", reason);
-            AsyncContext toEnd = context();
-            if (toEnd != null) {
-                complete(toEnd);
+            AsyncContext asyncContext = context();
+            if (asyncContext != null) {
+                complete(asyncContext);
             }
         }
     }
 
-    private static void complete(AsyncContext toEnd) {
+    private static void complete(AsyncContext asyncContext) {
         try {
-            toEnd.complete();
+            asyncContext.complete();
         } catch (IllegalStateException | RejectedExecutionException ended) {
             LOG.log(System.Logger.Level.DEBUG, "the server has already closed the live stream", ended);
         }
     }
 
     /** Frees everything except the HTTP connection. Returns false if the stream was already closed. */
-    private boolean leaves() {
+    private boolean markClosed() {
         synchronized (this) {
             if (closed) {
                 return false;
@@ -216,8 +216,8 @@ final class EventStream implements LiveConnection, WriteListener {
     }
 
     @Override
-    public void onError(Throwable broken) {
-        LOG.log(System.Logger.Level.DEBUG, "a live stream was interrupted", broken);
+    public void onError(Throwable failure) {
+        LOG.log(System.Logger.Level.DEBUG, "a live stream was interrupted", failure);
         close("it is incomplete");
     }
 }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 /** Formats frames as server-sent events [HTML, server-sent events], with one line of JSON as the data. Stateless. */
 final class EventText {
     private static final byte[] END = {'\n', '\n'};
-    private static final byte[] ALIVE = {':', '\n', '\n'};
+    private static final byte[] HEARTBEAT = {':', '\n', '\n'};
 
     private EventText() {}
 
@@ -34,7 +34,7 @@ final class EventText {
     }
 
     /** Returns a comment line, which serves as a heartbeat. */
-    static byte[] alive() {
-        return ALIVE;
+    static byte[] heartbeat() {
+        return HEARTBEAT;
     }
 }

@@ -13,12 +13,12 @@ final class IncomingFrames implements MessageHandler.Partial<String> {
 
     private final SocketConnection connection;
     private final MemoryAccount memory;
-    private final SocketBackPressure reading;
+    private final SocketBackPressure backPressure;
     private StringBuilder partial = new StringBuilder(0);
     private volatile boolean closed;
 
-    IncomingFrames(SocketConnection connection, StreamMemory.Client client, SocketBackPressure reading) {
-        this.reading = reading;
+    IncomingFrames(SocketConnection connection, StreamMemory.Client client, SocketBackPressure backPressure) {
+        this.backPressure = backPressure;
         this.connection = connection;
         this.memory = client.budget().open(MemoryUse.INBOUND, reason -> {
             closed = true;
@@ -32,7 +32,7 @@ final class IncomingFrames implements MessageHandler.Partial<String> {
         if (closed) {
             return;
         }
-        reading.pause();
+        backPressure.pause();
         if (partial.length() + part.length() > MAX_CHARACTERS) {
             close();
             partial = new StringBuilder(0);
@@ -42,12 +42,12 @@ final class IncomingFrames implements MessageHandler.Partial<String> {
             memory.set(2L * partial.length());
             memory.relieve();
         } else if (partial.isEmpty()) {
-            connection.received(part);
+            connection.onFrame(part);
         } else {
             String frame = partial.append(part).toString();
             partial = new StringBuilder(0);
             memory.release(memory.heldBytes());
-            connection.received(frame);
+            connection.onFrame(frame);
         }
     }
 

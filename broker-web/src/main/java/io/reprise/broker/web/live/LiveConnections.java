@@ -47,18 +47,18 @@ final class LiveConnections {
         return open.size();
     }
 
-    void tickAll() {
-        now().forEach(LiveConnection::tick);
+    void sendHeartbeats() {
+        copyOfOpen().forEach(LiveConnection::sendHeartbeat);
     }
 
     void stop() {
         synchronized (this) {
             stopped = true;
         }
-        now().forEach(connection -> connection.close("the broker is stopping"));
+        copyOfOpen().forEach(connection -> connection.close("the broker is stopping"));
     }
 
-    private synchronized List<LiveConnection> now() {
+    private synchronized List<LiveConnection> copyOfOpen() {
         return List.copyOf(open);
     }
 }

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  * streams when it stops. They run on the broker's own executors. Declared in {@code web.xml}.
  */
 public final class LiveStreams implements ServletContextListener {
-    static final String EVENTS = "/rest/subscribe";
-    static final String SOCKET = "/rest/ws";
+    static final String EVENTS_PATH = "/rest/subscribe";
+    static final String SOCKET_PATH = "/rest/ws";
 
     /** The interval between heartbeats. */
-    private static final long ALIVE_SECONDS = 15;
+    private static final long HEARTBEAT_SECONDS = 15;
 
     private @Nullable LiveConnections connections;
-    private @Nullable ScheduledFuture<?> ticking;
+    private @Nullable ScheduledFuture<?> heartbeatTask;
 
     @Override
     public void contextInitialized(ServletContextEvent event) {
@@ -53,36 +53,36 @@ public final class LiveStreams implements ServletContextListener {
             InstantSource clock,
             WebSettings settings,
             Executor streams,
-            ScheduledExecutorService ticks) {
-        LiveConnections made = new LiveConnections(settings.maxConnections());
-        addEvents(context, new SubscribeServlet(source, made, streams));
-        addSocket(context, new SocketGate(source, made), new SocketConfigurator(source, clock, made, streams));
-        ticking = ticks.scheduleAtFixedRate(made::tickAll, ALIVE_SECONDS, ALIVE_SECONDS, TimeUnit.SECONDS);
-        connections = made;
+            ScheduledExecutorService timer) {
+        LiveConnections newConnections = new LiveConnections(settings.maxConnections());
+        addEvents(context, new SubscribeServlet(source, newConnections, streams));
+        addSocket(context, new WebSocketUpgradeFilter(source, newConnections), new SocketConfigurator(source, clock, newConnections, streams));
+        heartbeatTask = timer.scheduleAtFixedRate(newConnections::sendHeartbeats, HEARTBEAT_SECONDS, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
+        connections = newConnections;
     }
 
     private static void addEvents(ServletContext context, SubscribeServlet servlet) {
         ServletRegistration.Dynamic registration = context.addServlet("subscribe", servlet);
         registration.setAsyncSupported(true);
-        registration.addMapping(EVENTS);
+        registration.addMapping(EVENTS_PATH);
     }
 
-    private static void addSocket(ServletContext context, SocketGate gate, SocketConfigurator sockets) {
+    private static void addSocket(ServletContext context, WebSocketUpgradeFilter gate, SocketConfigurator sockets) {
         FilterRegistration.Dynamic registration = context.addFilter("websocket-gate", gate);
         registration.setAsyncSupported(true);
-        registration.addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST), false, SOCKET);
+        registration.addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST), false, SOCKET_PATH);
         try {
             ServerContainer container = (ServerContainer) context.getAttribute(ServerContainer.class.getName());
-            container.addEndpoint(sockets.endpoint(SOCKET));
+            container.addEndpoint(sockets.endpoint(SOCKET_PATH));
         } catch (DeploymentException refused) {
-            throw new IllegalStateException("the server cannot register a WebSocket endpoint at " + SOCKET, refused);
+            throw new IllegalStateException("the server cannot register a WebSocket endpoint at " + SOCKET_PATH, refused);
         }
     }
 
     @Override
     public void contextDestroyed(ServletContextEvent event) {
-        if (ticking != null) {
-            ticking.cancel(false);
+        if (heartbeatTask != null) {
+            heartbeatTask.cancel(false);
         }
         if (connections != null) {
             connections.stop();

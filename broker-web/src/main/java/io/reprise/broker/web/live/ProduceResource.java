@@ -49,19 +49,19 @@ public final class ProduceResource extends EngineResource {
     @PermitAll
     public Response produce(
             @Context UriInfo uri, @Context HttpHeaders headers, @Context HttpServletRequest request, InputStream body) {
-        SubjectQuery query = SubjectQuery.ofOne(uri.getQueryParameters(), PARAMETERS);
+        SubjectQuery query = SubjectQuery.forSingleSubject(uri.getQueryParameters(), PARAMETERS);
         String closure = Optional.ofNullable(query.text("closure")).orElseGet(() -> String.valueOf(clock.millis()));
         if (!Callers.isClient(request)) {
-            return response(ProduceAnswer.denied(query.subjectText(), closure));
+            return response(ProduceResult.denied(query.subjectText(), closure));
         }
-        return response(produced(query, closure, request, headers, body));
+        return response(publishRequest(query, closure, request, headers, body));
     }
 
-    private ProduceAnswer produced(
+    private ProduceResult publishRequest(
             SubjectQuery query, String closure, HttpServletRequest request, HttpHeaders headers, InputStream body) {
         Optional<TopicName> subject = query.subject();
-        boolean retained = query.isFirst("retained", "true", "false");
-        boolean guaranteed = query.isFirst("qos", "guaranteed", "standard");
+        boolean retained = query.isFirstChoice("retained", "true", "false");
+        boolean guaranteed = query.isFirstChoice("qos", "guaranteed", "standard");
         PayloadType type = PayloadType.readTextByDefault(headers.getRequestHeaders(), query.problems());
         query.problems().throwIfAny();
         MessageBuilder message = Message.to(subject.orElseThrow())
@@ -72,15 +72,15 @@ public final class ProduceResource extends EngineResource {
                 .senderTimestampMillis(clock.millis());
         try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker()))) {
             type.readInto(message, charged, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH));
-            publish(Callers.vpn(routing, query.vpn(), request), withContent(message.build()));
-            return ProduceAnswer.ok(query.subjectText(), closure);
+            publish(Callers.vpn(routing, query.vpn(), request), requireContent(message.build()));
+            return ProduceResult.ok(query.subjectText(), closure);
         } catch (BrokerException refusal) {
-            return ProduceAnswer.refused(query.subjectText(), closure, refusal);
+            return ProduceResult.refused(query.subjectText(), closure, refusal);
         }
     }
 
     /** Rejects an empty body, which a client might otherwise expect to delete the snapshot. */
-    private static Message withContent(Message message) {
+    private static Message requireContent(Message message) {
         if (message.body().length == 0) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
@@ -99,11 +99,11 @@ public final class ProduceResource extends EngineResource {
         }
     }
 
-    private static Response response(ProduceAnswer answer) {
-        Response.ResponseBuilder response = Response.status(answer.status().httpStatus())
+    private static Response response(ProduceResult result) {
+        Response.ResponseBuilder response = Response.status(result.status().httpStatus())
                 .type(MediaType.APPLICATION_JSON_TYPE)
-                .entity(JsonText.writeObject(answer.toJson()));
-        if (answer.retryable()) {
+                .entity(JsonText.writeObject(result.toJson()));
+        if (result.retryable()) {
             response.header(HttpHeaders.RETRY_AFTER, "1");
         }
         return response.build();

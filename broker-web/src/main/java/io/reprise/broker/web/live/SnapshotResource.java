@@ -25,14 +25,14 @@ public final class SnapshotResource extends EngineResource {
     @DELETE
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response delete(@Context UriInfo uri, @Context HttpServletRequest request) {
-        SubjectQuery query = SubjectQuery.ofOne(uri.getQueryParameters(), Set.of());
+        SubjectQuery query = SubjectQuery.forSingleSubject(uri.getQueryParameters(), Set.of());
         Optional<TopicName> subject = query.subject();
         query.problems().throwIfAny();
         boolean deleted = Callers.vpn(routing, query.vpn(), request).live().deleteSnapshot(subject.orElseThrow());
-        Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("subject", query.subjectText());
-        answer.put("deleted", deleted);
-        return Response.ok(JsonText.writeObject(answer), MediaType.APPLICATION_JSON_TYPE)
+        Map<String, Object> body = new LinkedHashMap<>();
+        body.put("subject", query.subjectText());
+        body.put("deleted", deleted);
+        return Response.ok(JsonText.writeObject(body), MediaType.APPLICATION_JSON_TYPE)
                 .build();
     }
 }

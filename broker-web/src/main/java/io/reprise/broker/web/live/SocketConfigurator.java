@@ -34,7 +34,7 @@ final class SocketConfigurator extends ServerEndpointConfig.Configurator {
 
     /** Returns the VPN named in the query string, or the default VPN. */
     static String vpn(Map<String, String[]> parameters) {
-        String[] given = parameters.get("vpn");
-        return given == null || given.length == 0 ? Broker.DEFAULT_VPN : given[0];
+        String[] values = parameters.get("vpn");
+        return values == null || values.length == 0 ? Broker.DEFAULT_VPN : values[0];
     }
 }

@@ -20,9 +20,9 @@ final class SocketConnection implements LiveConnection {
     private static final System.Logger LOG = SafeLogger.of(SocketConnection.class);
 
     /** The number of frames after which the connection yields its thread to other connections. */
-    private static final int BURST = 64;
+    private static final int MAX_FRAMES_PER_RUN = 64;
 
-    private final SocketOutlet outlet;
+    private final WebSocketSender sender;
     private final SocketVpn vpn;
     private final InstantSource clock;
     private final LiveConnections connections;
@@ -35,13 +35,13 @@ final class SocketConnection implements LiveConnection {
     private boolean closed;
 
     SocketConnection(
-            SocketOutlet outlet,
+            WebSocketSender sender,
             SocketVpn vpn,
             InstantSource clock,
             LiveConnections connections,
             Executor executor,
             StreamMemory.Client client) {
-        this.outlet = outlet;
+        this.sender = sender;
         this.vpn = vpn;
         this.clock = clock;
         this.connections = connections;
@@ -52,16 +52,16 @@ final class SocketConnection implements LiveConnection {
     }
 
     /** Handles a frame from the client. Called for one frame at a time. */
-    void received(String text) {
+    void onFrame(String text) {
         @Nullable JsonFields fields = null;
         try {
             fields = JsonFields.ofFrame(text);
             apply(ClientFrames.read(fields), fields);
         } catch (BrokerException refusal) {
-            reply(SocketStatus.refused(fields, refusal));
+            reply(ServerFrames.refused(fields, refusal));
         } catch (RuntimeException fault) {
             LOG.log(System.Logger.Level.ERROR, "a frame of a WebSocket", fault);
-            reply(SocketStatus.refused(
+            reply(ServerFrames.refused(
                     fields, new BrokerException(ErrorCode.INTERNAL_ERROR, "internal error; see the server log")));
         }
     }
@@ -69,10 +69,10 @@ final class SocketConnection implements LiveConnection {
     private void apply(ClientFrame frame, JsonFields fields) {
         if (frame instanceof ClientFrame.Subscribe subscribe) {
             subscribe(subscribe);
-            reply(SocketStatus.of(fields, subscribe.subject(), "SUBSCRIBED"));
+            reply(ServerFrames.of(fields, subscribe.subject(), "SUBSCRIBED"));
         } else if (frame instanceof ClientFrame.Unsubscribe unsubscribe) {
-            drop(unsubscribe.subject());
-            reply(SocketStatus.of(fields, unsubscribe.subject(), "UNSUBSCRIBED"));
+            unsubscribe(unsubscribe.subject());
+            reply(ServerFrames.of(fields, unsubscribe.subject(), "UNSUBSCRIBED"));
         } else if (frame instanceof ClientFrame.Publish publish) {
             publish(publish, fields);
         }
@@ -91,7 +91,7 @@ final class SocketConnection implements LiveConnection {
         work.signal();
     }
 
-    private synchronized void drop(String subject) {
+    private synchronized void unsubscribe(String subject) {
         subscriptions.remove(subject);
     }
 
@@ -102,27 +102,27 @@ final class SocketConnection implements LiveConnection {
             vpn.publish(
                     frame.message(now),
                     executor,
-                    outcome -> reply(SocketStatus.published(fields, answer(frame.subject(), closure, outcome))));
+                    outcome -> reply(ServerFrames.published(fields, toResult(frame.subject(), closure, outcome))));
         } catch (BrokerException refusal) {
-            reply(SocketStatus.published(fields, ProduceAnswer.refused(frame.subject(), closure, refusal)));
+            reply(ServerFrames.published(fields, ProduceResult.refused(frame.subject(), closure, refusal)));
         }
     }
 
-    private static ProduceAnswer answer(String subject, String closure, CommitOutcome outcome) {
+    private static ProduceResult toResult(String subject, String closure, CommitOutcome outcome) {
         try {
             outcome.orThrow();
-            return ProduceAnswer.ok(subject, closure);
+            return ProduceResult.ok(subject, closure);
         } catch (BrokerException refusal) {
-            return ProduceAnswer.refused(subject, closure, refusal);
+            return ProduceResult.refused(subject, closure, refusal);
         }
     }
 
     private void reply(String status) {
-        boolean taken;
+        boolean queued;
         synchronized (this) {
-            taken = closed || replies.add(status);
+            queued = closed || replies.add(status);
         }
-        if (taken) {
+        if (queued) {
             memory.account().relieve();
             work.signal();
         } else {
@@ -131,17 +131,17 @@ final class SocketConnection implements LiveConnection {
     }
 
     @Override
-    public void tick() {
+    public void sendHeartbeat() {
         synchronized (this) {
-            replies.aliveDue();
+            replies.scheduleHeartbeat();
         }
-        outlet.ping();
+        sender.ping();
         work.signal();
     }
 
     private void step() {
         try {
-            for (int sent = 0; sent < BURST; sent++) {
+            for (int sent = 0; sent < MAX_FRAMES_PER_RUN; sent++) {
                 String frame = next();
                 if (frame == null) {
                     closeIfEnded();
@@ -149,11 +149,11 @@ final class SocketConnection implements LiveConnection {
                 }
                 // The container sends a UTF-8 copy.
                 memory.sending(2L * frame.length());
-                outlet.send(frame, this::sent, this::gone);
+                sender.send(frame, this::onSent, this::onDisconnected);
             }
             work.signal();
-        } catch (RuntimeException broken) {
-            LOG.log(System.Logger.Level.DEBUG, "a WebSocket connection failed", broken);
+        } catch (RuntimeException failure) {
+            LOG.log(System.Logger.Level.DEBUG, "a WebSocket connection failed", failure);
             close("it is incomplete");
         } catch (Error e) {
             // The frame that was being sent must not be skipped.
@@ -177,7 +177,7 @@ final class SocketConnection implements LiveConnection {
         return frame;
     }
 
-    private void sent() {
+    private void onSent() {
         memory.sent();
         synchronized (this) {
             sending = false;
@@ -193,7 +193,7 @@ final class SocketConnection implements LiveConnection {
     private void closeIfEnded() {
         String reason;
         synchronized (this) {
-            reason = sending ? "" : subscriptions.ended();
+            reason = sending ? "" : subscriptions.endReason();
         }
         if (!reason.isEmpty()) {
             close(reason);
@@ -206,19 +206,19 @@ final class SocketConnection implements LiveConnection {
     }
 
     void close(CloseReason.CloseCode code, String reason) {
-        if (leaves()) {
+        if (markClosed()) {
             LOG.log(System.Logger.Level.DEBUG, "a WebSocket ends: {0}", reason);
-            outlet.close(code, reason);
+            sender.close(code, reason);
         }
     }
 
     /** Cleans up after the socket has closed. */
-    void gone() {
-        leaves();
+    void onDisconnected() {
+        markClosed();
         memory.sent();
     }
 
-    private boolean leaves() {
+    private boolean markClosed() {
         synchronized (this) {
             if (closed) {
                 return false;

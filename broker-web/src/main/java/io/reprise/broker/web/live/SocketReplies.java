@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 /** The replies that are waiting to be sent to a WebSocket client. Guarded by its connection. */
 final class SocketReplies {
     /** A client that keeps sending requests without reading the replies is disconnected at this limit. */
-    private static final int MOST = 1_000;
+    private static final int MAX_PENDING_REPLIES = 1_000;
 
     private final Deque<String> waiting = new ArrayDeque<>();
     private final MemoryAccount memory;
-    private boolean aliveDue;
+    private boolean heartbeatDue;
 
     SocketReplies(MemoryAccount memory) {
         this.memory = memory;
@@ -20,7 +20,7 @@ final class SocketReplies {
 
     /** Queues a reply. Returns false if the queue is full. */
     boolean add(String reply) {
-        if (waiting.size() >= MOST) {
+        if (waiting.size() >= MAX_PENDING_REPLIES) {
             return false;
         }
         waiting.addLast(reply);
@@ -29,15 +29,15 @@ final class SocketReplies {
     }
 
     /** Schedules a heartbeat frame. */
-    void aliveDue() {
-        aliveDue = true;
+    void scheduleHeartbeat() {
+        heartbeatDue = true;
     }
 
     @Nullable
     String next() {
-        if (aliveDue) {
-            aliveDue = false;
-            return SocketStatus.alive();
+        if (heartbeatDue) {
+            heartbeatDue = false;
+            return ServerFrames.heartbeat();
         }
         String reply = waiting.pollFirst();
         if (reply != null) {

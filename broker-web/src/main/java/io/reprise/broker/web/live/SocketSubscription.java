@@ -18,7 +18,7 @@ record SocketSubscription(String subject, LiveSubscription events, StreamFrames 
         for (LiveEvent event = events.poll(); event != null; event = events.poll()) {
             Optional<StreamFrame> frame = frames.of(event);
             if (frame.isPresent()) {
-                return SocketStatus.streamed(subject, frame.get());
+                return ServerFrames.subscriptionFrame(subject, frame.get());
             }
         }
         return null;

@@ -8,50 +8,50 @@ import org.jspecify.annotations.Nullable;
 
 /** The subscriptions of a WebSocket client, which are polled round-robin. Guarded by its connection. */
 final class SocketSubscriptions {
-    private final Deque<SocketSubscription> turns = new ArrayDeque<>();
+    private final Deque<SocketSubscription> subscriptions = new ArrayDeque<>();
 
     boolean has(String subject) {
-        return turns.stream().anyMatch(wanted -> wanted.subject().equals(subject));
+        return subscriptions.stream().anyMatch(subscription -> subscription.subject().equals(subject));
     }
 
     /**
      * @throws BrokerException INVALID_PARAMETER if the client has reached the subscription limit
      */
     void requireRoom() {
-        if (turns.size() >= StreamQuery.MAX_SUBJECTS) {
+        if (subscriptions.size() >= StreamQuery.MAX_SUBJECTS) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "subscriptions of one WebSocket",
-                    turns.size() + " already",
+                    subscriptions.size() + " already",
                     "at most " + StreamQuery.MAX_SUBJECTS);
         }
     }
 
-    void add(SocketSubscription wanted) {
-        turns.addLast(wanted);
+    void add(SocketSubscription subscription) {
+        subscriptions.addLast(subscription);
     }
 
     void remove(String subject) {
-        turns.removeIf(wanted -> {
-            boolean meant = wanted.subject().equals(subject);
-            if (meant) {
-                wanted.events().close();
+        subscriptions.removeIf(subscription -> {
+            boolean matches = subscription.subject().equals(subject);
+            if (matches) {
+                subscription.events().close();
             }
-            return meant;
+            return matches;
         });
     }
 
     void closeAll() {
-        turns.forEach(wanted -> wanted.events().close());
-        turns.clear();
+        subscriptions.forEach(subscription -> subscription.events().close());
+        subscriptions.clear();
     }
 
     /** Returns the next frame in round-robin order, or null if no subscription has one. */
     @Nullable
     String next() {
-        for (int asked = turns.size(); asked > 0; asked--) {
-            SocketSubscription first = turns.removeFirst();
-            turns.addLast(first);
+        for (int remaining = subscriptions.size(); remaining > 0; remaining--) {
+            SocketSubscription first = subscriptions.removeFirst();
+            subscriptions.addLast(first);
             String frame = first.next();
             if (frame != null) {
                 return frame;
@@ -64,10 +64,10 @@ final class SocketSubscriptions {
      * Returns the end reason of a subscription that the broker has ended and that is fully read, or an empty string if
      * there is none.
      */
-    String ended() {
-        return turns.stream()
-                .filter(wanted -> wanted.events().isEnded())
-                .map(wanted -> wanted.events().endReason())
+    String endReason() {
+        return subscriptions.stream()
+                .filter(subscription -> subscription.events().isEnded())
+                .map(subscription -> subscription.events().endReason())
                 .filter(reason -> !reason.isEmpty())
                 .findFirst()
                 .orElse("");

@@ -44,13 +44,13 @@ record SocketVpn(BrokerSource source, String name, ClientIdentity client, String
      * @param onOutcome receives the outcome on a thread of {@code executor}, or immediately for a direct message
      * @throws io.reprise.broker.model.error.BrokerException if the message is not published
      */
-    void publish(Message message, Executor executor, Consumer<CommitOutcome> settled) {
+    void publish(Message message, Executor executor, Consumer<CommitOutcome> onOutcome) {
         VpnSpi vpn = vpn();
         if (message.deliveryMode() == DeliveryMode.DIRECT) {
             vpn.live().publish(message);
-            settled.accept(new CommitOutcome.Admitted(1));
+            onOutcome.accept(new CommitOutcome.Admitted(1));
         } else {
-            vpn.submit(WorkUnit.publishing(message)).whenSettled(executor, settled);
+            vpn.submit(WorkUnit.publishing(message)).whenSettled(executor, onOutcome);
         }
     }
 

@@ -31,13 +31,13 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
      */
     static StreamQuery read(HttpServletRequest request, BrokerSource source) {
         RequestTarget.requireUtf8("query", request.getQueryString());
-        SubjectQuery query = SubjectQuery.ofSeveral(parameters(request), PARAMETERS);
+        SubjectQuery query = SubjectQuery.forMultipleSubjects(parameters(request), PARAMETERS);
         List<String> subjects = query.subjects();
         List<TopicFilter> filters = subjects.stream()
                 .flatMap(text -> query.checked(() -> SubjectText.filter(text)).stream())
                 .toList();
         if (subjects.size() > MAX_SUBJECTS) {
-            query.problems().refuse("parameter subject", subjects.size() + " times", "1–" + MAX_SUBJECTS + " times");
+            query.problems().addInvalid("parameter subject", subjects.size() + " times", "1–" + MAX_SUBJECTS + " times");
         }
         long history = query.number("history", Integer.MAX_VALUE).orElse(0L);
         long conflationMillis = query.number("conflate", MAX_CONFLATION_MILLIS).orElse(0L);
@@ -50,7 +50,7 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
     }
 
     /**
-     * Reads {@code Last-Event-ID}. It takes precedence over {@code history}, because a reconnecting browser repeats the
+     * Reads {@code LastResource-Event-ID}. It takes precedence over {@code history}, because a reconnecting browser repeats the
      * original URL.
      */
     private static Optional<ReplicationGroupMsgId> lastEventId(HttpServletRequest request, SubjectQuery query) {

@@ -12,8 +12,8 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 record StreamStart(LiveStart start, StartStatus status) {
 
     /** Starts with the given number of recent messages, or with snapshots if that is 0. */
-    static StreamStart history(long newest) {
-        LiveStart start = newest == 0 ? new LiveStart.Snapshot() : new LiveStart.History((int) newest);
+    static StreamStart history(long count) {
+        LiveStart start = count == 0 ? new LiveStart.Snapshot() : new LiveStart.History((int) count);
         return new StreamStart(start, StartStatus.LIVE);
     }
 

@@ -38,7 +38,7 @@ final class SubjectContent {
                     "fewer (history=), or a stream (/rest/subscribe)");
         }
         // The frame is a copy, and so is its JSON.
-        memory.gathered(2L * message.message().body().length);
+        memory.chargeMessages(2L * message.message().body().length);
         messages.add(MessageFrame.of(type, message));
     }
 

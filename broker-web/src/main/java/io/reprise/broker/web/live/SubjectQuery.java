@@ -22,25 +22,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class SubjectQuery {
     private static final String SUBJECT = "subject";
-    private static final Set<String> EVERYWHERE = Set.of(SUBJECT, "vpn", "token");
+    private static final Set<String> COMMON_PARAMETERS = Set.of(SUBJECT, "vpn", "token");
 
-    private final QueryParameters given;
+    private final QueryParameters parameters;
     private final Problems problems = new Problems();
 
-    private SubjectQuery(MultivaluedMap<String, String> query, Set<String> ofThePath, Set<String> repeatable) {
-        Set<String> known = new HashSet<>(EVERYWHERE);
-        known.addAll(ofThePath);
-        given = QueryParameters.read(query, known, repeatable, problems);
+    private SubjectQuery(MultivaluedMap<String, String> query, Set<String> pathSpecificNames, Set<String> repeatable) {
+        Set<String> known = new HashSet<>(COMMON_PARAMETERS);
+        known.addAll(pathSpecificNames);
+        parameters = QueryParameters.read(query, known, repeatable, problems);
     }
 
     /** Parses the query of a path that takes one subject. */
-    static SubjectQuery ofOne(MultivaluedMap<String, String> query, Set<String> ofThePath) {
-        return new SubjectQuery(query, ofThePath, Set.of());
+    static SubjectQuery forSingleSubject(MultivaluedMap<String, String> query, Set<String> pathSpecificNames) {
+        return new SubjectQuery(query, pathSpecificNames, Set.of());
     }
 
     /** Parses the query of a path that takes one or more subjects. */
-    static SubjectQuery ofSeveral(MultivaluedMap<String, String> query, Set<String> ofThePath) {
-        return new SubjectQuery(query, ofThePath, Set.of(SUBJECT));
+    static SubjectQuery forMultipleSubjects(MultivaluedMap<String, String> query, Set<String> pathSpecificNames) {
+        return new SubjectQuery(query, pathSpecificNames, Set.of(SUBJECT));
     }
 
     Problems problems() {
@@ -48,13 +48,13 @@ final class SubjectQuery {
     }
 
     String vpn() {
-        String name = given.get("vpn");
+        String name = parameters.get("vpn");
         return name == null ? Broker.DEFAULT_VPN : name;
     }
 
     /** Returns the subject as the client wrote it, for responses, or an empty string if it is missing. */
     String subjectText() {
-        String text = given.get(SUBJECT);
+        String text = parameters.get(SUBJECT);
         return text == null ? "" : text;
     }
 
@@ -65,7 +65,7 @@ final class SubjectQuery {
 
     /** Returns all subjects as the client wrote them. Records a problem if there is none. */
     List<String> subjects() {
-        List<String> texts = given.all(SUBJECT);
+        List<String> texts = parameters.all(SUBJECT);
         if (texts.isEmpty()) {
             problems.add(ErrorCode.MISSING_PARAMETER, "parameter subject is missing; allowed: a topic");
         }
@@ -84,18 +84,18 @@ final class SubjectQuery {
 
     @Nullable
     String text(String name) {
-        return given.get(name);
+        return parameters.get(name);
     }
 
     /** Returns an integer from 0 to {@code max}, or empty if the parameter is absent or invalid. */
     Optional<Long> number(String name, long max) {
-        String text = given.get(name);
+        String text = parameters.get(name);
         if (text == null) {
             return Optional.empty();
         }
         Optional<Long> number = parsed(text).filter(value -> value >= 0 && value <= max);
         if (number.isEmpty()) {
-            problems.refuse("parameter " + name, "'" + text + "'", "0–" + max);
+            problems.addInvalid("parameter " + name, "'" + text + "'", "0–" + max);
         }
         return number;
     }
@@ -109,10 +109,10 @@ final class SubjectQuery {
     }
 
     /** Reads a parameter with two allowed values. Returns true if it is absent or equals {@code first}. */
-    boolean isFirst(String name, String first, String second) {
-        String text = given.get(name);
+    boolean isFirstChoice(String name, String first, String second) {
+        String text = parameters.get(name);
         if (text != null && !text.equals(first) && !text.equals(second)) {
-            problems.refuse("parameter " + name, "'" + text + "'", first + ", " + second);
+            problems.addInvalid("parameter " + name, "'" + text + "'", first + ", " + second);
         }
         return text == null || text.equals(first);
     }
@@ -121,7 +121,7 @@ final class SubjectQuery {
     Optional<SubjectPosition> position() {
         Optional<Long> epoch = number("epoch", Long.MAX_VALUE);
         Optional<Long> seq = number("seq", Long.MAX_VALUE);
-        if ((given.get("epoch") == null) != (given.get("seq") == null)) {
+        if ((parameters.get("epoch") == null) != (parameters.get("seq") == null)) {
             problems.add(
                     ErrorCode.MISSING_PARAMETER,
                     "parameters epoch and seq: only one is given; allowed: both or neither");

@@ -43,25 +43,25 @@ final class SubjectSocket extends Endpoint {
     public void onOpen(Session session, EndpointConfig config) {
         session.setMaxTextMessageBufferSize(IncomingFrames.MAX_CHARACTERS);
         session.setMaxIdleTimeout(IDLE_MILLIS);
-        SocketOutlet outlet = new SessionOutlet(session);
+        WebSocketSender sender = new AsyncSessionSender(session);
         try {
             SocketVpn vpn = new SocketVpn(source, vpn(session), user(session).client(), session.getId());
             StreamMemory.Client client = new StreamMemory.Client(
                     MemoryBudget.of(source.broker()), user(session).connection());
-            SocketConnection made = new SocketConnection(outlet, vpn, clock, connections, executor, client);
-            connection = made;
-            connections.add(made);
-            frames = new IncomingFrames(made, client, new SocketBackPressure(session));
+            SocketConnection newConnection = new SocketConnection(sender, vpn, clock, connections, executor, client);
+            connection = newConnection;
+            connections.add(newConnection);
+            frames = new IncomingFrames(newConnection, client, new SocketBackPressure(session));
             session.addMessageHandler(String.class, frames);
         } catch (BrokerException refusal) {
-            outlet.close(CloseReason.CloseCodes.TRY_AGAIN_LATER, String.valueOf(refusal.getMessage()));
+            sender.close(CloseReason.CloseCodes.TRY_AGAIN_LATER, String.valueOf(refusal.getMessage()));
         }
     }
 
     @Override
     public void onClose(Session session, CloseReason reason) {
         if (connection != null) {
-            connection.gone();
+            connection.onDisconnected();
         }
         if (frames != null) {
             frames.close();
@@ -69,16 +69,16 @@ final class SubjectSocket extends Endpoint {
     }
 
     @Override
-    public void onError(Session session, Throwable broken) {
-        LOG.log(System.Logger.Level.DEBUG, "a WebSocket connection failed", broken);
+    public void onError(Session session, Throwable failure) {
+        LOG.log(System.Logger.Level.DEBUG, "a WebSocket connection failed", failure);
         if (connection != null) {
             connection.close("it is incomplete");
         }
     }
 
     private static String vpn(Session session) {
-        List<String> given = session.getRequestParameterMap().get("vpn");
-        return given == null || given.isEmpty() ? Broker.DEFAULT_VPN : given.get(0);
+        List<String> values = session.getRequestParameterMap().get("vpn");
+        return values == null || values.isEmpty() ? Broker.DEFAULT_VPN : values.get(0);
     }
 
     /** Returns the principal that {@link WebSocketUpgradeFilter} sets on every request. */
@@ -90,16 +90,16 @@ final class SubjectSocket extends Endpoint {
     }
 
     /** Sends through the session's asynchronous endpoint. */
-    private record SessionOutlet(Session session) implements SocketOutlet {
+    private record AsyncSessionSender(Session session) implements WebSocketSender {
         private static final int MAX_REASON_CHARACTERS = 40;
 
         @Override
-        public void send(String frame, Runnable sent, Runnable failed) {
+        public void send(String frame, Runnable onSent, Runnable onFailure) {
             session.getAsyncRemote().sendText(frame, result -> {
                 if (result.isOK()) {
-                    sent.run();
+                    onSent.run();
                 } else {
-                    failed.run();
+                    onFailure.run();
                 }
             });
         }
@@ -108,19 +108,19 @@ final class SubjectSocket extends Endpoint {
         public void ping() {
             try {
                 session.getAsyncRemote().sendPing(ByteBuffer.allocate(0));
-            } catch (IOException | IllegalStateException gone) {
-                LOG.log(System.Logger.Level.DEBUG, "a WebSocket was already closed", gone);
+            } catch (IOException | IllegalStateException alreadyClosed) {
+                LOG.log(System.Logger.Level.DEBUG, "a WebSocket was already closed", alreadyClosed);
             }
         }
 
         @Override
         public void close(CloseReason.CloseCode code, String reason) {
-            String shown =
+            String truncatedReason =
                     reason.length() <= MAX_REASON_CHARACTERS ? reason : reason.substring(0, MAX_REASON_CHARACTERS);
             try {
-                session.close(new CloseReason(code, shown));
-            } catch (IOException gone) {
-                LOG.log(System.Logger.Level.DEBUG, "a WebSocket was already closed", gone);
+                session.close(new CloseReason(code, truncatedReason));
+            } catch (IOException alreadyClosed) {
+                LOG.log(System.Logger.Level.DEBUG, "a WebSocket was already closed", alreadyClosed);
             }
         }
     }

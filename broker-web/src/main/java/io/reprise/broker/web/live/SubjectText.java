@@ -37,7 +37,7 @@ final class SubjectText {
      *
      * @throws BrokerException INVALID_TOPIC if the subject's text contains a wildcard
      */
-    static TopicFilter filterOfOne(TopicName subject) {
+    static TopicFilter exactFilter(TopicName subject) {
         if (hasWildcard(subject.text())) {
             throw refused(
                     subject.text(), "has a wildcard", "one subject; filters are for /rest/subscribe and /rest/ws");

@@ -6,7 +6,7 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.web.broker.BrokerSource;
-import io.reprise.broker.web.error.ServletAnswers;
+import io.reprise.broker.web.error.ServletErrors;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.undertow.ClientConnection;
 import jakarta.servlet.AsyncContext;
@@ -50,7 +50,7 @@ final class SubscribeServlet extends HttpServlet {
                 setStreamHeaders(response);
                 response.getOutputStream().write(EventText.retry(refusal.code()));
             } else {
-                ServletAnswers.problem(response, refusal);
+                ServletErrors.writeProblem(response, refusal);
             }
         }
     }
@@ -82,13 +82,13 @@ final class SubscribeServlet extends HttpServlet {
 
     private void open(StreamQuery query, HttpServletRequest request, HttpServletResponse response) throws IOException {
         LiveSubjects live = Callers.vpn(source, query.vpn(), request).live();
-        LiveRequest wanted = query.request(request.getRemoteUser() + "@" + request.getRemoteAddr());
+        LiveRequest liveRequest = query.request(request.getRemoteUser() + "@" + request.getRemoteAddr());
         EventStream stream = new EventStream(
                 new StreamFrames(query.origin(), query.start().status()),
                 connections,
                 executor,
                 new StreamMemory.Client(MemoryBudget.of(source.broker()), ClientConnection.current()));
-        stream.subscribe(live, wanted);
+        stream.subscribe(live, liveRequest);
         response.setBufferSize(NO_BUFFER_BYTES);
         setStreamHeaders(response);
         AsyncContext context = request.startAsync();

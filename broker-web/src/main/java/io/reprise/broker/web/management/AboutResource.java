@@ -29,7 +29,7 @@ public final class AboutResource extends EngineResource {
 
     private static final String ABOUT = "{api:config|monitor|action}/about";
 
-    static final Columns API_COLUMNS = Columns.none().andLike(API);
+    static final Columns API_COLUMNS = Columns.none().andTypesOf(API);
     static final Columns USER_COLUMNS =
             Columns.none().and("username", String.class).and("globalAccessLevel", String.class);
     static final Columns VPN_COLUMNS =
@@ -39,14 +39,14 @@ public final class AboutResource extends EngineResource {
     @Path(ABOUT)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response index(@BeanParam VpnCall call, @PathParam("api") String api) {
-        return answer(call, Columns.none(), Map.of(), call.semp().links(List.of("api", "user"), api, "about"));
+        return respond(call, Columns.none(), Map.of(), call.semp().links(List.of("api", "user"), api, "about"));
     }
 
     @GET
     @Path(ABOUT + "/api")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response api(@BeanParam VpnCall call, @PathParam("api") String api) {
-        return answer(call, API_COLUMNS, API, call.semp().links(List.of(), api, "about", "api"));
+        return respond(call, API_COLUMNS, API, call.semp().links(List.of(), api, "about", "api"));
     }
 
     @GET
@@ -58,7 +58,7 @@ public final class AboutResource extends EngineResource {
                 caller.getUserPrincipal().getName(),
                 "globalAccessLevel",
                 caller.isUserInRole(Roles.ADMIN) ? "admin" : "read-only");
-        return answer(call, USER_COLUMNS, user, call.semp().links(List.of("msgVpns"), api, "about", "user"));
+        return respond(call, USER_COLUMNS, user, call.semp().links(List.of("msgVpns"), api, "about", "user"));
     }
 
     @GET
@@ -69,12 +69,12 @@ public final class AboutResource extends EngineResource {
         List<Row> rows = broker().vpnNames().stream()
                 .map(name -> new Row(name, Map.of(VpnCall.VPN_NAME, name, "accessLevel", level), Map.of()))
                 .toList();
-        return ListQuery.answer(call.semp(), new RowListing(VPN_COLUMNS, rows));
+        return ListQuery.respond(call.semp(), new RowListing(VPN_COLUMNS, rows));
     }
 
-    private static Response answer(VpnCall call, Columns columns, Map<String, Object> data, Map<String, String> links) {
+    private static Response respond(VpnCall call, Columns columns, Map<String, Object> data, Map<String, String> links) {
         return ObjectQuery.read(call.semp(), columns)
-                .answer(new Row("", data, links))
+                .respond(new Row("", data, links))
                 .build();
     }
 }

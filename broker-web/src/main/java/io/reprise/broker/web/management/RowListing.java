@@ -42,13 +42,13 @@ public final class RowListing implements Listing {
     }
 
     @Override
-    public Piece after(String afterName, int limit) {
-        List<Row> piece = rows().stream()
+    public Batch readAfter(String afterName, int limit) {
+        List<Row> page = rows().stream()
                 .filter(row -> row.name().compareTo(afterName) > 0)
                 .limit(limit)
                 .toList();
-        String lastName = piece.isEmpty() ? "" : piece.get(piece.size() - 1).name();
-        return new Piece(piece, lastName, piece.size() < limit);
+        String lastName = page.isEmpty() ? "" : page.get(page.size() - 1).name();
+        return new Batch(page, lastName, page.size() < limit);
     }
 
     @Override

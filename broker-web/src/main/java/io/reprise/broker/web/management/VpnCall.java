@@ -46,38 +46,38 @@ public class VpnCall {
     }
 
     /** Returns the request's conditional headers. The description names the object in error messages. */
-    public final Preconditions preconditions(String subject) {
-        return new Preconditions(Objects.requireNonNull(headers, "not injected"), subject);
+    public final Preconditions preconditions(String description) {
+        return new Preconditions(Objects.requireNonNull(headers, "not injected"), description);
     }
 
     /** Returns the URL of a resource in this VPN. */
-    public final String link(String api, String... further) {
-        return semp().link(path(api, further));
+    public final String link(String api, String... segments) {
+        return semp().link(path(api, segments));
     }
 
     /** Returns the links of a resource in this VPN; see {@link SempCall#links}. */
-    public final Map<String, String> links(List<String> collections, String api, String... further) {
-        return semp().links(collections, path(api, further));
+    public final Map<String, String> links(List<String> collections, String api, String... segments) {
+        return semp().links(collections, path(api, segments));
     }
 
-    private String[] path(String api, String... further) {
-        return Stream.concat(Stream.of(api, "msgVpns", vpn), Stream.of(further)).toArray(String[]::new);
+    private String[] path(String api, String... segments) {
+        return Stream.concat(Stream.of(api, "msgVpns", vpn), Stream.of(segments)).toArray(String[]::new);
     }
 
     /** Returns whether the caller may see message payloads. */
-    public final boolean showsPayloads() {
-        return showsPayloads(Objects.requireNonNull(caller, "not injected"));
+    public final boolean maySeePayloads() {
+        return maySeePayloads(Objects.requireNonNull(caller, "not injected"));
     }
 
     /** Returns whether the given caller may see message payloads. */
-    public static boolean showsPayloads(SecurityContext caller) {
+    public static boolean maySeePayloads(SecurityContext caller) {
         return List.of(Roles.ADMIN, Roles.BROWSE).stream().anyMatch(caller::isUserInRole);
     }
 
     /**
      * Returns the {@link Caller} to pass to a singleton, from a method whose roles have already authorized the request.
      */
-    public final Caller management() {
+    public final Caller managementCaller() {
         return Caller.management(vpn);
     }
 }

@@ -35,13 +35,13 @@ sealed interface MessageContent {
      */
     static MessageContent read(HttpHeaders request, InputStream body, Problems problems) {
         MultivaluedMap<String, String> headers = request.getRequestHeaders();
-        String declaredBytes = request.getHeaderString(HttpHeaders.CONTENT_LENGTH);
+        String contentLength = request.getHeaderString(HttpHeaders.CONTENT_LENGTH);
         if (!EventMode.isStructured(headers)) {
             Optional<CloudEvent> event = BinaryEvent.read(headers, problems);
-            return new Payload(event, PayloadType.read(headers, problems), body, declaredBytes);
+            return new Payload(event, PayloadType.read(headers, problems), body, contentLength);
         }
-        PayloadType.refuseEncoding(headers, problems);
-        StructuredEvent event = StructuredEvent.read(PayloadType.readBytes(body, declaredBytes), problems);
+        PayloadType.rejectContentEncoding(headers, problems);
+        StructuredEvent event = StructuredEvent.read(PayloadType.readBytes(body, contentLength), problems);
         BinaryEvent.attributes(headers, problems)
                 .forEach((name, value) -> requireSame(name, value, event.event(), problems));
         return new Structured(event);
@@ -52,12 +52,12 @@ sealed interface MessageContent {
      * binding 1.0.2 §3.2.2].
      */
     private static void requireSame(String name, String value, CloudEvent event, Problems problems) {
-        String inside = event.attributes().get(name);
-        if (!value.equals(inside)) {
-            problems.refuse(
+        String eventValue = event.attributes().get(name);
+        if (!value.equals(eventValue)) {
+            problems.addInvalid(
                     "header " + BinaryEvent.HEADER_PREFIX + name,
                     "'" + value + "'",
-                    "the event's own value: " + (inside == null ? "nothing" : "'" + inside + "'"));
+                    "the event's own value: " + (eventValue == null ? "nothing" : "'" + eventValue + "'"));
         }
     }
 
@@ -70,7 +70,7 @@ sealed interface MessageContent {
             Optional<CloudEvent> event,
             PayloadType type,
             InputStream body,
-            @Nullable String declaredBytes) implements MessageContent {
+            @Nullable String contentLength) implements MessageContent {
         @Override
         public boolean isEvent() {
             return event.isPresent();
@@ -79,7 +79,7 @@ sealed interface MessageContent {
         @Override
         public void applyTo(MessageBuilder message) {
             event.ifPresent(attributes -> attributes.applyTo(message));
-            type.readInto(message, body, declaredBytes);
+            type.readInto(message, body, contentLength);
         }
     }
 

@@ -43,8 +43,8 @@ final class MessageHeaders {
     static MessageHeaders read(MultivaluedMap<String, String> headers, Problems problems) {
         MessageHeaders result = new MessageHeaders(problems);
         headers.forEach(result::readHeader);
-        result.requireWholeStamp();
-        result.requireAnswerForStamp();
+        result.requirePublisherIdWithSequence();
+        result.requireGuaranteedForSequence();
         return result;
     }
 
@@ -76,50 +76,50 @@ final class MessageHeaders {
     /**
      * Rejects user properties that could collide with a CloudEvent's attributes, which are also stored as properties.
      */
-    void refuseEventProperties() {
+    void rejectEventProperties() {
         for (UserProperty property : properties) {
             if (property.name().startsWith(CloudEvent.PROPERTY_PREFIX)) {
-                problems.refuse(
+                problems.addInvalid(
                         "user property '" + property.name() + "'", "beside a CloudEvent", "the event's attributes");
             }
         }
     }
 
     private void readHeader(String name, List<String> values) {
-        String lower = name.toLowerCase(Locale.ROOT);
-        boolean ours = lower.startsWith("solace-") || lower.startsWith("reprise-");
-        if (ours && values.size() > 1) {
-            problems.refuse("header " + name, values.size() + " times", "once");
-        } else if (ours) {
-            HeaderText.decode(name, values.get(0), problems).ifPresent(value -> readOurs(name, lower, value));
+        String lowerCaseName = name.toLowerCase(Locale.ROOT);
+        boolean brokerHeader = lowerCaseName.startsWith("solace-") || lowerCaseName.startsWith("reprise-");
+        if (brokerHeader && values.size() > 1) {
+            problems.addInvalid("header " + name, values.size() + " times", "once");
+        } else if (brokerHeader) {
+            HeaderText.decode(name, values.get(0), problems).ifPresent(value -> readBrokerHeader(name, lowerCaseName, value));
         }
     }
 
-    private void readOurs(String name, String lower, String value) {
-        if (lower.startsWith(USER_PROPERTY)) {
+    private void readBrokerHeader(String name, String lowerCaseName, String value) {
+        if (lowerCaseName.startsWith(USER_PROPERTY)) {
             UserProperty.read(name.substring(USER_PROPERTY.length()), value, problems)
                     .ifPresent(properties::add);
             return;
         }
-        switch (lower) {
+        switch (lowerCaseName) {
             case "solace-delivery-mode" -> readDeliveryMode(name, value);
-            case "solace-time-to-live-in-ms" -> ttlMillis = whole(name, value, Long.MAX_VALUE);
-            case "solace-priority" -> priority = whole(name, value, 255);
-            case "solace-dmq-eligible" -> dmqEligible = flag(name, value);
+            case "solace-time-to-live-in-ms" -> ttlMillis = parseLong(name, value, Long.MAX_VALUE);
+            case "solace-priority" -> priority = parseLong(name, value, 255);
+            case "solace-dmq-eligible" -> dmqEligible = parseBoolean(name, value);
             case "solace-correlation-id" -> correlationId = value;
             case "solace-message-id" -> messageId = value;
-            case "solace-timestamp" -> timestampMillis = whole(name, value, Long.MAX_VALUE);
+            case "solace-timestamp" -> timestampMillis = parseLong(name, value, Long.MAX_VALUE);
             case "solace-reply-to-destination" -> readReplyTo(name, value);
             case "reprise-publisher-id" -> readPublisherId(name, value);
-            case "reprise-publisher-sequence" -> publisherSequence = whole(name, value, Long.MAX_VALUE);
+            case "reprise-publisher-sequence" -> publisherSequence = parseLong(name, value, Long.MAX_VALUE);
             case "solace-eliding-eligible" -> {
-                if (Boolean.TRUE.equals(flag(name, value))) {
-                    notOffered(name, "false");
+                if (Boolean.TRUE.equals(parseBoolean(name, value))) {
+                    reportUnsupported(name, "false");
                 }
             }
             case "solace-reply-wait-time-in-ms", "solace-client-name", "solace-client-description" ->
-                notOffered(name, "requests without this header");
-            default -> problems.refuse("header " + name, "unknown", "the headers of docs/http-messaging.md");
+                reportUnsupported(name, "requests without this header");
+            default -> problems.addInvalid("header " + name, "unknown", "the headers of docs/http-messaging.md");
         }
     }
 
@@ -128,7 +128,7 @@ final class MessageHeaders {
             case "persistent" -> deliveryMode = DeliveryMode.PERSISTENT;
             case "non-persistent" -> deliveryMode = DeliveryMode.NON_PERSISTENT;
             case "direct" -> deliveryMode = DeliveryMode.DIRECT;
-            default -> problems.refuse("header " + name, "'" + value + "'", "Persistent, Non-Persistent, Direct");
+            default -> problems.addInvalid("header " + name, "'" + value + "'", "Persistent, Non-Persistent, Direct");
         }
     }
 
@@ -138,19 +138,19 @@ final class MessageHeaders {
         } else if (value.toUpperCase(Locale.ROOT).startsWith("/QUEUE/")) {
             problems.check(() -> replyTo = TopicName.queueTopic(value.substring("/QUEUE/".length())));
         } else {
-            problems.refuse("header " + name, "'" + value + "'", "/TOPIC/ and a topic, or /QUEUE/ and a queue");
+            problems.addInvalid("header " + name, "'" + value + "'", "/TOPIC/ and a topic, or /QUEUE/ and a queue");
         }
     }
 
     private void readPublisherId(String name, String value) {
         if (value.isEmpty() || value.length() > 100) {
-            problems.refuse("header " + name, value.length() + " characters", "1–100");
+            problems.addInvalid("header " + name, value.length() + " characters", "1–100");
         } else {
             publisherId = value;
         }
     }
 
-    private void requireWholeStamp() {
+    private void requirePublisherIdWithSequence() {
         if (publisherId != null && publisherSequence == null) {
             problems.add(
                     ErrorCode.MISSING_PARAMETER,
@@ -165,21 +165,21 @@ final class MessageHeaders {
     }
 
     /** Rejects a publisher sequence on a direct message, which is neither acknowledged nor deduplicated. */
-    private void requireAnswerForStamp() {
+    private void requireGuaranteedForSequence() {
         if (publisherSequence != null && !deliveryMode.isGuaranteed()) {
-            problems.refuse(
+            problems.addInvalid(
                     "header Reprise-Publisher-Sequence",
                     "with Solace-Delivery-Mode: Direct",
                     "with Persistent and Non-Persistent");
         }
     }
 
-    private void notOffered(String header, String allowed) {
+    private void reportUnsupported(String header, String allowed) {
         problems.add(
                 ErrorCode.NOT_SUPPORTED, "header " + header + " is not supported in this version; allowed: " + allowed);
     }
 
-    private @Nullable Long whole(String name, String value, long max) {
+    private @Nullable Long parseLong(String name, String value, long max) {
         try {
             long number = Long.parseLong(value);
             if (number >= 0 && number <= max) {
@@ -188,15 +188,15 @@ final class MessageHeaders {
         } catch (NumberFormatException notANumber) {
             // Reported below, in the same way as a number that is out of range.
         }
-        problems.refuse("header " + name, "'" + value + "'", "0–" + max);
+        problems.addInvalid("header " + name, "'" + value + "'", "0–" + max);
         return null;
     }
 
-    private @Nullable Boolean flag(String name, String value) {
+    private @Nullable Boolean parseBoolean(String name, String value) {
         if (value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false")) {
             return Boolean.valueOf(value);
         }
-        problems.refuse("header " + name, "'" + value + "'", "true, false");
+        problems.addInvalid("header " + name, "'" + value + "'", "true, false");
         return null;
     }
 }

@@ -76,18 +76,18 @@ public final class PublishResource extends EngineResource {
     }
 
     private static Response publish(VpnSpi vpn, Message message) {
-        Map<String, Object> answer =
-                message.deliveryMode().isGuaranteed() ? stored(vpn, message) : handedOver(vpn, message);
-        return Response.ok(JsonText.writeObject(answer), MediaType.APPLICATION_JSON_TYPE)
+        Map<String, Object> result =
+                message.deliveryMode().isGuaranteed() ? publishGuaranteed(vpn, message) : publishDirect(vpn, message);
+        return Response.ok(JsonText.writeObject(result), MediaType.APPLICATION_JSON_TYPE)
                 .build();
     }
 
-    private static Map<String, Object> stored(VpnSpi vpn, Message message) {
+    private static Map<String, Object> publishGuaranteed(VpnSpi vpn, Message message) {
         CommitOutcome.Stored stored = vpn.commit(WorkUnit.publishing(message)).orThrow();
         return stored.messages() == 0 ? Map.of("duplicate", true) : Map.of("msgId", stored.firstMsgId());
     }
 
-    private static Map<String, Object> handedOver(VpnSpi vpn, Message direct) {
+    private static Map<String, Object> publishDirect(VpnSpi vpn, Message direct) {
         vpn.live().publish(direct);
         return Map.of("direct", true);
     }
@@ -105,7 +105,7 @@ public final class PublishResource extends EngineResource {
         MessageHeaders messageHeaders = MessageHeaders.read(headers.getRequestHeaders(), problems);
         MessageContent content = MessageContent.read(headers, body, problems);
         if (content.isEvent()) {
-            messageHeaders.refuseEventProperties();
+            messageHeaders.rejectEventProperties();
         }
         problems.throwIfAny();
         MessageBuilder builder = Message.to(destination.topic());

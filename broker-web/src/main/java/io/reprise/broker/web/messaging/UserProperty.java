@@ -19,45 +19,45 @@ import org.jspecify.annotations.Nullable;
  */
 record UserProperty(String name, Object value) {
     private static final Pattern TYPED = Pattern.compile("(.*?)\\s*;\\s*type=([A-Za-z0-9]+)\\s*", Pattern.DOTALL);
-    private static final Set<String> JMS_NAMES_OF_SENDERS = Set.of("JMSXGroupID", "JMSXGroupSeq");
+    private static final Set<String> SETTABLE_JMS_NAMES = Set.of("JMSXGroupID", "JMSXGroupSeq");
     private static final String TYPES =
             "string, bool, int8, int16, int32, int64, uint8, uint16, uint32, uint64, float, double, wchar";
 
     /** Parses a property. If it is invalid, adds an error to {@code problems} and returns empty. */
     static Optional<UserProperty> read(String name, String headerValue, Problems problems) {
-        String what = "user property '" + name + "'";
+        String description = "user property '" + name + "'";
         if (name.isEmpty()) {
-            problems.refuse("user property", "no name", "Solace-User-Property- and a name");
+            problems.addInvalid("user property", "no name", "Solace-User-Property- and a name");
             return Optional.empty();
         }
-        if (name.startsWith("JMS") && !JMS_NAMES_OF_SENDERS.contains(name)) {
-            problems.refuse(
-                    what,
+        if (name.startsWith("JMS") && !SETTABLE_JMS_NAMES.contains(name)) {
+            problems.addInvalid(
+                    description,
                     "a name reserved by Jakarta Messaging",
-                    String.join(", ", JMS_NAMES_OF_SENDERS) + " and names that don't start with JMS");
+                    String.join(", ", SETTABLE_JMS_NAMES) + " and names that don't start with JMS");
             return Optional.empty();
         }
         Matcher typed = TYPED.matcher(headerValue);
         boolean hasType = typed.matches();
         String text = hasType ? typed.group(1) : headerValue;
         String type = hasType ? typed.group(2).toLowerCase(Locale.ROOT) : "string";
-        return value(what, text, type, problems).map(value -> new UserProperty(name, value));
+        return value(description, text, type, problems).map(value -> new UserProperty(name, value));
     }
 
-    private static Optional<Object> value(String what, String text, String type, Problems problems) {
+    private static Optional<Object> value(String description, String text, String type, Problems problems) {
         if (type.equals("null") || type.equals("bytearray")) {
             problems.add(
                     ErrorCode.NOT_SUPPORTED,
-                    what + " of type " + type + " is not supported in this version; allowed: " + TYPES);
+                    description + " of type " + type + " is not supported in this version; allowed: " + TYPES);
             return Optional.empty();
         }
-        if (allowed(type) == null) {
-            problems.refuse(what, "type '" + type + "'", TYPES);
+        if (allowedValues(type) == null) {
+            problems.addInvalid(description, "type '" + type + "'", TYPES);
             return Optional.empty();
         }
         Object value = parse(text, type);
         if (value == null) {
-            problems.refuse(what, "'" + text + "'", String.valueOf(allowed(type)));
+            problems.addInvalid(description, "'" + text + "'", String.valueOf(allowedValues(type)));
         }
         return Optional.ofNullable(value);
     }
@@ -80,7 +80,7 @@ record UserProperty(String name, Object value) {
                 case "double" -> Double.valueOf(text);
                 default -> text.codePointCount(0, text.length()) == 1 ? text : null;
             };
-        } catch (NumberFormatException | ArithmeticException notOfThatType) {
+        } catch (NumberFormatException | ArithmeticException invalid) {
             return null;
         }
     }
@@ -93,7 +93,7 @@ record UserProperty(String name, Object value) {
         return number;
     }
 
-    private static @Nullable String allowed(String type) {
+    private static @Nullable String allowedValues(String type) {
         return switch (type) {
             case "string" -> "text";
             case "bool" -> "true, false";

@@ -14,7 +14,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.spi.consumer.WaitPolicy;
-import io.reprise.broker.model.spi.management.PushFigures;
+import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -31,11 +31,11 @@ final class Binding implements ConsumerHandler {
     private final ObjectView view;
     private final String clientName;
     private final PushServices services;
-    private final PushFigures figures;
+    private final PushCounters counters;
     private volatile @Nullable ConsumerFlow flow;
     private volatile @Nullable CreditReceiver receiver;
     private boolean bound;
-    private @Nullable Delivery ready;
+    private @Nullable Delivery nextDelivery;
     private String lastReason = "";
     private int inFlight;
 
@@ -43,11 +43,11 @@ final class Binding implements ConsumerHandler {
         this.view = view;
         this.clientName = clientName;
         this.services = services;
-        this.figures = services.board().of(vpn, view.name());
+        this.counters = services.counterRegistry().countersFor(vpn, view.name());
     }
 
-    PushFigures figures() {
-        return figures;
+    PushCounters counters() {
+        return counters;
     }
 
     boolean isBound() {
@@ -62,11 +62,11 @@ final class Binding implements ConsumerHandler {
         return view.values().get(QueueBindingAttributes.POST_REQUEST_TARGET);
     }
 
-    void begun() {
+    void requestStarted() {
         inFlight++;
     }
 
-    void ended() {
+    void requestFinished() {
         inFlight--;
     }
 
@@ -75,28 +75,28 @@ final class Binding implements ConsumerHandler {
         if (bound || inFlight > 0) {
             return;
         }
-        end();
+        terminate();
         try {
             VpnSpi vpn = broker.routing().open(caller);
-            ConsumerFlow made = broker.redelivery()
+            ConsumerFlow newFlow = broker.redelivery()
                     .bindFlow(
                             caller,
                             new BindRequest(EndpointKind.QUEUE, view.name().name(), clientName));
-            flow = made;
+            flow = newFlow;
             receiver = CreditReceiver.of(
-                    vpn, made, made.openSession(), task -> executor.execute(() -> wake(task)), this, WaitPolicy.NONE);
+                    vpn, newFlow, newFlow.openSession(), task -> executor.execute(() -> wake(task)), this, WaitPolicy.NONE);
             bound = true;
             lastReason = "";
-            figures.up();
-        } catch (BrokerException refused) {
-            lost(String.valueOf(refused.getMessage()));
+            counters.markUp();
+        } catch (BrokerException e) {
+            markUnbound(String.valueOf(e.getMessage()));
         }
     }
 
     /** Records that the flow is lost. No messages are taken until the queue is bound again. */
-    void lost(String reason) {
+    void markUnbound(String reason) {
         bound = false;
-        figures.down(reason, services.clock().instant());
+        counters.markDown(reason, services.clock().instant());
         if (!reason.equals(lastReason)) {
             LOG.log(System.Logger.Level.WARNING, "{0}: {1}", view.name().label(), reason);
         }
@@ -109,9 +109,9 @@ final class Binding implements ConsumerHandler {
         if (bound && receiver().credit() == 0) {
             receiver().requestOne();
         }
-        Delivery taken = ready;
-        ready = null;
-        return taken;
+        Delivery delivery = nextDelivery;
+        nextDelivery = null;
+        return delivery;
     }
 
     /** The receiver runs without credit here, because a message is only taken while a target has room. */
@@ -122,7 +122,7 @@ final class Binding implements ConsumerHandler {
 
     @Override
     public void onDelivery(Delivery delivery) {
-        ready = delivery;
+        nextDelivery = delivery;
     }
 
     @Override
@@ -130,12 +130,12 @@ final class Binding implements ConsumerHandler {
 
     @Override
     public void onEnd(FlowEnd end) {
-        lost(end.reason());
+        markUnbound(end.reason());
     }
 
     @Override
     public void onError(RuntimeException cause) {
-        lost(String.valueOf(cause.getMessage()));
+        markUnbound(String.valueOf(cause.getMessage()));
     }
 
     CreditReceiver receiver() {
@@ -145,22 +145,22 @@ final class Binding implements ConsumerHandler {
     /** Stops taking messages. Messages in flight can still be settled. */
     void close() {
         bound = false;
-        figures.off();
-        ConsumerFlow open = flow;
-        if (open != null) {
-            open.close();
+        counters.markDisabled();
+        ConsumerFlow openFlow = flow;
+        if (openFlow != null) {
+            openFlow.close();
         }
     }
 
     /** Closes the flow and the receiver. Messages in flight return to the queue, and their attempts are counted. */
-    void end() {
+    void terminate() {
         ConsumerFlow openFlow = flow;
-        CreditReceiver open = receiver;
+        CreditReceiver openReceiver = receiver;
         if (openFlow != null) {
             openFlow.close();
         }
-        if (open != null) {
-            open.close();
+        if (openReceiver != null) {
+            openReceiver.close();
         }
     }
 }

@@ -7,7 +7,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.spi.management.PushFigures;
+import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
@@ -30,58 +30,58 @@ import org.jspecify.annotations.Nullable;
 final class DeliveryPoint {
     private static final System.Logger LOG = SafeLogger.of(DeliveryPoint.class);
 
-    private final PointPlan plan;
+    private final DeliveryPointConfig config;
     private final PushServices services;
     private final BrokerSpi broker;
-    private final PushFigures figures;
-    private final List<Target> targets;
+    private final PushCounters counters;
+    private final List<WebhookTarget> targets;
     private final List<Binding> bindings;
-    private final List<Post> posts = new ArrayList<>();
+    private final List<InFlightPost> posts = new ArrayList<>();
     private final SerialWork work;
     private final Runnable resume;
     private volatile MemoryAccount memory;
-    private final Deque<Runnable> told = new ArrayDeque<>();
+    private final Deque<Runnable> tasks = new ArrayDeque<>();
     private int nextTarget;
     private int nextBinding;
-    private boolean retiring;
-    private String lastWhy = "";
+    private boolean stopping;
+    private String lastDownReason = "";
     private volatile boolean ended;
 
-    DeliveryPoint(PointPlan plan, BrokerSpi broker, PushServices services) {
-        this.plan = plan;
+    DeliveryPoint(DeliveryPointConfig config, BrokerSpi broker, PushServices services) {
+        this.config = config;
         this.broker = broker;
         this.services = services;
-        this.figures = services.board().of(plan.vpn(), plan.name());
-        this.targets = plan.consumers().stream()
-                .map(view -> new Target(plan.vpn(), view, services))
+        this.counters = services.counterRegistry().countersFor(config.vpn(), config.name());
+        this.targets = config.consumers().stream()
+                .map(view -> new WebhookTarget(config.vpn(), view, services))
                 .toList();
-        this.bindings = plan.bindings().stream()
-                .map(view -> new Binding(plan.vpn(), view, clientName(), services))
+        this.bindings = config.bindings().stream()
+                .map(view -> new Binding(config.vpn(), view, clientName(), services))
                 .toList();
         this.work = new SerialWork(services.executor(), this::step);
         this.resume = work::signal;
         this.memory = openAccount(broker);
     }
 
-    private MemoryAccount openAccount(BrokerSpi of) {
-        return MemoryBudget.of(of).open(MemoryUse.UNSETTLED, reason -> tell(this::shed));
+    private MemoryAccount openAccount(BrokerSpi broker) {
+        return MemoryBudget.of(broker).open(MemoryUse.UNSETTLED, reason -> submit(this::freeMemory));
     }
 
     /**
      * Aborts all requests to free memory, and continues with a new account. The messages return without counting an
      * attempt.
      */
-    private void shed() {
-        posts.forEach(Post::shed);
+    private void freeMemory() {
+        posts.forEach(InFlightPost::abortForMemory);
         memory = openAccount(broker);
     }
 
-    PointPlan plan() {
-        return plan;
+    DeliveryPointConfig config() {
+        return config;
     }
 
     private String clientName() {
-        return "#rdp/" + plan.name().name();
+        return "#rdp/" + config.name().name();
     }
 
     private ClientIdentity identity() {
@@ -94,28 +94,28 @@ final class DeliveryPoint {
     }
 
     /** Queues a task for the serial executor. Does not block. */
-    private void tell(Runnable what) {
-        synchronized (told) {
-            told.add(what);
+    private void submit(Runnable task) {
+        synchronized (tasks) {
+            tasks.add(task);
         }
         work.signal();
     }
 
-    private @Nullable Runnable nextTold() {
-        synchronized (told) {
-            return told.poll();
+    private @Nullable Runnable pollTask() {
+        synchronized (tasks) {
+            return tasks.poll();
         }
     }
 
     /** Triggers the periodic check of timeouts, bindings and targets. Does not block. */
     void tick() {
-        tell(this::look);
+        submit(this::runPeriodicChecks);
     }
 
     /** Stops taking messages, and ends the delivery point once those in flight are settled. Does not block. */
-    void retire() {
-        tell(() -> {
-            retiring = true;
+    void stopGracefully() {
+        submit(() -> {
+            stopping = true;
             bindings.forEach(Binding::close);
         });
     }
@@ -124,70 +124,70 @@ final class DeliveryPoint {
     void stop() {
         ended = true;
         memory.close();
-        bindings.forEach(Binding::end);
+        bindings.forEach(Binding::terminate);
     }
 
     private void step() {
         try {
-            for (Runnable next = nextTold(); next != null && !ended; next = nextTold()) {
+            for (Runnable next = pollTask(); next != null && !ended; next = pollTask()) {
                 next.run();
             }
-            if (retiring && posts.isEmpty()) {
+            if (stopping && posts.isEmpty()) {
                 end();
-            } else if (!retiring && !ended) {
-                fill();
-                tellWhetherUp();
+            } else if (!stopping && !ended) {
+                sendWhileCapacity();
+                updateStatus();
             }
         } catch (RuntimeException fault) {
-            LOG.log(System.Logger.Level.ERROR, plan.name().label() + " of VPN '" + plan.vpn() + "' failed", fault);
+            LOG.log(System.Logger.Level.ERROR, config.name().label() + " of VPN '" + config.vpn() + "' failed", fault);
         }
     }
 
     private void end() {
         stop();
-        targets.forEach(Target::off);
-        figures.off();
+        targets.forEach(WebhookTarget::deactivate);
+        counters.markDisabled();
     }
 
-    private void look() {
+    private void runPeriodicChecks() {
         long now = services.clock().millis();
-        posts.stream().filter(post -> post.deadlineMillis() <= now).forEach(Post::breakOff);
-        if (!retiring) {
-            bindings.forEach(binding -> binding.bind(broker, Caller.client(plan.vpn(), identity()), this::tell));
-            targets.forEach(Target::look);
+        posts.stream().filter(post -> post.deadlineMillis() <= now).forEach(InFlightPost::abort);
+        if (!stopping) {
+            bindings.forEach(binding -> binding.bind(broker, Caller.client(config.vpn(), identity()), this::submit));
+            targets.forEach(WebhookTarget::refreshStatus);
         }
         if (ended) {
-            bindings.forEach(Binding::end); // another thread may have called stop() during the binding
+            bindings.forEach(Binding::terminate); // another thread may have called stop() during the binding
         }
     }
 
-    private void tellWhetherUp() {
-        boolean oneBound = bindings.stream().anyMatch(Binding::isBound);
-        boolean oneUp = targets.stream().anyMatch(Target::isUp);
-        String why = oneBound && oneUp ? "" : oneUp ? whyNotBound() : whyNoTarget();
-        if (why.isEmpty()) {
-            figures.up();
-        } else if (!why.equals(lastWhy)) {
-            figures.down(why, services.clock().instant());
+    private void updateStatus() {
+        boolean anyBound = bindings.stream().anyMatch(Binding::isBound);
+        boolean anyTargetUp = targets.stream().anyMatch(WebhookTarget::isUp);
+        String downReason = anyBound && anyTargetUp ? "" : anyTargetUp ? notBoundReason() : noTargetReason();
+        if (downReason.isEmpty()) {
+            counters.markUp();
+        } else if (!downReason.equals(lastDownReason)) {
+            counters.markDown(downReason, services.clock().instant());
         }
-        lastWhy = why;
+        lastDownReason = downReason;
     }
 
-    private String whyNotBound() {
+    private String notBoundReason() {
         return bindings.isEmpty()
                 ? "no queue binding"
                 : "not bound: " + bindings.get(0).lastReason();
     }
 
-    private String whyNoTarget() {
+    private String noTargetReason() {
         String reason = targets.isEmpty() ? "no REST consumer" : targets.get(0).lastReason();
         return reason.isEmpty() ? "no REST consumer is enabled" : reason;
     }
 
-    private void fill() {
+    private void sendWhileCapacity() {
         for (int tried = 0; tried < targets.size(); ) {
-            Target target = targets.get(Math.floorMod(nextTarget++, targets.size()));
-            InetAddress address = target.room();
+            WebhookTarget target = targets.get(Math.floorMod(nextTarget++, targets.size()));
+            InetAddress address = target.addressIfAvailable();
             if (address == null) {
                 tried++;
             } else if (memory.hasRoom(resume) && sendNext(target, address)) {
@@ -199,73 +199,73 @@ final class DeliveryPoint {
     }
 
     /** Posts the next message. Returns false if no queue has one. */
-    private boolean sendNext(Target target, InetAddress address) {
+    private boolean sendNext(WebhookTarget target, InetAddress address) {
         for (int tried = 0; tried < bindings.size(); tried++) {
             Binding binding = bindings.get(Math.floorMod(nextBinding++, bindings.size()));
-            Delivery taken = binding.take();
-            if (taken != null) {
-                send(target, address, binding, taken);
+            Delivery delivery = binding.take();
+            if (delivery != null) {
+                send(target, address, binding, delivery);
                 return true;
             }
         }
         return false;
     }
 
-    private void send(Target target, InetAddress address, Binding binding, Delivery taken) {
-        if (!present(binding, taken)) {
-            binding.receiver().settle(taken.token(), Outcome.RELEASE);
+    private void send(WebhookTarget target, InetAddress address, Binding binding, Delivery delivery) {
+        if (!present(binding, delivery)) {
+            binding.receiver().settle(delivery.token(), Outcome.RELEASE);
             return;
         }
-        long deadline = services.clock().millis() + target.patience().toMillis();
-        Post post = new Post(
-                target, binding, taken, deadline, List.of(figures, target.figures(), binding.figures()), memory);
+        long deadline = services.clock().millis() + target.requestTimeout().toMillis();
+        InFlightPost post = new InFlightPost(
+                target, binding, delivery, deadline, List.of(counters, target.counters(), binding.counters()), memory);
         posts.add(post);
         post.begin();
         memory.relieve();
         try {
-            post.sent(services.poster()
-                    .post(target.request(address, binding.path(), taken), how -> tell(() -> answered(post, how))));
+            post.setAbortAction(services.poster()
+                    .post(target.request(address, binding.path(), delivery), outcome -> submit(() -> onResponse(post, outcome))));
         } catch (RuntimeException | Error fault) {
-            LOG.log(System.Logger.Level.ERROR, "message " + taken.msgId() + " can't be posted", fault);
-            failed(post, "cannot be converted to an HTTP request: " + fault);
+            LOG.log(System.Logger.Level.ERROR, "message " + delivery.msgId() + " can't be posted", fault);
+            fail(post, "cannot be converted to an HTTP request: " + fault);
         }
     }
 
-    private boolean present(Binding binding, Delivery taken) {
+    private boolean present(Binding binding, Delivery delivery) {
         try {
-            return binding.receiver().present(taken.token());
-        } catch (BrokerException refusal) {
-            binding.lost(String.valueOf(refusal.getMessage()));
+            return binding.receiver().present(delivery.token());
+        } catch (BrokerException e) {
+            binding.markUnbound(String.valueOf(e.getMessage()));
             return false;
         }
     }
 
-    private void answered(Post post, PostOutcome how) {
-        if (post.isShed() && !(how instanceof PostOutcome.Taken)) {
+    private void onResponse(InFlightPost post, PostOutcome outcome) {
+        if (post.isAbortedForMemory() && !(outcome instanceof PostOutcome.Accepted)) {
             returnUncounted(post);
             return;
         }
-        if (how instanceof PostOutcome.Unreached unreached) {
-            post.target().unreachable(unreached.reason());
+        if (outcome instanceof PostOutcome.Unreachable unreached) {
+            post.target().markUnreachable(unreached.reason());
             returnUncounted(post);
             return;
         }
-        if (how instanceof PostOutcome.Throttled throttled) {
-            post.target().throttled(throttled);
+        if (outcome instanceof PostOutcome.Throttled throttled) {
+            post.target().markThrottled(throttled);
             returnUncounted(post);
             return;
         }
-        post.target().reached();
-        if (how instanceof PostOutcome.Failed failure) {
-            failed(post, failure.reason());
+        post.target().markReachable();
+        if (outcome instanceof PostOutcome.Failed failure) {
+            fail(post, failure.reason());
         } else {
             acknowledge(post);
         }
     }
 
-    private void returnUncounted(Post post) {
+    private void returnUncounted(InFlightPost post) {
         post.end();
-        post.figures().forEach(PushFigures::unreached);
+        post.counters().forEach(PushCounters::recordUnreachable);
         posts.remove(post);
         post.settle(Outcome.RELEASE);
     }
@@ -274,22 +274,22 @@ final class DeliveryPoint {
      * Acknowledges a message that the target has accepted. If the broker fails before this is stored, the message is
      * posted again.
      */
-    private void acknowledge(Post post) {
+    private void acknowledge(InFlightPost post) {
         try {
             post.settle(Outcome.ACCEPT)
-                    .whenSettled(services.executor(), outcome -> tell(() -> acknowledged(post, outcome)));
-        } catch (BrokerException refused) {
-            failed(post, "accepted by the target, but not acknowledged: " + refused.getMessage());
+                    .whenSettled(services.executor(), outcome -> submit(() -> onAcknowledged(post, outcome)));
+        } catch (BrokerException e) {
+            fail(post, "accepted by the target, but not acknowledged: " + e.getMessage());
         }
     }
 
-    private void acknowledged(Post post, CommitOutcome outcome) {
+    private void onAcknowledged(InFlightPost post, CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Stored) {
             post.end();
-            post.figures().forEach(PushFigures::acked);
+            post.counters().forEach(PushCounters::recordAcked);
             posts.remove(post);
         } else {
-            failed(post, "accepted by the target, but not acknowledged: " + outcome);
+            fail(post, "accepted by the target, but not acknowledged: " + outcome);
         }
     }
 
@@ -297,15 +297,15 @@ final class DeliveryPoint {
      * Counts a failed attempt. The queue's settings determine the redelivery delay and when the message is
      * dead-lettered.
      */
-    private void failed(Post post, String reason) {
+    private void fail(InFlightPost post, String reason) {
         LOG.log(
                 System.Logger.Level.DEBUG,
                 "message {0} of {1}: {2}",
                 post.delivery().msgId(),
-                plan.name().label(),
+                config.name().label(),
                 reason);
         post.end();
-        post.figures().forEach(counts -> counts.failed(reason, services.clock().instant()));
+        post.counters().forEach(counts -> counts.recordFailed(reason, services.clock().instant()));
         posts.remove(post);
         post.settle(Outcome.FAIL);
     }

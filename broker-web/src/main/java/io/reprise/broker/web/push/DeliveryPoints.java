@@ -43,46 +43,46 @@ final class DeliveryPoints {
 
     private void step() {
         try {
-            List<PointPlan> wanted = new ArrayList<>();
-            broker.vpnNames().stream().filter(broker.cluster()::ownsLocally).forEach(vpn -> wanted.addAll(plans(vpn)));
-            follow(wanted);
+            List<DeliveryPointConfig> configured = new ArrayList<>();
+            broker.vpnNames().stream().filter(broker.cluster()::ownsLocally).forEach(vpn -> configured.addAll(enabledConfigs(vpn)));
+            reconcile(configured);
         } catch (RuntimeException fault) {
             LOG.log(System.Logger.Level.ERROR, "cannot refresh the REST delivery points", fault);
         }
     }
 
-    private List<PointPlan> plans(String vpn) {
+    private List<DeliveryPointConfig> enabledConfigs(String vpn) {
         try {
-            List<PointPlan> plans = PointPlan.of(vpn, broker.administration(vpn).objects());
-            Set<ObjectName> there = plans.stream().flatMap(PointPlan::names).collect(Collectors.toSet());
-            services.board().retain(vpn, there);
-            return plans.stream().filter(PointPlan::isEnabled).toList();
-        } catch (BrokerException notServed) {
+            List<DeliveryPointConfig> configs = DeliveryPointConfig.of(vpn, broker.administration(vpn).objects());
+            Set<ObjectName> existingNames = configs.stream().flatMap(DeliveryPointConfig::names).collect(Collectors.toSet());
+            services.counterRegistry().retain(vpn, existingNames);
+            return configs.stream().filter(DeliveryPointConfig::isEnabled).toList();
+        } catch (BrokerException unavailable) {
             LOG.log(
                     System.Logger.Level.DEBUG,
                     "cannot read the delivery points of VPN {0}: {1}",
                     vpn,
-                    notServed.getMessage());
+                    unavailable.getMessage());
             return List.of();
         }
     }
 
-    private synchronized void follow(List<PointPlan> wanted) {
+    private synchronized void reconcile(List<DeliveryPointConfig> configured) {
         if (stopped) {
             return;
         }
         running.removeIf(DeliveryPoint::hasEnded);
-        running.stream().filter(point -> !wanted.contains(point.plan())).forEach(DeliveryPoint::retire);
+        running.stream().filter(point -> !configured.contains(point.config())).forEach(DeliveryPoint::stopGracefully);
         Set<String> names = new HashSet<>();
-        running.forEach(point -> names.add(key(point.plan())));
-        wanted.stream()
-                .filter(plan -> names.add(key(plan)))
-                .forEach(plan -> running.add(new DeliveryPoint(plan, broker, services)));
+        running.forEach(point -> names.add(key(point.config())));
+        configured.stream()
+                .filter(config -> names.add(key(config)))
+                .forEach(config -> running.add(new DeliveryPoint(config, broker, services)));
         running.forEach(DeliveryPoint::tick);
     }
 
-    private static String key(PointPlan plan) {
-        return plan.vpn() + "/" + plan.name().name();
+    private static String key(DeliveryPointConfig config) {
+        return config.vpn() + "/" + config.name().name();
     }
 
     /** Stops all delivery points immediately. */

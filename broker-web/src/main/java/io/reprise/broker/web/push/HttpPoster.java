@@ -60,7 +60,7 @@ final class HttpPoster implements AutoCloseable {
      */
     HttpPoster(ThreadFactory threads) {
         client = HttpAsyncClientBuilder.create()
-                .setThreadFactory(work -> threads.newThread(() -> runWatched(work)))
+                .setThreadFactory(work -> threads.newThread(() -> runRecordingError(work)))
                 .setIOReactorConfig(IOReactorConfig.custom()
                         .setIoThreadCount(1)
                         .setTcpNoDelay(true)
@@ -80,7 +80,7 @@ final class HttpPoster implements AutoCloseable {
                         .build())
                 .setRoutePlanner((host, context) ->
                         new HttpRoute(host, null, host.getSchemeName().equals("https")))
-                .addExecInterceptorLast("begun", HttpPoster::connected)
+                .addExecInterceptorLast("begun", HttpPoster::onConnected)
                 .setUserAgent("Reprise")
                 .disableRedirectHandling()
                 .disableAutomaticRetries()
@@ -92,7 +92,7 @@ final class HttpPoster implements AutoCloseable {
         client.start();
     }
 
-    private void runWatched(Runnable work) {
+    private void runRecordingError(Runnable work) {
         try {
             work.run();
         } catch (Error e) {
@@ -109,7 +109,7 @@ final class HttpPoster implements AutoCloseable {
     }
 
     /** Runs just before the request is written, when the connection and any TLS session are established. */
-    private static void connected(
+    private static void onConnected(
             HttpRequest request,
             AsyncEntityProducer body,
             AsyncExecChain.Scope scope,
@@ -129,15 +129,15 @@ final class HttpPoster implements AutoCloseable {
      * @param onComplete called once, on a thread that must not be blocked
      * @return an action that aborts the request if it has not completed
      */
-    Runnable post(PostRequest request, Consumer<PostOutcome> ended) {
+    Runnable post(PostRequest request, Consumer<PostOutcome> onComplete) {
         HttpHost host =
                 new HttpHost(request.tls() ? "https" : "http", request.address(), request.host(), request.port());
         BasicHttpRequest head = new BasicHttpRequest("POST", host, request.path());
         request.headers().forEach(header -> head.addHeader(header.getKey(), header.getValue()));
-        Exchange exchange = new Exchange(ended);
+        Exchange exchange = new Exchange(onComplete);
         HttpClientContext context = HttpClientContext.create();
         context.setAttribute(EXCHANGE, exchange);
-        Future<Message<HttpResponse, Void>> answer = client.execute(
+        Future<Message<HttpResponse, Void>> response = client.execute(
                 host,
                 new BasicRequestProducer(head, new BasicAsyncEntityProducer(request.body(), null)),
                 new BasicResponseConsumer<>(new DiscardingEntityConsumer<Void>()),
@@ -145,7 +145,7 @@ final class HttpPoster implements AutoCloseable {
                 context,
                 exchange);
         return () -> {
-            answer.cancel(true);
+            response.cancel(true);
             exchange.disconnect();
         };
     }
@@ -158,7 +158,7 @@ final class HttpPoster implements AutoCloseable {
 
     /** One request in flight. Thread-safe: the first of connecting and aborting decides whether the request is sent. */
     private static final class Exchange implements FutureCallback<Message<HttpResponse, Void>> {
-        private final Consumer<PostOutcome> ended;
+        private final Consumer<PostOutcome> onComplete;
 
         /** Holds the connection; null until one is established. Guarded by this. */
         private @Nullable AsyncExecRuntime runtime;
@@ -166,37 +166,37 @@ final class HttpPoster implements AutoCloseable {
         /**
          * Set if the exchange ended before it had a connection, so that the request must not be sent. Guarded by this.
          */
-        private boolean unsent;
+        private boolean abortedBeforeSend;
 
-        Exchange(Consumer<PostOutcome> ended) {
-            this.ended = ended;
+        Exchange(Consumer<PostOutcome> onComplete) {
+            this.onComplete = onComplete;
         }
 
         /** Records the connection, and returns whether the request may be sent. */
         synchronized boolean begin(AsyncExecRuntime connected) {
-            if (!unsent) {
+            if (!abortedBeforeSend) {
                 runtime = connected;
             }
-            return !unsent;
+            return !abortedBeforeSend;
         }
 
-        private synchronized @Nullable AsyncExecRuntime begun() {
-            unsent = runtime == null;
+        private synchronized @Nullable AsyncExecRuntime runtimeOrAbort() {
+            abortedBeforeSend = runtime == null;
             return runtime;
         }
 
         @Override
-        public void completed(Message<HttpResponse, Void> answer) {
-            int status = answer.getHead().getCode();
-            Header retryAfter = answer.getHead().getFirstHeader("Retry-After");
+        public void completed(Message<HttpResponse, Void> response) {
+            int status = response.getHead().getCode();
+            Header retryAfter = response.getHead().getFirstHeader("Retry-After");
             if (status >= 200 && status < 300) {
-                ended.accept(new PostOutcome.Taken());
+                onComplete.accept(new PostOutcome.Accepted());
             } else if (status == 429 || (status == 503 && retryAfter != null)) {
-                ended.accept(new PostOutcome.Throttled(
+                onComplete.accept(new PostOutcome.Throttled(
                         "answered " + status, new RetryAfter(retryAfter == null ? "" : retryAfter.getValue())));
             } else {
                 boolean redirect = status >= 300 && status < 400;
-                ended.accept(new PostOutcome.Failed(
+                onComplete.accept(new PostOutcome.Failed(
                         "answered " + status + (redirect ? "; redirects are not followed" : "")));
             }
         }
@@ -212,12 +212,12 @@ final class HttpPoster implements AutoCloseable {
         }
 
         private void end(@Nullable Exception cause) {
-            if (begun() != null) {
-                ended.accept(
-                        new PostOutcome.Failed(cause == null ? "the response timed out" : "no answer: " + text(cause)));
+            if (runtimeOrAbort() != null) {
+                onComplete.accept(
+                        new PostOutcome.Failed(cause == null ? "the response timed out" : "no answer: " + describe(cause)));
             } else {
-                ended.accept(new PostOutcome.Unreached(
-                        cause == null ? "the connection timed out" : "no connection: " + text(cause)));
+                onComplete.accept(new PostOutcome.Unreachable(
+                        cause == null ? "the connection timed out" : "no connection: " + describe(cause)));
             }
         }
 
@@ -227,13 +227,13 @@ final class HttpPoster implements AutoCloseable {
          * no effect if the connection has been returned to the pool.
          */
         void disconnect() {
-            AsyncExecRuntime connected = begun();
+            AsyncExecRuntime connected = runtimeOrAbort();
             if (connected != null) {
                 connected.discardEndpoint();
             }
         }
 
-        private static String text(Exception cause) {
+        private static String describe(Exception cause) {
             String message = cause.getMessage();
             // The JDK's TLS errors embed the class names of their causes.
             return message == null || message.isBlank()

@@ -43,7 +43,7 @@ final class MessageRequest {
         request.putMessage();
         Optional<CloudEvent> event = CloudEvent.of(delivery.message());
         event.ifPresent(found -> found.attributes()
-                .forEach((name, value) -> request.put(BinaryEvent.HEADER_PREFIX + name, BinaryEvent.encoded(value))));
+                .forEach((name, value) -> request.put(BinaryEvent.HEADER_PREFIX + name, BinaryEvent.encodeHeaderValue(value))));
         request.putProperties(event.isPresent());
         if (!request.omitted.isEmpty()) {
             request.put("Reprise-Omitted", String.join(", ", request.omitted));
@@ -60,11 +60,11 @@ final class MessageRequest {
     }
 
     private void putContentType() {
-        String own =
+        String contentType =
                 OriginalEncoding.of(message).map(OriginalEncoding::contentType).orElse(message.contentType());
         BodyKind kind = message.bodyKind();
-        if (own != null) {
-            put("Content-Type", own);
+        if (contentType != null) {
+            put("Content-Type", contentType);
         } else if ((kind == BodyKind.MAP || kind == BodyKind.STREAM)
                 && BodyJson.typedText(message).isPresent()) {
             put("Content-Type", "application/json");
@@ -79,9 +79,9 @@ final class MessageRequest {
         put("Reprise-Replication-Group-Msg-Id", delivery.replicationGroupMsgId().format());
         put("Reprise-Delivery-Count", String.valueOf(delivery.deliveryCount()));
         put("Reprise-Destination", destination(message.topic()));
-        delivery.deadLetter().ifPresent(death -> {
-            put("Reprise-Death-Reason", death.reason().text());
-            put("Reprise-Death-Endpoint", death.endpointName());
+        delivery.deadLetter().ifPresent(deadLetter -> {
+            put("Reprise-Death-Reason", deadLetter.reason().text());
+            put("Reprise-Death-Endpoint", deadLetter.endpointName());
         });
     }
 
@@ -106,7 +106,7 @@ final class MessageRequest {
     private void putProperties(boolean isEvent) {
         message.properties().forEach((name, value) -> {
             if (!isEvent || !name.startsWith(CloudEvent.PROPERTY_PREFIX)) {
-                put("Solace-User-Property-" + name, typed(value));
+                put("Solace-User-Property-" + name, formatWithType(value));
             }
         });
     }
@@ -115,7 +115,7 @@ final class MessageRequest {
      * Formats a property value, with a type suffix unless it is plain text. Returns null if the type has no header
      * form.
      */
-    private static @Nullable String typed(Object value) {
+    private static @Nullable String formatWithType(Object value) {
         String type = type(value);
         if (type == null) {
             return null;

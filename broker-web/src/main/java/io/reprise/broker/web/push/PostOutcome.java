@@ -3,7 +3,7 @@ package io.reprise.broker.web.push;
 /** The outcome of a webhook request. */
 sealed interface PostOutcome {
     /** The target accepted the message with a 2xx status. */
-    record Taken() implements PostOutcome {}
+    record Accepted() implements PostOutcome {}
 
     /** The request was sent, at least in part, but got no 2xx response. This counts as a failed attempt. */
     record Failed(String reason) implements PostOutcome {}
@@ -12,5 +12,5 @@ sealed interface PostOutcome {
     record Throttled(String reason, RetryAfter retryAfter) implements PostOutcome {}
 
     /** No connection could be established, so the target has received nothing. */
-    record Unreached(String reason) implements PostOutcome {}
+    record Unreachable(String reason) implements PostOutcome {}
 }

@@ -1,7 +1,7 @@
 package io.reprise.broker.web.push;
 
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.model.spi.management.PushBoard;
+import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import io.reprise.broker.web.settings.AllowedTargets;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -15,8 +15,8 @@ record PushServices(
         HttpPoster poster,
         HostResolver resolver,
         SecretSource secrets,
-        AllowedTargets allowed,
+        AllowedTargets allowedTargets,
         Executor executor,
         InstantSource clock,
-        PushBoard board,
+        PushCountersRegistry counterRegistry,
         Alarms alarms) {}

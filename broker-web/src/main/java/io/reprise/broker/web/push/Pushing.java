@@ -5,7 +5,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.model.spi.management.PushBoard;
+import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.broker.WebThreads;
@@ -33,7 +33,7 @@ public final class Pushing implements ServletContextListener {
     /** The interval at which configuration changes and timeouts are checked. */
     private static final long TICK_SECONDS = 1;
 
-    private @Nullable ScheduledFuture<?> ticking;
+    private @Nullable ScheduledFuture<?> tickTask;
     private @Nullable HttpPoster poster;
     private @Nullable DeliveryPoints points;
     private boolean stopped;
@@ -43,7 +43,7 @@ public final class Pushing implements ServletContextListener {
         WebThreads.Pools pools = WebThreads.of(event.getServletContext());
         start(
                 new JndiBrokerSource(),
-                new Parts(
+                new Dependencies(
                         pools.workers(),
                         pools.timer(),
                         pools.factory(),
@@ -54,9 +54,9 @@ public final class Pushing implements ServletContextListener {
     }
 
     /** The services that the server provides. */
-    public record Parts(
-            Executor work,
-            ScheduledExecutorService ticks,
+    public record Dependencies(
+            Executor executor,
+            ScheduledExecutorService scheduler,
             ThreadFactory threads,
             AllowedTargets allowed,
             HostResolver resolver,
@@ -64,22 +64,22 @@ public final class Pushing implements ServletContextListener {
             InstantSource clock) {}
 
     /** Starts with the given dependencies instead of the server's. */
-    public void start(BrokerSource source, Parts parts) {
-        HttpPoster made = new HttpPoster(parts.threads());
-        poster = made;
-        ticking = parts.ticks()
-                .scheduleAtFixedRate(() -> tick(source, parts, made), TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
+    public void start(BrokerSource source, Dependencies dependencies) {
+        HttpPoster httpPoster = new HttpPoster(dependencies.threads());
+        poster = httpPoster;
+        tickTask = dependencies.scheduler()
+                .scheduleAtFixedRate(() -> tick(source, dependencies, httpPoster), TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Catches exceptions, because a scheduled task that throws is never run again. */
-    private void tick(BrokerSource source, Parts parts, HttpPoster made) {
+    private void tick(BrokerSource source, Dependencies dependencies, HttpPoster httpPoster) {
         try {
-            DeliveryPoints current = current(source, parts, made);
+            DeliveryPoints current = currentDeliveryPoints(source, dependencies, httpPoster);
             if (current != null) {
                 current.tick();
                 ThreadFailures failures = ThreadFailures.of(current.broker());
-                if (made.failure() != null && failures.check().isEmpty()) {
-                    failures.lost("The I/O thread of the webhooks", made.failure());
+                if (httpPoster.failure() != null && failures.check().isEmpty()) {
+                    failures.lost("The I/O thread of the webhooks", httpPoster.failure());
                 }
             }
         } catch (RuntimeException fault) {
@@ -91,16 +91,16 @@ public final class Pushing implements ServletContextListener {
      * Returns the delivery points of the current broker, and replaces them if the broker has changed. Returns null if
      * there is no broker or this listener has stopped.
      */
-    private synchronized @Nullable DeliveryPoints current(BrokerSource source, Parts parts, HttpPoster made) {
+    private synchronized @Nullable DeliveryPoints currentDeliveryPoints(BrokerSource source, Dependencies dependencies, HttpPoster httpPoster) {
         BrokerSpi broker = brokerOrNull(source);
-        DeliveryPoints before = points;
-        if (stopped || (before != null && before.broker() == broker)) {
-            return stopped ? null : before;
+        DeliveryPoints previous = points;
+        if (stopped || (previous != null && previous.broker() == broker)) {
+            return stopped ? null : previous;
         }
-        if (before != null) {
-            before.stop();
+        if (previous != null) {
+            previous.stop();
         }
-        points = broker == null ? null : new DeliveryPoints(broker, services(broker, parts, made));
+        points = broker == null ? null : new DeliveryPoints(broker, services(broker, dependencies, httpPoster));
         return points;
     }
 
@@ -113,15 +113,15 @@ public final class Pushing implements ServletContextListener {
         }
     }
 
-    private static PushServices services(BrokerSpi broker, Parts parts, HttpPoster made) {
+    private static PushServices services(BrokerSpi broker, Dependencies dependencies, HttpPoster httpPoster) {
         return new PushServices(
-                made,
-                parts.resolver(),
-                parts.secrets(),
-                parts.allowed(),
-                parts.work(),
-                parts.clock(),
-                broker.shared(PushBoard.class, PushBoard::new),
+                httpPoster,
+                dependencies.resolver(),
+                dependencies.secrets(),
+                dependencies.allowed(),
+                dependencies.executor(),
+                dependencies.clock(),
+                broker.shared(PushCountersRegistry.class, PushCountersRegistry::new),
                 broker.shared(Alarms.class, Alarms::new));
     }
 
@@ -133,8 +133,8 @@ public final class Pushing implements ServletContextListener {
     /** Ends everything: what is being posted returns to its queue, counted. */
     public synchronized void stop() {
         stopped = true;
-        if (ticking != null) {
-            ticking.cancel(false);
+        if (tickTask != null) {
+            tickTask.cancel(false);
         }
         if (points != null) {
             points.stop();

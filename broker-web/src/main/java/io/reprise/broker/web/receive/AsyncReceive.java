@@ -12,34 +12,34 @@ import org.jspecify.annotations.Nullable;
  * A long-poll request that waits without holding a thread. Messages that cannot be written to the client are returned
  * to the consumer as not received. Completed by one thread.
  */
-final class AsyncReceive implements Receive, CompletionCallback {
+final class AsyncReceive implements PendingReceive, CompletionCallback {
     private final HttpConsumer consumer;
     private final AsyncResponse response;
-    private final ResponseMemory unsent;
-    private final int max;
+    private final ResponseMemory responseMemory;
+    private final int maxMessages;
     private final long deadlineMillis;
     private final boolean waits;
-    private volatile List<Held> answered = List.of();
+    private volatile List<UnsettledMessage> sentMessages = List.of();
 
-    private AsyncReceive(HttpConsumer consumer, AsyncResponse response, ReceiveOrder order, long nowMillis) {
+    private AsyncReceive(HttpConsumer consumer, AsyncResponse response, ReceiveRequest request, long nowMillis) {
         this.consumer = consumer;
         this.response = response;
-        this.unsent = new ResponseMemory(consumer.budget());
-        this.max = order.max();
-        this.deadlineMillis = nowMillis + order.patience().toMillis();
-        this.waits = !order.patience().isZero();
+        this.responseMemory = new ResponseMemory(consumer.budget());
+        this.maxMessages = request.max();
+        this.deadlineMillis = nowMillis + request.maxWait().toMillis();
+        this.waits = !request.maxWait().isZero();
     }
 
     /** Creates a receive, and registers it for the callback that reports whether the response was written. */
-    static AsyncReceive of(HttpConsumer consumer, AsyncResponse response, ReceiveOrder order, long nowMillis) {
-        AsyncReceive made = new AsyncReceive(consumer, response, order, nowMillis);
-        response.register(made);
-        return made;
+    static AsyncReceive of(HttpConsumer consumer, AsyncResponse response, ReceiveRequest request, long nowMillis) {
+        AsyncReceive receive = new AsyncReceive(consumer, response, request, nowMillis);
+        response.register(receive);
+        return receive;
     }
 
     @Override
-    public int max() {
-        return max;
+    public int maxMessages() {
+        return maxMessages;
     }
 
     @Override
@@ -53,23 +53,23 @@ final class AsyncReceive implements Receive, CompletionCallback {
     }
 
     @Override
-    public void answer(List<Held> messages) {
-        answered = messages;
-        byte[] json = unsent.writing(JsonText.writeObject(MessageJson.of(messages)));
+    public void respond(List<UnsettledMessage> messages) {
+        sentMessages = messages;
+        byte[] json = responseMemory.chargeBody(JsonText.writeObject(MessageJson.of(messages)));
         if (!response.resume(ConsumerResource.json(200, json))) {
-            consumer.notReached(messages);
+            consumer.releaseUndelivered(messages);
         }
     }
 
     @Override
-    public void refuse(BrokerException refusal) {
-        response.resume(refusal);
+    public void fail(BrokerException error) {
+        response.resume(error);
     }
 
     @Override
-    public void onComplete(@Nullable Throwable broken) {
-        if (broken != null) {
-            consumer.notReached(answered);
+    public void onComplete(@Nullable Throwable failure) {
+        if (failure != null) {
+            consumer.releaseUndelivered(sentMessages);
         }
     }
 }

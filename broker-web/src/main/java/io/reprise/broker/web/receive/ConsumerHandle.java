@@ -10,9 +10,9 @@ interface ConsumerHandle {
     void delete();
 
     /** Resumes the response when there are messages or the wait is over. */
-    void receive(ReceiveOrder order, AsyncResponse response);
+    void receive(ReceiveRequest request, AsyncResponse response);
 
     byte[] unsettled();
 
-    byte[] settle(SettleOrder order);
+    byte[] settle(SettleRequest request);
 }

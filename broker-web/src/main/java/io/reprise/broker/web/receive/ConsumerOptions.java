@@ -81,8 +81,8 @@ record ConsumerOptions(
      * Returns the request that binds the consumer. {@code defaultClientName} is used if the options give no client
      * name.
      */
-    BindRequest bindRequest(EndpointKind kind, String endpoint, String client) {
+    BindRequest bindRequest(EndpointKind kind, String endpoint, String defaultClientName) {
         return new BindRequest(
-                kind, endpoint, clientName.isEmpty() ? client : clientName, selector, prefetch, redelivery);
+                kind, endpoint, clientName.isEmpty() ? defaultClientName : clientName, selector, prefetch, redelivery);
     }
 }

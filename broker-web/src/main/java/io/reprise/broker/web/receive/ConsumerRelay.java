@@ -88,21 +88,21 @@ record ConsumerRelay(HttpConsumers consumers, RoutingSpi routing) {
     }
 
     private static void withdraw(HttpConsumer consumer, Set<String> tokens) {
-        consumer.notReached(consumer.held().all().stream()
+        consumer.releaseUndelivered(consumer.unsettled().all().stream()
                 .filter(held -> tokens.contains(held.token()))
                 .toList());
     }
 
-    private static SettleOrder readSettlements(WireReader in) {
+    private static SettleRequest readSettlements(WireReader in) {
         Map<String, Settlement> wanted = new LinkedHashMap<>();
         while (in.hasMore()) {
             wanted.put(in.readString(), Settlement.valueOf(in.readString()));
         }
-        return new SettleOrder(wanted);
+        return new SettleRequest(wanted);
     }
 
-    private record RelayedReceive(int max, long startMillis, long waitMillis, CompletableFuture<byte[]> result)
-            implements Receive {
+    private record RelayedReceive(int maxMessages, long startMillis, long waitMillis, CompletableFuture<byte[]> result)
+            implements PendingReceive {
         @Override
         public long deadlineMillis() {
             return startMillis + waitMillis;
@@ -114,7 +114,7 @@ record ConsumerRelay(HttpConsumers consumers, RoutingSpi routing) {
         }
 
         @Override
-        public void answer(List<Held> messages) {
+        public void respond(List<UnsettledMessage> messages) {
             byte[] json = JsonText.writeObject(MessageJson.of(messages));
             WireWriter out = new WireWriter(json.length + 16 * messages.size()).writeBytes(json);
             messages.forEach(held -> out.writeString(held.token()));
@@ -122,7 +122,7 @@ record ConsumerRelay(HttpConsumers consumers, RoutingSpi routing) {
         }
 
         @Override
-        public void refuse(BrokerException refusal) {
+        public void fail(BrokerException refusal) {
             result.completeExceptionally(refusal);
         }
     }

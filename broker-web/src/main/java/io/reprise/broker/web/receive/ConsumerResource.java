@@ -51,18 +51,18 @@ public final class ConsumerResource extends EngineResource {
                 consumers.newKey(call.vpn(), call.kind(), call.endpoint(), call.user()), cluster);
         String client = key.user() + "@" + call.request().getRemoteAddr();
         Caller caller = Caller.client(call.vpn(), Callers.of(call.request()));
-        HttpConsumer made = consumers.open(
+        HttpConsumer consumer = consumers.open(
                 key,
                 options,
                 routing.open(caller),
                 MemoryBudget.of(broker()),
                 () -> redelivery.bindFlow(caller, options.bindRequest(key.kind(), call.endpoint(), client)));
-        Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("consumerId", key.id());
-        answer.put("active", made.isActive());
-        answer.put("idleTimeout", options.idleTimeout().toString());
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("consumerId", key.id());
+        fields.put("active", consumer.isActive());
+        fields.put("idleTimeout", options.idleTimeout().toString());
         URI location = URI.create(call.uri().getRequestUri() + "/" + key.id());
-        return Response.fromResponse(json(201, answer)).location(location).build();
+        return Response.fromResponse(json(201, fields)).location(location).build();
     }
 
     @DELETE
@@ -82,9 +82,9 @@ public final class ConsumerResource extends EngineResource {
             @Context HttpServletResponse connection,
             InputStream body,
             @Suspended AsyncResponse response) {
-        ReceiveOrder order = ReceiveOrder.read(call.uri(), body);
+        ReceiveRequest request = ReceiveRequest.read(call.uri(), body);
         connection.setBufferSize(NO_BUFFER_BYTES);
-        consumer(call).receive(order, response);
+        consumer(call).receive(request, response);
     }
 
     @GET
@@ -95,15 +95,15 @@ public final class ConsumerResource extends EngineResource {
         return json(
                 200,
                 new ResponseMemory(MemoryBudget.of(broker()))
-                        .writing(consumer(call).unsettled()));
+                        .chargeBody(consumer(call).unsettled()));
     }
 
     @POST
     @Path("{id}/settlements")
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response settle(@BeanParam ConsumerCall call, InputStream body) {
-        SettleOrder order = SettleOrder.read(call.uri(), body);
-        return json(200, consumer(call).settle(order));
+        SettleRequest request = SettleRequest.read(call.uri(), body);
+        return json(200, consumer(call).settle(request));
     }
 
     private ConsumerHandle consumer(ConsumerCall call) {
@@ -119,8 +119,8 @@ public final class ConsumerResource extends EngineResource {
         return new LocalConsumer(call.consumers(), routing, key);
     }
 
-    static Response json(int status, Map<String, Object> answer) {
-        return json(status, JsonText.writeObject(answer));
+    static Response json(int status, Map<String, Object> fields) {
+        return json(status, JsonText.writeObject(fields));
     }
 
     static Response json(int status, byte[] body) {

@@ -42,23 +42,23 @@ final class HttpConsumer implements ConsumerHandler {
     private final long idleMillis;
     private final ConsumerFlow flow;
     private final CreditReceiver receiver;
-    private final HeldMessages held;
+    private final UnsettledMessages unsettled;
     private final MemoryBudget budget;
     private final MemoryAccount memory;
-    private final Runnable retry = this::request;
+    private final Runnable retry = this::requestDelivery;
 
     private final InstantSource clock;
-    private final Deque<Receive> waiting = new ArrayDeque<>();
+    private final Deque<PendingReceive> waiting = new ArrayDeque<>();
 
     /** The messages collected for the first waiting receive. Confined to the receiver's callbacks. */
-    private final List<Held> batch = new ArrayList<>();
+    private final List<UnsettledMessage> batch = new ArrayList<>();
 
     private long batchBytes;
 
     private boolean flowEnded;
     private long lastCalledMillis;
-    private int calls;
-    private @Nullable BrokerException end;
+    private int activeCalls;
+    private @Nullable BrokerException endReason;
 
     /** The dependencies that all consumers of a broker share. */
     record Services(WebSettings limits, MemoryBudget budget, Executor executor, InstantSource clock) {}
@@ -71,9 +71,9 @@ final class HttpConsumer implements ConsumerHandler {
 
         this.budget = services.budget();
         this.memory =
-                budget.open(MemoryUse.UNSETTLED, reason -> services.executor().execute(() -> shed(reason)));
-        this.held =
-                new HeldMessages(limits.maxUnsettledMessages(), limits.maxUnsettledMegabytes() * 1_000_000L, memory);
+                budget.open(MemoryUse.UNSETTLED, reason -> services.executor().execute(() -> endForMemory(reason)));
+        this.unsettled =
+                new UnsettledMessages(limits.maxUnsettledMessages(), limits.maxUnsettledMegabytes() * 1_000_000L, memory);
 
         this.clock = services.clock();
         this.lastCalledMillis = clock.millis();
@@ -94,11 +94,11 @@ final class HttpConsumer implements ConsumerHandler {
     }
 
     /** Returns the messages that the client has received but not settled. */
-    HeldMessages held() {
-        return held;
+    UnsettledMessages unsettled() {
+        return unsettled;
     }
 
-    PendingOutcome settle(Held message, Outcome outcome) {
+    PendingOutcome settle(UnsettledMessage message, Outcome outcome) {
         return receiver.settle(message.delivery().token(), outcome);
     }
 
@@ -107,99 +107,99 @@ final class HttpConsumer implements ConsumerHandler {
      *
      * @throws BrokerException NOT_ALLOWED if the client has reached the limit of unsettled messages
      */
-    void receive(Receive receive) {
-        if (held.room() == 0) {
+    void receive(PendingReceive receive) {
+        if (unsettled.remainingCapacity() == 0) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
                     "receive of consumer " + key.id(),
-                    held.use(),
+                    unsettled.describeUsage(),
                     "fewer than " + WebSettings.MAX_UNSETTLED_MESSAGES.name() + " and "
                             + WebSettings.MAX_UNSETTLED_MEGABYTES.name() + ": settle some");
         }
-        held.forgetSettled();
+        unsettled.clearSettled();
         synchronized (this) {
             throwIfEnded();
             waiting.add(receive);
         }
-        request();
+        requestDelivery();
     }
 
     /** Triggers completion of the receives whose deadlines have passed. Does not block. */
     void tick() {
         if (hasPassedDeadline(receive -> true)) {
-            request();
+            requestDelivery();
         }
     }
 
     /** A receive without a waiting time searches the whole backlog. */
     boolean isOverdue() {
-        return hasPassedDeadline(Receive::waits);
+        return hasPassedDeadline(PendingReceive::waits);
     }
 
-    private synchronized boolean hasPassedDeadline(Predicate<Receive> which) {
+    private synchronized boolean hasPassedDeadline(Predicate<PendingReceive> filter) {
         long now = clock.millis();
-        return waiting.stream().filter(which).anyMatch(receive -> receive.deadlineMillis() <= now);
+        return waiting.stream().filter(filter).anyMatch(receive -> receive.deadlineMillis() <= now);
     }
 
     /** Makes the receiver call back. If there is no capacity for another message, only the deadlines are checked. */
-    private void request() {
-        takeIfFlowEnded()
-                .forEach(receive -> receive.refuse(new BrokerException(
+    private void requestDelivery() {
+        removeWaitingIfFlowEnded()
+                .forEach(receive -> receive.fail(new BrokerException(
                         ErrorCode.CONSUMER_ENDED,
                         "consumer " + key.id() + " was ended: "
                                 + flow.end().map(FlowEnd::reason).orElse(""))));
         if (!isWaiting()) {
             return;
         }
-        if (hasRoom()) {
+        if (hasCapacity()) {
             receiver.addCredit(1);
         } else {
             receiver.drain(this::onDrained);
         }
     }
 
-    private boolean hasRoom() {
-        return held.room() > 0 && memory.hasRoom(retry);
+    private boolean hasCapacity() {
+        return unsettled.remainingCapacity() > 0 && memory.hasRoom(retry);
     }
 
-    private synchronized List<Receive> takeIfFlowEnded() {
-        List<Receive> taken = flowEnded ? List.copyOf(waiting) : List.of();
-        taken.forEach(this::leaves);
-        return taken;
+    private synchronized List<PendingReceive> removeWaitingIfFlowEnded() {
+        List<PendingReceive> removed = flowEnded ? List.copyOf(waiting) : List.of();
+        removed.forEach(this::removeWaiting);
+        return removed;
     }
 
     @Override
     public void onDelivery(Delivery delivery) {
         receiver.revokeCredit();
-        Receive receive = current();
-        if (receive != null && hasRoom() && receiver.present(delivery.token())) {
-            batch.add(held.add(delivery));
+        PendingReceive receive = currentReceive();
+        if (receive != null && hasCapacity() && receiver.present(delivery.token())) {
+            batch.add(unsettled.add(delivery));
             batchBytes += delivery.message().sizeBytes();
             memory.relieve();
         } else {
             receiver.settle(delivery.token(), Outcome.RELEASE);
         }
         if (receive != null
-                && (batch.size() >= receive.max() || batchBytes >= budget.limitBytes() / RESPONSES_PER_BUDGET)) {
+                && (batch.size() >= receive.maxMessages() || batchBytes >= budget.limitBytes() / RESPONSES_PER_BUDGET)) {
             complete(receive, null);
         } else if (receive != null) {
-            request();
+            requestDelivery();
         }
     }
 
     @Override
     public void onIdle() {
-        Receive receive = current();
+        PendingReceive receive = currentReceive();
         if (receive != null && (!batch.isEmpty() || clock.millis() >= receive.deadlineMillis())) {
             complete(receive, null);
         }
     }
 
     private void onDrained(int unusedCredit) {
-        if (!hasRoom()) {
+        if (!hasCapacity()) {
             onIdle();
         } else {
-            request();
+            requestDelivery();
         }
     }
 
@@ -208,9 +208,9 @@ final class HttpConsumer implements ConsumerHandler {
         if (!(cause instanceof BrokerException)) {
             LOG.log(System.Logger.Level.ERROR, "consumer " + key + " can't receive", cause);
         }
-        Receive receive = current();
+        PendingReceive receive = currentReceive();
         if (receive != null) {
-            complete(receive, cause instanceof BrokerException refusal ? refusal : ofFault(cause));
+            complete(receive, cause instanceof BrokerException error ? error : internalError(cause));
         }
     }
 
@@ -226,50 +226,50 @@ final class HttpConsumer implements ConsumerHandler {
         synchronized (this) {
             flowEnded = true;
         }
-        request();
+        requestDelivery();
     }
 
     /** Returns the receive to serve. Between batches that is the newest one, and older ones get an empty response. */
-    private @Nullable Receive current() {
-        Receive first;
-        List<Receive> overtaken = new ArrayList<>();
+    private @Nullable PendingReceive currentReceive() {
+        PendingReceive first;
+        List<PendingReceive> superseded = new ArrayList<>();
         synchronized (this) {
             while (batch.isEmpty() && waiting.size() > 1) {
-                overtaken.add(waiting.remove());
+                superseded.add(waiting.remove());
             }
             first = waiting.peek();
         }
-        overtaken.forEach(receive -> answer(receive, List.of()));
+        superseded.forEach(receive -> respond(receive, List.of()));
         return first;
     }
 
-    private void complete(Receive receive, @Nullable BrokerException refusal) {
+    private void complete(PendingReceive receive, @Nullable BrokerException error) {
         receiver.revokeCredit();
-        List<Held> taken = List.copyOf(batch);
+        List<UnsettledMessage> messages = List.copyOf(batch);
         batch.clear();
         batchBytes = 0;
-        if (!leaves(receive)) {
+        if (!removeWaiting(receive)) {
             return;
         }
-        if (taken.isEmpty() && refusal != null) {
-            receive.refuse(refusal);
+        if (messages.isEmpty() && error != null) {
+            receive.fail(error);
         } else {
-            answer(receive, taken);
+            respond(receive, messages);
         }
-        request();
+        requestDelivery();
     }
 
     private synchronized boolean isWaiting() {
         return !waiting.isEmpty();
     }
 
-    private void answer(Receive receive, List<Held> taken) {
+    private void respond(PendingReceive receive, List<UnsettledMessage> messages) {
         try {
-            receive.answer(taken);
+            receive.respond(messages);
         } catch (RuntimeException fault) {
             LOG.log(System.Logger.Level.ERROR, "cannot write the response of consumer " + key, fault);
-            notReached(taken);
-            receive.refuse(ofFault(fault));
+            releaseUndelivered(messages);
+            receive.fail(internalError(fault));
         }
     }
 
@@ -277,19 +277,19 @@ final class HttpConsumer implements ConsumerHandler {
      * Removes a receive from the waiting list. Returns false if it was not there, because ending the consumer has
      * already completed it.
      */
-    private synchronized boolean leaves(Receive receive) {
+    private synchronized boolean removeWaiting(PendingReceive receive) {
         lastCalledMillis = clock.millis();
         return waiting.remove(receive);
     }
 
-    private static BrokerException ofFault(RuntimeException fault) {
+    private static BrokerException internalError(RuntimeException fault) {
         return new BrokerException(ErrorCode.INTERNAL_ERROR, "internal error; see the server log", fault);
     }
 
     /** Returns messages that could not be written to the client, without counting an attempt. */
-    void notReached(List<Held> lost) {
-        lost.stream().filter(held::withdraw).forEach(message -> settle(message, Outcome.RELEASE));
-        request();
+    void releaseUndelivered(List<UnsettledMessage> messages) {
+        messages.stream().filter(unsettled::withdraw).forEach(message -> settle(message, Outcome.RELEASE));
+        requestDelivery();
     }
 
     /**
@@ -299,7 +299,7 @@ final class HttpConsumer implements ConsumerHandler {
      */
     synchronized void beginCall() {
         throwIfEnded();
-        calls++;
+        activeCalls++;
         lastCalledMillis = clock.millis();
     }
 
@@ -307,26 +307,26 @@ final class HttpConsumer implements ConsumerHandler {
 
         boolean last;
         synchronized (this) {
-            calls--;
+            activeCalls--;
             lastCalledMillis = clock.millis();
 
-            last = end != null && calls == 0;
+            last = endReason != null && activeCalls == 0;
         }
         if (last) {
             receiver.close();
         }
-        request(); // a settlement may have freed capacity
+        requestDelivery(); // a settlement may have freed capacity
     }
 
     private void throwIfEnded() {
-        if (end != null) {
-            throw end;
+        if (endReason != null) {
+            throw endReason;
         }
     }
 
     /** Returns whether the idle timeout has passed without a request. */
     synchronized boolean isIdle() {
-        return waiting.isEmpty() && calls == 0 && clock.millis() - lastCalledMillis >= idleMillis;
+        return waiting.isEmpty() && activeCalls == 0 && clock.millis() - lastCalledMillis >= idleMillis;
     }
 
     /**
@@ -339,30 +339,30 @@ final class HttpConsumer implements ConsumerHandler {
     }
 
     /** Ends the consumer to free memory. The messages did not cause the failure, so their attempts are not counted. */
-    private void shed(String reason) {
+    private void endForMemory(String reason) {
         end(new BrokerException(ErrorCode.CONSUMER_ENDED, "consumer " + key.id() + " was ended: " + reason), true);
     }
 
     private void end(BrokerException reason, boolean uncounted) {
-        List<Receive> left;
-        boolean called;
+        List<PendingReceive> pending;
+        boolean callInProgress;
         synchronized (this) {
-            if (end != null) {
+            if (endReason != null) {
                 return;
             }
-            end = reason;
-            left = List.copyOf(waiting);
+            endReason = reason;
+            pending = List.copyOf(waiting);
             waiting.clear();
-            called = calls > 0;
+            callInProgress = activeCalls > 0;
         }
         if (uncounted) {
-            notReached(held.all());
+            releaseUndelivered(unsettled.all());
         }
         memory.close();
         flow.close();
-        if (!called) {
+        if (!callInProgress) {
             receiver.close();
         }
-        left.forEach(receive -> receive.refuse(reason));
+        pending.forEach(receive -> receive.fail(reason));
     }
 }

@@ -28,7 +28,7 @@ final class HttpConsumers {
     private final Executor executor;
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
-    private final Map<String, HttpConsumer> open = new LinkedHashMap<>();
+    private final Map<String, HttpConsumer> consumersById = new LinkedHashMap<>();
     private boolean stopped;
 
     HttpConsumers(WebSettings limits, Executor executor, InstantSource clock) {
@@ -66,49 +66,49 @@ final class HttpConsumers {
             DeliverySettler vpn,
             MemoryBudget budget,
             Supplier<ConsumerFlow> bind) {
-        requireRoom(key);
+        checkLimits(key);
         ConsumerFlow flow = bind.get();
         try {
-            HttpConsumer made = new HttpConsumer(
+            HttpConsumer consumer = new HttpConsumer(
                     key, options, flow, vpn, new HttpConsumer.Services(limits, budget, executor, clock));
-            add(key, made);
-            return made;
-        } catch (RuntimeException refused) {
+            add(key, consumer);
+            return consumer;
+        } catch (RuntimeException e) {
             flow.close();
-            throw refused;
+            throw e;
         }
     }
 
-    private synchronized void add(ConsumerKey key, HttpConsumer made) {
+    private synchronized void add(ConsumerKey key, HttpConsumer consumer) {
         try {
-            requireRoom(key);
+            checkLimits(key);
         } catch (BrokerException full) {
-            made.end(full);
+            consumer.end(full);
             throw full;
         }
-        open.put(key.id(), made);
+        consumersById.put(key.id(), consumer);
     }
 
-    private synchronized void requireRoom(ConsumerKey key) {
+    private synchronized void checkLimits(ConsumerKey key) {
         if (stopped) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "the broker is stopping");
         }
-        requireFewer(open.size(), limits.maxConsumers(), WebSettings.MAX_CONSUMERS, "consumers over HTTP");
-        long ofUser = open.values().stream()
+        checkLimit(consumersById.size(), limits.maxConsumers(), WebSettings.MAX_CONSUMERS, "consumers over HTTP");
+        long userCount = consumersById.values().stream()
                 .map(HttpConsumer::key)
                 .filter(other -> other.user().equals(key.user()) && other.vpn().equals(key.vpn()))
                 .count();
-        requireFewer(
-                ofUser,
+        checkLimit(
+                userCount,
                 limits.maxConsumersPerUser(),
                 WebSettings.MAX_CONSUMERS_PER_USER,
                 "consumers over HTTP of '" + key.user() + "' on VPN '" + key.vpn() + "'");
     }
 
-    private static void requireFewer(long there, int limit, Attribute<Long> setting, String what) {
-        if (there >= limit) {
+    private static void checkLimit(long count, int limit, Attribute<Long> setting, String description) {
+        if (count >= limit) {
             throw BrokerException.refused(
-                    ErrorCode.TOO_MANY_CONSUMERS, what, there + " are there", limit + " (" + setting.name() + ")");
+                    ErrorCode.TOO_MANY_CONSUMERS, description, count + " are there", limit + " (" + setting.name() + ")");
         }
     }
 
@@ -118,18 +118,18 @@ final class HttpConsumers {
      * @throws BrokerException NOT_FOUND if it does not exist, or belongs to another user or endpoint; the error does
      *     not reveal which
      */
-    synchronized HttpConsumer get(ConsumerKey wanted) {
-        HttpConsumer found = open.get(wanted.id());
-        if (found == null || !found.key().equals(wanted)) {
-            throw notFound(wanted);
+    synchronized HttpConsumer get(ConsumerKey key) {
+        HttpConsumer found = consumersById.get(key.id());
+        if (found == null || !found.key().equals(key)) {
+            throw notFound(key);
         }
         return found;
     }
 
-    static BrokerException notFound(ConsumerKey wanted) {
+    static BrokerException notFound(ConsumerKey key) {
         return new BrokerException(
                 ErrorCode.NOT_FOUND,
-                "consumer " + wanted.id() + " of " + wanted.kind().text() + " '" + wanted.endpoint()
+                "consumer " + key.id() + " of " + key.kind().text() + " '" + key.endpoint()
                         + "' does not exist; it may have been deleted or exceeded its idleTimeout");
     }
 
@@ -138,19 +138,19 @@ final class HttpConsumers {
      *
      * @throws BrokerException NOT_FOUND
      */
-    void delete(ConsumerKey wanted) {
-        HttpConsumer found = get(wanted);
+    void delete(ConsumerKey key) {
+        HttpConsumer found = get(key);
         remove(found);
-        found.end(notFound(wanted));
+        found.end(notFound(key));
     }
 
     private synchronized void remove(HttpConsumer consumer) {
-        open.remove(consumer.key().id());
+        consumersById.remove(consumer.key().id());
     }
 
     /** Checks receive deadlines and idle timeouts. Does not block. */
     void tick() {
-        for (HttpConsumer consumer : now()) {
+        for (HttpConsumer consumer : snapshot()) {
             try {
                 consumer.tick();
                 if (consumer.isIdle()) {
@@ -164,13 +164,13 @@ final class HttpConsumers {
         }
     }
 
-    private void endIdle(HttpConsumer idle) {
-        LOG.log(System.Logger.Level.INFO, "closing consumer {0}, which exceeded its idleTimeout", idle.key());
+    private void endIdle(HttpConsumer consumer) {
+        LOG.log(System.Logger.Level.INFO, "closing consumer {0}, which exceeded its idleTimeout", consumer.key());
         try {
-            executor.execute(() -> idle.end(notFound(idle.key())));
+            executor.execute(() -> consumer.end(notFound(consumer.key())));
         } catch (RejectedExecutionException stopping) {
             LOG.log(System.Logger.Level.DEBUG, "the server is stopping", stopping);
-            idle.end(notFound(idle.key()));
+            consumer.end(notFound(consumer.key()));
         }
     }
 
@@ -178,13 +178,13 @@ final class HttpConsumers {
         synchronized (this) {
             stopped = true;
         }
-        now().forEach(consumer -> {
+        snapshot().forEach(consumer -> {
             remove(consumer);
             consumer.end(new BrokerException(ErrorCode.VPN_DOWN, "the broker is stopping"));
         });
     }
 
-    private synchronized List<HttpConsumer> now() {
-        return List.copyOf(open.values());
+    private synchronized List<HttpConsumer> snapshot() {
+        return List.copyOf(consumersById.values());
     }
 }

@@ -15,10 +15,10 @@ record LocalConsumer(HttpConsumers consumers, RoutingSpi routing, ConsumerKey ke
     }
 
     @Override
-    public void receive(ReceiveOrder order, AsyncResponse response) {
+    public void receive(ReceiveRequest request, AsyncResponse response) {
         HttpConsumer consumer = consumers.get(key);
         consumer.receive(
-                AsyncReceive.of(consumer, response, order, consumers.clock().millis()));
+                AsyncReceive.of(consumer, response, request, consumers.clock().millis()));
     }
 
     @Override
@@ -26,17 +26,17 @@ record LocalConsumer(HttpConsumers consumers, RoutingSpi routing, ConsumerKey ke
         HttpConsumer consumer = consumers.get(key);
         consumer.beginCall();
         consumer.endCall();
-        return JsonText.writeObject(MessageJson.of(consumer.held().all()));
+        return JsonText.writeObject(MessageJson.of(consumer.unsettled().all()));
     }
 
     @Override
-    public byte[] settle(SettleOrder order) {
+    public byte[] settle(SettleRequest request) {
         HttpConsumer consumer = consumers.get(key);
         consumer.beginCall();
         try {
             Map<String, Object> outcomes = new LinkedHashMap<>();
-            new SettleWork(routing.open(Caller.management(key.vpn())), consumer)
-                    .run(order)
+            new SettleOperation(routing.open(Caller.management(key.vpn())), consumer)
+                    .run(request)
                     .forEach((token, outcome) -> outcomes.put(token, outcome.text()));
             return JsonText.writeObject(Map.of("settlements", outcomes));
         } finally {

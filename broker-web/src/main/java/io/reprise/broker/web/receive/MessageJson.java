@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 final class MessageJson {
     private MessageJson() {}
 
-    static Map<String, Object> of(List<Held> messages) {
+    static Map<String, Object> of(List<UnsettledMessage> messages) {
         return Map.of("messages", messages.stream().map(MessageJson::of).toList());
     }
 
-    private static Map<String, @Nullable Object> of(Held held) {
+    private static Map<String, @Nullable Object> of(UnsettledMessage unsettled) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        Message message = held.delivery().message();
-        json.put("token", held.token());
-        putDelivery(json, held.delivery());
+        Message message = unsettled.delivery().message();
+        json.put("token", unsettled.token());
+        putDelivery(json, unsettled.delivery());
         putHeaders(json, message);
         Optional<CloudEvent> event = CloudEvent.of(message);
         json.put("properties", BodyJson.map(properties(message, event.isPresent())));
@@ -55,15 +55,15 @@ final class MessageJson {
         json.put("redelivered", delivery.redelivered());
         json.put("spooledTimeMillis", delivery.spooledTimeMillis());
         putUnlessZero(json, "expirationTimeMillis", delivery.expirationMillis());
-        delivery.deadLetter().ifPresent(death -> json.put("deadLetter", of(death)));
+        delivery.deadLetter().ifPresent(deadLetter -> json.put("deadLetter", of(deadLetter)));
     }
 
-    private static Map<String, Object> of(DeadLetter death) {
+    private static Map<String, Object> of(DeadLetter deadLetter) {
         return Map.of(
-                "reason", death.reason().text(),
-                "endpointName", death.endpointName(),
-                "timeMillis", death.timeMillis(),
-                "deliveryCount", death.deliveryCount());
+                "reason", deadLetter.reason().text(),
+                "endpointName", deadLetter.endpointName(),
+                "timeMillis", deadLetter.timeMillis(),
+                "deliveryCount", deadLetter.deliveryCount());
     }
 
     private static void putHeaders(Map<String, @Nullable Object> json, Message message) {

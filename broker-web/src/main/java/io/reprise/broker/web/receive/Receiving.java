@@ -24,7 +24,7 @@ public final class Receiving implements ServletContextListener {
 
     private static final String ATTRIBUTE = HttpConsumers.class.getName();
 
-    private @Nullable ScheduledFuture<?> ticking;
+    private @Nullable ScheduledFuture<?> tickTask;
 
     @Override
     public void contextInitialized(ServletContextEvent event) {
@@ -42,11 +42,11 @@ public final class Receiving implements ServletContextListener {
             ServletContext context,
             InstantSource clock,
             WebSettings settings,
-            Executor work,
-            ScheduledExecutorService ticks) {
-        HttpConsumers consumers = new HttpConsumers(settings, work, clock);
+            Executor executor,
+            ScheduledExecutorService scheduler) {
+        HttpConsumers consumers = new HttpConsumers(settings, executor, clock);
         context.setAttribute(ATTRIBUTE, consumers);
-        ticking = ticks.scheduleAtFixedRate(consumers::tick, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
+        tickTask = scheduler.scheduleAtFixedRate(consumers::tick, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
     }
 
     /**
@@ -61,8 +61,8 @@ public final class Receiving implements ServletContextListener {
 
     @Override
     public void contextDestroyed(ServletContextEvent event) {
-        if (ticking != null) {
-            ticking.cancel(false);
+        if (tickTask != null) {
+            tickTask.cancel(false);
         }
         if (event.getServletContext().getAttribute(ATTRIBUTE) instanceof HttpConsumers consumers) {
             consumers.stop();

@@ -26,19 +26,19 @@ record RelayedConsumer(Cluster.Calls calls, String node, ConsumerKey key, Execut
     }
 
     @Override
-    public byte[] settle(SettleOrder order) {
+    public byte[] settle(SettleRequest request) {
         WireWriter frame = frame(ConsumerRelay.Action.SETTLE);
-        order.wanted().forEach((token, settlement) -> frame.writeString(token).writeString(settlement.name()));
+        request.settlements().forEach((token, settlement) -> frame.writeString(token).writeString(settlement.name()));
         return call(frame);
     }
 
     @Override
-    public void receive(ReceiveOrder order, AsyncResponse response) {
+    public void receive(ReceiveRequest request, AsyncResponse response) {
         UnsentMessages unsent = new UnsentMessages(this);
         response.register(unsent);
         WireWriter frame = frame(ConsumerRelay.Action.RECEIVE)
-                .writeVarInt(order.max())
-                .writeVarLong(order.patience().toMillis());
+                .writeVarInt(request.max())
+                .writeVarLong(request.maxWait().toMillis());
         var unused = request(frame)
                 .thenAcceptAsync(answer -> respond(new WireReader(answer), response, unsent), executor)
                 .exceptionallyAsync(
@@ -90,8 +90,8 @@ record RelayedConsumer(Cluster.Calls calls, String node, ConsumerKey key, Execut
         }
 
         @Override
-        public void onComplete(@Nullable Throwable broken) {
-            if (broken != null) {
+        public void onComplete(@Nullable Throwable failure) {
+            if (failure != null) {
                 withdraw();
             }
         }

@@ -23,7 +23,7 @@ public final class HeaderText {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString());
         } catch (CharacterCodingException otherEncoding) {
-            problems.refuse("header " + name, "bytes that are not UTF-8", "UTF-8");
+            problems.addInvalid("header " + name, "bytes that are not UTF-8", "UTF-8");
             return Optional.empty();
         }
     }

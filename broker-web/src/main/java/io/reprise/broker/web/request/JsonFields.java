@@ -35,14 +35,14 @@ public final class JsonFields {
     /** Describes a valid message id. */
     public static final String MESSAGE_ID = "a message id such as rmid1:00000-00000000000-00000000-00000001";
 
-    private final Map<String, @Nullable Object> given;
+    private final Map<String, @Nullable Object> fields;
     private final Problems problems;
 
     /** Precedes a field's name in error messages. */
     private final String prefix;
 
-    private JsonFields(Map<String, @Nullable Object> given, Problems problems, String prefix) {
-        this.given = given;
+    private JsonFields(Map<String, @Nullable Object> fields, Problems problems, String prefix) {
+        this.fields = fields;
         this.problems = problems;
         this.prefix = prefix;
     }
@@ -81,16 +81,16 @@ public final class JsonFields {
     }
 
     public Set<String> names() {
-        return given.keySet();
+        return fields.keySet();
     }
 
     public boolean has(String name) {
-        return given.containsKey(name);
+        return fields.containsKey(name);
     }
 
     /** Returns a field's value unchecked. */
-    public Optional<Object> given(String name) {
-        return Optional.ofNullable(given.get(name));
+    public Optional<Object> rawValue(String name) {
+        return Optional.ofNullable(fields.get(name));
     }
 
     public void require(String name, String allowed) {
@@ -99,18 +99,18 @@ public final class JsonFields {
         }
     }
 
-    public void refuseBoth(String one, String other) {
-        if (has(one) && has(other)) {
-            problems.refuse(
-                    prefix + one + " and " + other, given.get(one) + " and " + given.get(other), "one of the two");
+    public void rejectBoth(String first, String second) {
+        if (has(first) && has(second)) {
+            problems.addInvalid(
+                    prefix + first + " and " + second, fields.get(first) + " and " + fields.get(second), "one of the two");
         }
     }
 
     /** Refuses each field that is not known and has not been taken. */
     public void refuseUnknown(Set<String> known, String allowed) {
-        given.forEach((name, value) -> {
+        fields.forEach((name, value) -> {
             if (!known.contains(name)) {
-                problems.refuse(name, ErrorText.value(name, value), allowed);
+                problems.addInvalid(name, ErrorText.value(name, value), allowed);
             }
         });
     }
@@ -124,15 +124,15 @@ public final class JsonFields {
         if (!has(name)) {
             return Optional.empty();
         }
-        Object value = given.get(name);
-        T read = reader.apply(value);
-        if (read == null) {
-            problems.refuse(
+        Object value = fields.get(name);
+        T converted = reader.apply(value);
+        if (converted == null) {
+            problems.addInvalid(
                     prefix + name,
                     "'" + ErrorText.value(name, value) + "'",
                     allowed + ErrorText.quotesHint(value, literal -> reader.apply(literal) != null));
         }
-        return Optional.ofNullable(read);
+        return Optional.ofNullable(converted);
     }
 
     public Optional<Boolean> flag(String name) {
@@ -169,13 +169,13 @@ public final class JsonFields {
     public Optional<Instant> time(String name, InstantSource clock) {
         return read(name, ReplayTime.ALLOWED, value -> value instanceof String || value instanceof Long ? value : null)
                 .flatMap(value -> parseTime(name, value.toString()))
-                .map(time -> time.at(clock));
+                .map(time -> time.resolve(clock));
     }
 
     /** Reads an inclusive upper bound. Unix seconds include their whole second, because listed times are rounded down. */
     public Optional<Instant> endTime(String name, InstantSource clock) {
         boolean inSeconds = ReplayTime.UNIX_SECONDS
-                .matcher(given(name).orElse("").toString())
+                .matcher(rawValue(name).orElse("").toString())
                 .matches();
         return time(name, clock).map(time -> inSeconds ? time.plusMillis(999) : time);
     }
@@ -186,9 +186,9 @@ public final class JsonFields {
 
     /** Takes a field that may only repeat a name from the request's path. */
     public JsonFields takeSame(String name, String expected) {
-        Object value = given.remove(name);
+        Object value = fields.remove(name);
         if (value != null && !value.equals(expected)) {
-            problems.refuse(name, "'" + value + "'", "'" + expected + "', as in the path, or absent");
+            problems.addInvalid(name, "'" + value + "'", "'" + expected + "', as in the path, or absent");
         }
         return this;
     }
@@ -199,7 +199,7 @@ public final class JsonFields {
      * @param rule throws if the name is invalid
      */
     public String takeName(String name, String allowed, Consumer<String> rule) {
-        Object value = given.remove(name);
+        Object value = fields.remove(name);
         if (value instanceof String text) {
             problems.check(() -> rule.accept(text));
             return text;
@@ -207,7 +207,7 @@ public final class JsonFields {
         if (value == null) {
             missing(name, allowed);
         } else {
-            problems.refuse(name, ErrorText.value(name, value), "text, " + allowed);
+            problems.addInvalid(name, ErrorText.value(name, value), "text, " + allowed);
         }
         return "";
     }
@@ -215,7 +215,7 @@ public final class JsonFields {
     /** Applies the fields that have not been taken to {@code base}, and returns {@code base} if any is refused. */
     public <S> S applyTo(S base, BiFunction<S, Map<String, @Nullable Object>, S> change) {
         try {
-            return change.apply(base, given);
+            return change.apply(base, fields);
         } catch (InvalidSettingsException refused) {
             refused.problems().forEach(problem -> problems.add(problem.code(), problem.text()));
             return base;

@@ -36,7 +36,7 @@ public record PayloadType(
 
     /** Parses the headers, and adds any errors to {@code problems}. */
     public static PayloadType read(MultivaluedMap<String, String> headers, Problems problems) {
-        refuseEncoding(headers, problems);
+        rejectContentEncoding(headers, problems);
         String type = headers.getFirst(HttpHeaders.CONTENT_TYPE);
         if (type != null && isEvent(type)) {
             problems.add(
@@ -50,7 +50,7 @@ public record PayloadType(
     }
 
     /** Rejects a {@code Content-Encoding}, because bodies are not decompressed. */
-    public static void refuseEncoding(MultivaluedMap<String, String> headers, Problems problems) {
+    public static void rejectContentEncoding(MultivaluedMap<String, String> headers, Problems problems) {
         String encoding = headers.getFirst(HttpHeaders.CONTENT_ENCODING);
         if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
             problems.add(
@@ -68,8 +68,8 @@ public record PayloadType(
      *
      * @param description names the field in error messages
      */
-    public static PayloadType of(String what, @Nullable String type, Problems problems) {
-        return type == null ? new PayloadType(null, null) : ofContentType(what, type, problems);
+    public static PayloadType of(String description, @Nullable String type, Problems problems) {
+        return type == null ? new PayloadType(null, null) : ofContentType(description, type, problems);
     }
 
     /**
@@ -77,21 +77,21 @@ public record PayloadType(
      * and curl send by default is ignored.
      */
     public static PayloadType readTextByDefault(MultivaluedMap<String, String> headers, Problems problems) {
-        PayloadType read = read(headers, problems);
-        String type = read.contentType();
-        boolean silent =
+        PayloadType declared = read(headers, problems);
+        String type = declared.contentType();
+        boolean unspecified =
                 type == null || type.toLowerCase(Locale.ROOT).startsWith(MediaType.APPLICATION_FORM_URLENCODED);
-        return silent ? new PayloadType(null, StandardCharsets.UTF_8) : read;
+        return unspecified ? new PayloadType(null, StandardCharsets.UTF_8) : declared;
     }
 
-    private static PayloadType ofContentType(String what, String type, Problems problems) {
+    private static PayloadType ofContentType(String description, String type, Problems problems) {
         try {
             MediaType media = MediaType.valueOf(type);
             return isText(media) ? ofText(type, media) : new PayloadType(type, null);
         } catch (IllegalCharsetNameException | UnsupportedCharsetException unknown) {
-            problems.refuse(what, "charset in '" + type + "'", "UTF-8 and the charsets of Java");
+            problems.addInvalid(description, "charset in '" + type + "'", "UTF-8 and the charsets of Java");
         } catch (IllegalArgumentException malformed) {
-            problems.refuse(what, "'" + type + "'", "a media type");
+            problems.addInvalid(description, "'" + type + "'", "a media type");
         }
         return new PayloadType(null, null);
     }
@@ -129,8 +129,8 @@ public record PayloadType(
      * @throws BrokerException MESSAGE_TOO_BIG as soon as the limit is known to be exceeded, or INVALID_PARAMETER if the
      *     text is not valid in its charset
      */
-    public void readInto(MessageBuilder builder, InputStream body, @Nullable String declaredBytes) {
-        putInto(builder, readBytes(body, declaredBytes));
+    public void readInto(MessageBuilder builder, InputStream body, @Nullable String contentLength) {
+        putInto(builder, readBytes(body, contentLength));
     }
 
     /** Returns the type of this content after conversion to UTF-8. */
@@ -179,9 +179,9 @@ public record PayloadType(
      * @param contentLength the Content-Length header, or null if the request has none
      * @throws BrokerException MESSAGE_TOO_BIG as soon as the limit is known to be exceeded
      */
-    public static byte[] readBytes(InputStream body, @Nullable String declaredBytes) {
-        if (declaredBytes != null && new BigInteger(declaredBytes).compareTo(BigInteger.valueOf(MAX_BYTES)) > 0) {
-            throw tooBig(declaredBytes + " bytes", MAX_BYTES + " bytes");
+    public static byte[] readBytes(InputStream body, @Nullable String contentLength) {
+        if (contentLength != null && new BigInteger(contentLength).compareTo(BigInteger.valueOf(MAX_BYTES)) > 0) {
+            throw tooBig(contentLength + " bytes", MAX_BYTES + " bytes");
         }
         try {
             byte[] bytes = body.readNBytes(MAX_BYTES + 1);
@@ -189,7 +189,7 @@ public record PayloadType(
                 throw tooBig("more than " + MAX_BYTES + " bytes", MAX_BYTES + " bytes");
             }
             return bytes;
-        } catch (IOException brokenOff) {
+        } catch (IOException truncated) {
             throw BrokerException.refused(
                     ErrorCode.PARSE_ERROR,
                     "the request's body",
@@ -202,7 +202,7 @@ public record PayloadType(
         try {
             String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             return charset.equals(StandardCharsets.UTF_8) ? bytes : text.getBytes(StandardCharsets.UTF_8);
-        } catch (CharacterCodingException otherBytes) {
+        } catch (CharacterCodingException malformed) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "the content",

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** Collects the validation errors of one request, so that they are reported together. Not thread-safe. */
 public final class Problems {
-    private final List<Problem> found = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
 
     /** The total length of the texts. Further problems are dropped once it exceeds the limit for an error message. */
     private int length;
@@ -18,30 +18,30 @@ public final class Problems {
 
     public Problems add(ErrorCode code, String text) {
         if (length <= ErrorText.MAX_LENGTH) {
-            found.add(new Problem(code, text));
+            problems.add(new Problem(code, text));
             length += text.length();
         }
         return this;
     }
 
     /** Adds an INVALID_PARAMETER error in the standard format: the field, its actual value and the allowed values. */
-    public Problems refuse(String what, String actual, String allowed) {
+    public Problems addInvalid(String field, String actual, String allowed) {
         return add(
                 ErrorCode.INVALID_PARAMETER,
-                String.valueOf(BrokerException.refused(ErrorCode.INVALID_PARAMETER, what, actual, allowed)
+                String.valueOf(BrokerException.refused(ErrorCode.INVALID_PARAMETER, field, actual, allowed)
                         .getMessage()));
     }
 
-    public Problems add(BrokerException refusal) {
-        return add(refusal.code(), String.valueOf(refusal.getMessage()));
+    public Problems add(BrokerException error) {
+        return add(error.code(), String.valueOf(error.getMessage()));
     }
 
     /** Runs a check, and records the {@link BrokerException} that it throws, if any. */
     public void check(Runnable check) {
         try {
             check.run();
-        } catch (BrokerException refusal) {
-            add(refusal);
+        } catch (BrokerException error) {
+            add(error);
         }
     }
 
@@ -51,12 +51,12 @@ public final class Problems {
      * @throws BrokerException with the problems' common error code, or INVALID_PARAMETER if their codes differ
      */
     public void throwIfAny() {
-        if (found.isEmpty()) {
+        if (problems.isEmpty()) {
             return;
         }
-        List<ErrorCode> codes = found.stream().map(Problem::code).distinct().toList();
+        List<ErrorCode> codes = problems.stream().map(Problem::code).distinct().toList();
         throw new BrokerException(
                 codes.size() == 1 ? codes.get(0) : ErrorCode.INVALID_PARAMETER,
-                found.stream().map(Problem::text).collect(Collectors.joining(" | ")));
+                problems.stream().map(Problem::text).collect(Collectors.joining(" | ")));
     }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditLog implements ContainerResponseFilter {
     private static final System.Logger LOG = SafeLogger.of("io.reprise.broker.audit");
-    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
+    private static final Set<String> READ_ONLY_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     @Context
     private @Nullable HttpServletRequest servletRequest;
@@ -24,7 +24,7 @@ public final class AuditLog implements ContainerResponseFilter {
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
         String path = request.getUriInfo().getRequestUri().getRawPath();
-        if (path.contains("/SEMP/") && !READING.contains(request.getMethod())) {
+        if (path.contains("/SEMP/") && !READ_ONLY_METHODS.contains(request.getMethod())) {
             LOG.log(
                     System.Logger.Level.INFO,
                     "user {0} from {1}: {2} {3} -> {4}",

@@ -32,7 +32,7 @@ public final class SecurityDomainCredentials implements ServletContextListener {
             return;
         }
         register(
-                new DomainCheck(domain),
+                new SecurityDomainCheck(domain),
                 WebThreads.of(event.getServletContext()).timer());
     }
 
@@ -42,8 +42,8 @@ public final class SecurityDomainCredentials implements ServletContextListener {
             new JndiBrokerSource()
                     .broker()
                     .shared(Credentials.class, Credentials::new)
-                    .checkedBy(check);
-        } catch (BrokerException notYet) {
+                    .setCheck(check);
+        } catch (BrokerException notStarted) {
             if (!stopped) {
                 timer.schedule(() -> register(check, timer), RETRY_MILLIS, TimeUnit.MILLISECONDS);
             }

@@ -23,28 +23,28 @@ public record Columns(Map<String, Class<?>> types) {
 
     /** Returns a copy with one more column. */
     public Columns and(String name, Class<?> type) {
-        Map<String, Class<?>> more = new LinkedHashMap<>(types);
-        more.put(name, type);
-        return new Columns(more);
+        Map<String, Class<?>> extended = new LinkedHashMap<>(types);
+        extended.put(name, type);
+        return new Columns(extended);
     }
 
     /** Returns a copy with a column for each sample, of the sample value's type. */
-    public Columns andLike(Map<String, Object> samples) {
-        Map<String, Class<?>> more = new LinkedHashMap<>(types);
-        samples.forEach((name, value) -> more.put(name, value.getClass()));
-        return new Columns(more);
+    public Columns andTypesOf(Map<String, Object> samples) {
+        Map<String, Class<?>> extended = new LinkedHashMap<>(types);
+        samples.forEach((name, value) -> extended.put(name, value.getClass()));
+        return new Columns(extended);
     }
 
     public Columns and(List<Statistic> statistics) {
-        Map<String, Class<?>> more = new LinkedHashMap<>(types);
-        statistics.forEach(statistic -> more.put(statistic.attribute(), Long.class));
-        return new Columns(more);
+        Map<String, Class<?>> extended = new LinkedHashMap<>(types);
+        statistics.forEach(statistic -> extended.put(statistic.attribute(), Long.class));
+        return new Columns(extended);
     }
 
     /** Returns a copy with a column for each component of a statistics record. */
-    public Columns andFiguresOf(Class<? extends Record> figures) {
+    public Columns andComponentsOf(Class<? extends Record> recordType) {
         Columns result = this;
-        for (RecordComponent component : figures.getRecordComponents()) {
+        for (RecordComponent component : recordType.getRecordComponents()) {
             result = result.and(component.getName(), type(component));
         }
         return result;

@@ -15,13 +15,13 @@ final class Cursor {
 
     private Cursor() {}
 
-    static String after(String lastName) {
+    static String encode(String lastName) {
         byte[] name = lastName.getBytes(StandardCharsets.UTF_8);
         return VERSION + Base64.getUrlEncoder().withoutPadding().encodeToString(name);
     }
 
     /** Returns the name in a cursor, or null if the cursor is invalid. */
-    static @Nullable String read(String text) {
+    static @Nullable String decode(String text) {
         // SEMP clients pass the whole cursorQuery back as the cursor.
         String cursor = text.replaceFirst("^cursor=([^&]*).*", "$1");
         if (!cursor.startsWith(VERSION)) {

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * docs/management-api.md. Immutable.
  */
 public final class ListQuery {
-    private static final Set<String> KNOWN = Set.of("count", "cursor", "where", "select");
+    private static final Set<String> STANDARD_PARAMETERS = Set.of("count", "cursor", "where", "select");
     private static final int DEFAULT_COUNT = 10;
     private static final int MAX_COUNT = 100;
-    private static final int PIECE = 200;
+    private static final int BATCH_SIZE = 200;
 
     private final SempCall call;
     private final QueryParameters parameters;
@@ -30,22 +30,22 @@ public final class ListQuery {
     private final Where where;
     private final Select select;
 
-    private final Set<String> own;
+    private final Set<String> extraParameters;
     private final Listing listing;
 
-    private ListQuery(SempCall call, Set<String> own, Opener opener, Problems problems) {
+    private ListQuery(SempCall call, Set<String> extraParameters, ListingFactory factory, Problems problems) {
         this.call = call;
-        this.own = own;
-        Set<String> known = new TreeSet<>(KNOWN);
-        known.addAll(own);
+        this.extraParameters = extraParameters;
+        Set<String> known = new TreeSet<>(STANDARD_PARAMETERS);
+        known.addAll(extraParameters);
         this.parameters = QueryParameters.read(call.parameters(), known, problems);
-        this.listing = opener.open(parameters, problems);
+        this.listing = factory.open(parameters, problems);
         this.count = readCount(parameters.get("count"), problems);
         this.afterName = readCursor(parameters.get("cursor"), problems);
         String whereText = parameters.get("where");
         this.where = whereText == null || whereText.isEmpty()
                 ? Where.EVERYTHING
-                : Where.read(whereText, listing.searchable(), problems);
+                : Where.read(whereText, listing.searchableColumns(), problems);
         String selectText = parameters.get("select");
         this.select = selectText == null
                 ? Select.everything(listing.columns())
@@ -53,13 +53,13 @@ public final class ListQuery {
     }
 
     /** Creates a listing from the collection's additional parameters, and adds any errors to {@code problems}. */
-    public interface Opener {
+    public interface ListingFactory {
         Listing open(QueryParameters parameters, Problems problems);
     }
 
     /** Responds with the requested page of the collection. */
-    public static Response answer(SempCall call, Listing listing) {
-        return answer(call, Set.of(), (parameters, problems) -> listing);
+    public static Response respond(SempCall call, Listing listing) {
+        return respond(call, Set.of(), (parameters, problems) -> listing);
     }
 
     /**
@@ -67,9 +67,9 @@ public final class ListQuery {
      *
      * @param extraParameters the names of those parameters
      */
-    public static Response answer(SempCall call, Set<String> own, Opener opener) {
+    public static Response respond(SempCall call, Set<String> extraParameters, ListingFactory factory) {
         Problems problems = new Problems();
-        ListQuery query = new ListQuery(call, own, opener, problems);
+        ListQuery query = new ListQuery(call, extraParameters, factory, problems);
         problems.throwIfAny();
         return query.page();
     }
@@ -84,14 +84,14 @@ public final class ListQuery {
         if (call.isAtRoot() && text.matches("[1-9][0-9]{2,9}")) {
             return MAX_COUNT;
         }
-        problems.refuse("parameter count", "'" + text + "'", "1–" + MAX_COUNT);
+        problems.addInvalid("parameter count", "'" + text + "'", "1–" + MAX_COUNT);
         return DEFAULT_COUNT;
     }
 
     private static String readCursor(@Nullable String text, Problems problems) {
-        String name = text == null || text.isEmpty() ? "" : Cursor.read(text);
+        String name = text == null || text.isEmpty() ? "" : Cursor.decode(text);
         if (name == null) {
-            problems.refuse("parameter cursor", "'" + text + "'", "a cursor from meta.paging of an earlier response");
+            problems.addInvalid("parameter cursor", "'" + text + "'", "a cursor from meta.paging of an earlier response");
             return "";
         }
         return name;
@@ -99,16 +99,16 @@ public final class ListQuery {
 
     private Response page() {
         List<Row> page = new ArrayList<>();
-        boolean more = collect(page);
+        boolean hasMore = collect(page);
         Map<String, Object> meta = new LinkedHashMap<>();
         if (where.isEverything() || listing.countsMatching()) {
             meta.put("count", where.isEverything() ? listing.total() : countMatching());
         }
-        if (more) {
+        if (hasMore) {
             meta.put("paging", paging(page.get(page.size() - 1).name()));
         }
         List<Map<String, Object>> data =
-                page.stream().map(row -> select.of(shown(row).attributes())).toList();
+                page.stream().map(row -> select.applyTo(loadSelected(row).attributes())).toList();
         List<Map<String, String>> links = page.stream().map(Row::links).toList();
         List<Map<String, Object>> collections =
                 data.stream().map(CollectionCounts::takeFrom).toList();
@@ -116,20 +116,20 @@ public final class ListQuery {
         if (select.names().stream().anyMatch(name -> name.endsWith(CollectionCounts.SUFFIX))) {
             envelope.put("collections", collections);
         }
-        return SempAnswers.ok(envelope).build();
+        return SempResponses.ok(envelope).build();
     }
 
-    private Row shown(Row row) {
-        boolean isThere = listing.searchable().names().containsAll(select.names());
-        return isThere ? row : completed(row);
+    private Row loadSelected(Row row) {
+        boolean allLoaded = listing.searchableColumns().names().containsAll(select.names());
+        return allLoaded ? row : loadContent(row);
     }
 
     /**
      * A corrupt message is listed without its unreadable content, so that it does not fail the whole page [LOG.md L11].
      */
-    private Row completed(Row row) {
+    private Row loadContent(Row row) {
         try {
-            return listing.complete(row);
+            return listing.loadDetails(row);
         } catch (BrokerException unreadable) {
             if (unreadable.code() == ErrorCode.CORRUPT_BODY) {
                 return row;
@@ -142,8 +142,8 @@ public final class ListQuery {
     private boolean collect(List<Row> page) {
         String last = afterName;
         while (true) {
-            Listing.Piece piece = listing.after(last, where.isEverything() ? count + 1 : PIECE);
-            for (Row row : piece.rows()) {
+            Listing.Batch batch = listing.readAfter(last, where.isEverything() ? count + 1 : BATCH_SIZE);
+            for (Row row : batch.rows()) {
                 if (where.matches(row.attributes())) {
                     if (page.size() == count) {
                         return true;
@@ -151,30 +151,30 @@ public final class ListQuery {
                     page.add(row);
                 }
             }
-            if (piece.atEnd()) {
+            if (batch.atEnd()) {
                 return false;
             }
-            last = piece.lastName();
+            last = batch.lastName();
         }
     }
 
     private int countMatching() {
         int matching = 0;
-        Listing.Piece piece = listing.after("", PIECE);
+        Listing.Batch batch = listing.readAfter("", BATCH_SIZE);
         while (true) {
-            matching += (int) piece.rows().stream()
+            matching += (int) batch.rows().stream()
                     .filter(row -> where.matches(row.attributes()))
                     .count();
-            if (piece.atEnd()) {
+            if (batch.atEnd()) {
                 return matching;
             }
-            piece = listing.after(piece.lastName(), PIECE);
+            batch = listing.readAfter(batch.lastName(), BATCH_SIZE);
         }
     }
 
     private Map<String, Object> paging(String lastName) {
-        StringBuilder query = new StringBuilder("cursor=" + Cursor.after(lastName) + "&count=" + count);
-        Set<String> repeated = new TreeSet<>(own);
+        StringBuilder query = new StringBuilder("cursor=" + Cursor.encode(lastName) + "&count=" + count);
+        Set<String> repeated = new TreeSet<>(extraParameters);
         repeated.addAll(Set.of("where", "select"));
         for (String name : repeated) {
             String text = parameters.get(name);

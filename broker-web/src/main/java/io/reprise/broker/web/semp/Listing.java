@@ -7,12 +7,12 @@ public interface Listing {
     Columns columns();
 
     /** Returns the columns that {@code where} can filter on. These exclude the ones that {@link #loadDetails} adds. */
-    default Columns searchable() {
+    default Columns searchableColumns() {
         return columns();
     }
 
     /** Adds the attributes that are too expensive to read for rows that are not returned. */
-    default Row complete(Row row) {
+    default Row loadDetails(Row row) {
         return row;
     }
 
@@ -30,7 +30,7 @@ public interface Listing {
      * @param afterName exclusive; empty to start at the beginning
      * @param limit the maximum number of rows, at least 1
      */
-    Piece after(String afterName, int limit);
+    Batch readAfter(String afterName, int limit);
 
     /** Returns the current size of the collection. */
     int total();
@@ -42,5 +42,5 @@ public interface Listing {
      * @param lastName the name of the last object examined; empty if there was none
      * @param atEnd whether this is the last batch
      */
-    record Piece(List<Row> rows, String lastName, boolean atEnd) {}
+    record Batch(List<Row> rows, String lastName, boolean atEnd) {}
 }

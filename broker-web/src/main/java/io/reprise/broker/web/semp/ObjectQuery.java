@@ -34,13 +34,13 @@ public final class ObjectQuery {
     }
 
     /** Builds the response with the selected attributes of an object. */
-    public Response.ResponseBuilder answer(Row row) {
-        Map<String, Object> data = select.of(row.attributes());
+    public Response.ResponseBuilder respond(Row row) {
+        Map<String, Object> data = select.applyTo(row.attributes());
         Map<String, Object> collections = CollectionCounts.takeFrom(data);
         Map<String, Object> envelope = SempEnvelope.success(call, data, row.links(), Map.of());
         if (!collections.isEmpty()) {
             envelope.put("collections", collections);
         }
-        return SempAnswers.ok(envelope);
+        return SempResponses.ok(envelope);
     }
 }

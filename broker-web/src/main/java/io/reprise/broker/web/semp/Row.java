@@ -11,7 +11,7 @@ import java.util.Map;
  */
 public record Row(String name, Map<String, Object> attributes, Map<String, String> links) {
     /** Returns a copy with a different sort key. */
-    public Row named(String position) {
+    public Row withName(String position) {
         return new Row(position, attributes, links);
     }
 }

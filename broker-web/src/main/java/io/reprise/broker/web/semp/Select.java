@@ -33,7 +33,7 @@ final class Select {
         for (String part : parts) {
             boolean exclusion = part.startsWith("-");
             inclusions |= !exclusion;
-            (exclusion ? excluded : included).addAll(named(exclusion ? part.substring(1) : part, columns, problems));
+            (exclusion ? excluded : included).addAll(matchingNames(exclusion ? part.substring(1) : part, columns, problems));
         }
         Set<String> result = new LinkedHashSet<>(inclusions ? included : columns.names());
         result.removeAll(excluded);
@@ -44,18 +44,18 @@ final class Select {
         return names;
     }
 
-    Map<String, Object> of(Map<String, Object> row) {
+    Map<String, Object> applyTo(Map<String, Object> row) {
         Map<String, Object> result = new LinkedHashMap<>(row);
         result.keySet().retainAll(names);
         return result;
     }
 
-    private static Set<String> named(String part, Columns columns, Problems problems) {
+    private static Set<String> matchingNames(String part, Columns columns, Problems problems) {
         Wildcard wildcard = Wildcard.of(part);
         Set<String> result = new LinkedHashSet<>(columns.names());
         result.removeIf(name -> !wildcard.matches(name) && !name.equals(part + CollectionCounts.SUFFIX));
         if (result.isEmpty()) {
-            problems.refuse("parameter select", "unknown attribute '" + part + "'", String.join(", ", columns.names()));
+            problems.addInvalid("parameter select", "unknown attribute '" + part + "'", String.join(", ", columns.names()));
         }
         return result;
     }

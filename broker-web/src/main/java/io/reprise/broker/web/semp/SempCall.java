@@ -37,8 +37,8 @@ public record SempCall(String method, UriInfo uri) {
      * Returns the unimplemented attributes to show for a kind of object. Provisioning tools report a change if they
      * cannot read back the values that they sent.
      */
-    public Map<String, Object> sempDefaults(String ofWhat) {
-        return isAtRoot() ? SempDefaults.readable(ofWhat) : Map.of();
+    public Map<String, Object> sempDefaults(String objectType) {
+        return isAtRoot() ? SempDefaults.readable(objectType) : Map.of();
     }
 
     /** Returns the query parameters. */
@@ -73,15 +73,15 @@ public record SempCall(String method, UriInfo uri) {
     }
 
     /** Returns the links of the object with the given URL. */
-    public static Map<String, String> links(String own, List<String> collections) {
+    public static Map<String, String> links(String objectUri, List<String> collections) {
         Map<String, String> links = new LinkedHashMap<>();
-        links.put("uri", own);
-        collections.forEach(collection -> links.put(collection + "Uri", own + "/" + collection));
+        links.put("uri", objectUri);
+        collections.forEach(collection -> links.put(collection + "Uri", objectUri + "/" + collection));
         return links;
     }
 
     /** Encodes a name as one path segment. */
-    public String segment(String name) {
+    public String encodeSegment(String name) {
         return encode(name);
     }
 

@@ -34,9 +34,9 @@ public final class SempEnvelope {
         return meta;
     }
 
-    static Map<String, Object> success(SempCall call, Object data, Object links, Map<String, Object> more) {
+    static Map<String, Object> success(SempCall call, Object data, Object links, Map<String, Object> extraMeta) {
         Map<String, Object> meta = meta(call.method(), call.requestUri(), 200);
-        meta.putAll(more);
+        meta.putAll(extraMeta);
         Map<String, Object> envelope = new LinkedHashMap<>();
         envelope.put("data", data);
         envelope.put("links", links);

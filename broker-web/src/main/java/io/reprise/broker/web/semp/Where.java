@@ -18,7 +18,7 @@ final class Where {
     static final Where EVERYTHING = new Where(List.of());
 
     private static final Pattern COMPARISON = Pattern.compile("([A-Za-z0-9.]+)(==|!=|<=|>=|<|>)(.*)", Pattern.DOTALL);
-    private static final String FORM = "attribute, one of == != < > <= >=, value; joined by commas";
+    private static final String SYNTAX = "attribute, one of == != < > <= >=, value; joined by commas";
 
     private final List<Comparison> comparisons;
 
@@ -34,7 +34,7 @@ final class Where {
         for (String part : split(text)) {
             Matcher matcher = COMPARISON.matcher(part);
             if (!matcher.matches()) {
-                problems.refuse("parameter where", "'" + part + "'", FORM);
+                problems.addInvalid("parameter where", "'" + part + "'", SYNTAX);
                 continue;
             }
             Comparison comparison = new Comparison(matcher.group(1), matcher.group(2), matcher.group(3));
@@ -69,23 +69,23 @@ final class Where {
     }
 
     private static boolean isValid(Comparison comparison, Columns columns, Problems problems) {
-        String what = "parameter where, attribute " + comparison.attribute();
+        String description = "parameter where, attribute " + comparison.attribute();
         Class<?> type = columns.type(comparison.attribute());
         if (type == null) {
-            problems.refuse(what, "unknown", String.join(", ", columns.names()));
+            problems.addInvalid(description, "unknown", String.join(", ", columns.names()));
             return false;
         }
-        boolean flag = type == Boolean.class;
-        if (flag && !comparison.operand().matches("true|false")) {
-            problems.refuse(what, "'" + comparison.operand() + "'", "true, false");
+        boolean isBoolean = type == Boolean.class;
+        if (isBoolean && !comparison.operand().matches("true|false")) {
+            problems.addInvalid(description, "'" + comparison.operand() + "'", "true, false");
             return false;
         }
-        if (flag && !comparison.operator().endsWith("=")) {
-            problems.refuse(what, comparison.operator(), "== and != for a boolean");
+        if (isBoolean && !comparison.operator().endsWith("=")) {
+            problems.addInvalid(description, comparison.operator(), "== and != for a boolean");
             return false;
         }
         if (type == Long.class && number(comparison.operand()) == null) {
-            problems.refuse(what, "'" + comparison.operand() + "'", "a number");
+            problems.addInvalid(description, "'" + comparison.operand() + "'", "a number");
             return false;
         }
         return true;
@@ -98,17 +98,17 @@ final class Where {
         BigDecimal left = value instanceof Number ? number(value.toString()) : null;
         BigDecimal right = number(comparison.operand());
         if (left != null && right != null) {
-            return ordered(comparison.operator(), left.compareTo(right));
+            return satisfies(comparison.operator(), left.compareTo(right));
         }
         String text = String.valueOf(value);
         return switch (comparison.operator()) {
             case "==" -> Wildcard.of(comparison.operand()).matches(text);
             case "!=" -> !Wildcard.of(comparison.operand()).matches(text);
-            default -> left == null && ordered(comparison.operator(), text.compareTo(comparison.operand()));
+            default -> left == null && satisfies(comparison.operator(), text.compareTo(comparison.operand()));
         };
     }
 
-    private static boolean ordered(String operator, int order) {
+    private static boolean satisfies(String operator, int order) {
         return switch (operator) {
             case "==" -> order == 0;
             case "!=" -> order != 0;

@@ -24,12 +24,12 @@ public final class AllowedTargets {
     /** Allows no target. */
     public static final AllowedTargets NONE = new AllowedTargets(List.of());
 
-    private static final String ALLOWED =
+    private static final String SYNTAX =
             "comma-separated hosts, addresses or CIDR ranges, each with an optional port or port "
                     + "range: hooks.example.com:443, 10.1.0.0/16, [fd00::/8]:8000-8999";
     private static final Pattern ENTRY =
             Pattern.compile("(\\[[^\\[\\]]+]|[^:\\[\\]]+)(?::(\\d{1,5})(?:-(\\d{1,5}))?)?");
-    private static final Pattern NAME_FORM = Pattern.compile("[a-z0-9_.-]*[a-z_][a-z0-9_.-]*");
+    private static final Pattern HOST_NAME = Pattern.compile("[a-z0-9_.-]*[a-z_][a-z0-9_.-]*");
 
     /** The hexadecimal prefixes of IPv4-compatible, mapped, translated, NAT64 and 6to4 addresses, then the IPv4 address. */
     private static final Pattern EMBEDDED_IPV4 =
@@ -53,14 +53,14 @@ public final class AllowedTargets {
                 return false;
             }
             return range == null
-                    ? host.equals(name.toLowerCase(Locale.ROOT)) && !isNear(unwrapped(address))
+                    ? host.equals(name.toLowerCase(Locale.ROOT)) && !isLoopbackOrLinkLocal(unwrapIpv4(address))
                     : range.contains(address.getHostAddress().replaceFirst("%.*", ""))
-                            && isMeant(range, unwrapped(address));
+                            && isExplicitlyCovered(range, unwrapIpv4(address));
         }
     }
 
     /** A host name entry never allows loopback or link-local addresses, even if the name resolves to one. */
-    private static boolean isNear(InetAddress address) {
+    private static boolean isLoopbackOrLinkLocal(InetAddress address) {
         return address.isLoopbackAddress() || address.isLinkLocalAddress();
     }
 
@@ -68,14 +68,14 @@ public final class AllowedTargets {
      * Loopback and link-local addresses require a range that starts in that block. For example, 0.0.0.0/0 does not
      * allow the server itself.
      */
-    private static boolean isMeant(AddressRange range, InetAddress address) {
-        InetAddress start = unwrapped(address(range.start()));
+    private static boolean isExplicitlyCovered(AddressRange range, InetAddress address) {
+        InetAddress start = unwrapIpv4(address(range.start()));
         return (!address.isLoopbackAddress() || start.isLoopbackAddress())
                 && (!address.isLinkLocalAddress() || start.isLinkLocalAddress());
     }
 
     /** Returns the IPv4 address that an IPv6 address embeds, or else the address itself. */
-    private static InetAddress unwrapped(InetAddress address) {
+    private static InetAddress unwrapIpv4(InetAddress address) {
         Matcher embedded = EMBEDDED_IPV4.matcher(HexFormat.of().formatHex(address.getAddress()));
         return !address.isLoopbackAddress() && embedded.matches()
                 ? address(HexFormat.of().parseHex(embedded.group(1)))
@@ -106,27 +106,27 @@ public final class AllowedTargets {
     private static Entry entry(String text) {
         Matcher entry = ENTRY.matcher(text);
         if (!entry.matches()) {
-            throw refused(text);
+            throw invalidEntry(text);
         }
         String host = entry.group(1).replaceAll("[\\[\\]]", "").toLowerCase(Locale.ROOT);
         int first = entry.group(2) == null ? 1 : Integer.parseInt(entry.group(2));
         int last = entry.group(3) != null ? Integer.parseInt(entry.group(3)) : entry.group(2) == null ? 65_535 : first;
         if (first < 1 || last > 65_535 || first > last) {
-            throw refused(text);
+            throw invalidEntry(text);
         }
-        return new Entry(NAME_FORM.matcher(host).matches() ? null : range(host, text), host, first, last);
+        return new Entry(HOST_NAME.matcher(host).matches() ? null : range(host, text), host, first, last);
     }
 
     private static AddressRange range(String host, String text) {
         try {
             return AddressRange.of(host);
-        } catch (BrokerException none) {
-            throw refused(text);
+        } catch (BrokerException invalid) {
+            throw invalidEntry(text);
         }
     }
 
-    private static BrokerException refused(String text) {
-        return BrokerException.refused(ErrorCode.INVALID_PARAMETER, NAME, "'" + text + "'", ALLOWED);
+    private static BrokerException invalidEntry(String text) {
+        return BrokerException.refused(ErrorCode.INVALID_PARAMETER, NAME, "'" + text + "'", SYNTAX);
     }
 
     /**
@@ -136,8 +136,8 @@ public final class AllowedTargets {
      * @param address the address to which the host currently resolves
      */
     public boolean allows(String host, InetAddress address, int port) {
-        return !unwrapped(address).isAnyLocalAddress()
-                && !unwrapped(address).isMulticastAddress()
+        return !unwrapIpv4(address).isAnyLocalAddress()
+                && !unwrapIpv4(address).isMulticastAddress()
                 && entries.stream().anyMatch(entry -> entry.allows(host, address, port));
     }
 }

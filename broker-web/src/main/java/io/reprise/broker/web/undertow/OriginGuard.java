@@ -33,7 +33,7 @@ record OriginGuard(AllowedOrigins allowed, HttpHandler next) implements HttpHand
         } else if (!foreign) {
             next.handleRequest(exchange);
         } else {
-            Refusals.send(
+            HandlerErrors.send(
                     exchange,
                     ErrorCode.ACCESS_DENIED,
                     "Requests from the origin '" + origin + "' are not allowed. Add it to " + AllowedOrigins.NAME

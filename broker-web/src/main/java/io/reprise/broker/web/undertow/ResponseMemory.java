@@ -31,7 +31,7 @@ public final class ResponseMemory {
      *
      * @throws BrokerException {@code BACK_PRESSURE} if the budget has reclaimed the response's memory
      */
-    public void gathered(long bytes) {
+    public void chargeMessages(long bytes) {
         account.add(bytes);
         account.relieve();
         if (shedReason != null) {
@@ -43,7 +43,7 @@ public final class ResponseMemory {
      * Charges the finished body, and returns it. If the budget reclaims the memory after this, the client's connection
      * is closed.
      */
-    public byte[] writing(byte[] body) {
+    public byte[] chargeBody(byte[] body) {
         writing = true;
         account.add(body.length);
         account.relieve();

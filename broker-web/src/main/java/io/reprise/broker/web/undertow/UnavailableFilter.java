@@ -2,7 +2,7 @@ package io.reprise.broker.web.undertow;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.web.error.ErrorAnswers;
+import io.reprise.broker.web.error.ErrorResponses;
 import io.reprise.broker.web.settings.WebSettings;
 import io.undertow.server.DefaultResponseListener;
 import io.undertow.server.HttpHandler;
@@ -69,22 +69,22 @@ public final class UnavailableFilter implements ServletContextListener {
     }
 
     private static byte[] body(boolean semp, String method, String uri) {
-        return ErrorAnswers.body(semp, ErrorCode.VPN_DOWN, StatusCodes.SERVICE_UNAVAILABLE, TEXT, method, uri);
+        return ErrorResponses.body(semp, ErrorCode.VPN_DOWN, StatusCodes.SERVICE_UNAVAILABLE, TEXT, method, uri);
     }
 
     private final class Registration implements DefaultResponseListener {
         private final UndertowHost host;
-        private final Deployment own;
+        private final Deployment ownDeployment;
         private final String contextPath;
         private final Object filter;
 
         /** The host's set of deployments, which reflects later changes. */
         private final Set<?> deployments;
 
-        Registration(UndertowHost host, Deployment own) throws ReflectiveOperationException {
+        Registration(UndertowHost host, Deployment ownDeployment) throws ReflectiveOperationException {
             this.host = host;
-            this.own = own;
-            contextPath = own.getDeploymentInfo().getContextPath();
+            this.ownDeployment = ownDeployment;
+            contextPath = ownDeployment.getDeploymentInfo().getContextPath();
             deployments = host.deployments();
             Class<?> filterType = host.filterType();
             filter = Proxy.newProxyInstance(
@@ -122,7 +122,7 @@ public final class UnavailableFilter implements ServletContextListener {
         }
 
         private void handle(HttpServerExchange exchange, HttpHandler next) throws Exception {
-            if (deployments.contains(own)) {
+            if (deployments.contains(ownDeployment)) {
                 if (isApi(exchange.getRequestPath())) {
                     exchange.addDefaultResponseListener(this);
                 }
@@ -160,7 +160,7 @@ public final class UnavailableFilter implements ServletContextListener {
             int status = exchange.getStatusCode();
             boolean refused = !exchange.isResponseStarted()
                     && (status == StatusCodes.SERVICE_UNAVAILABLE
-                            || (status == StatusCodes.NOT_FOUND && !deployments.contains(own)));
+                            || (status == StatusCodes.NOT_FOUND && !deployments.contains(ownDeployment)));
             if (refused) {
                 refuse(exchange);
             }
@@ -169,12 +169,12 @@ public final class UnavailableFilter implements ServletContextListener {
 
         private void refuse(HttpServerExchange exchange) {
             String path = exchange.getRequestPath();
-            boolean semp = !isBelow(path, contextPath) || ErrorAnswers.isSemp(path.substring(contextPath.length()));
+            boolean semp = !isBelow(path, contextPath) || ErrorResponses.isSemp(path.substring(contextPath.length()));
             exchange.setStatusCode(StatusCodes.SERVICE_UNAVAILABLE)
                     .getResponseHeaders()
-                    .put(Headers.CONTENT_TYPE, semp ? "application/json" : ErrorAnswers.PROBLEM_JSON)
+                    .put(Headers.CONTENT_TYPE, semp ? "application/json" : ErrorResponses.PROBLEM_JSON)
                     .put(Headers.CACHE_CONTROL, "no-store")
-                    .put(Headers.RETRY_AFTER, ErrorAnswers.RETRY_AFTER_SECONDS);
+                    .put(Headers.RETRY_AFTER, ErrorResponses.RETRY_AFTER_SECONDS);
             exchange.getResponseSender()
                     .send(ByteBuffer.wrap(
                             body(semp, exchange.getRequestMethod().toString(), exchange.getRequestURI())));

@@ -34,7 +34,7 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
         try {
             requireUtf8(path, decoded);
         } catch (BrokerException invalid) {
-            Refusals.send(exchange, invalid.code(), "malformed request: " + invalid.getMessage());
+            HandlerErrors.send(exchange, invalid.code(), "malformed request: " + invalid.getMessage());
             return;
         }
         if (!exchange.isHostIncludedInRequestURI()) {

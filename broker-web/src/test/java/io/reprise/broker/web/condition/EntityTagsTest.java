@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EntityTagsTest {
     private static final EntityTag VERSION = new EntityTag("1");
 
-    private static EntityTags of(String... lines) {
+    private static EntityTags parseTags(String... lines) {
         return EntityTags.parse("If-Match", List.of(lines));
     }
 
@@ -37,20 +37,20 @@ class EntityTagsTest {
             "\\"                 | false | false
             """)
     void comparesStronglyAndWeakly(String header, boolean strongly, boolean weakly) {
-        assertThat(of(header).matchStrongly(VERSION)).isEqualTo(strongly);
-        assertThat(of(header).matchWeakly(VERSION)).isEqualTo(weakly);
+        assertThat(parseTags(header).matchStrongly(VERSION)).isEqualTo(strongly);
+        assertThat(parseTags(header).matchWeakly(VERSION)).isEqualTo(weakly);
     }
 
     @Test
-    void takesSeveralLinesForOneList() {
-        assertThat(of("\"2\"", "\"3\", \"1\"").matchStrongly(VERSION)).isTrue();
-        assertThat(of("\"2\"", "W/\"1\"").matchStrongly(VERSION)).isFalse();
-        assertThat(of("\"2\"", "W/\"1\"").matchWeakly(VERSION)).isTrue();
+    void treatsSeveralHeaderLinesAsOneList() {
+        assertThat(parseTags("\"2\"", "\"3\", \"1\"").matchStrongly(VERSION)).isTrue();
+        assertThat(parseTags("\"2\"", "W/\"1\"").matchStrongly(VERSION)).isFalse();
+        assertThat(parseTags("\"2\"", "W/\"1\"").matchWeakly(VERSION)).isTrue();
     }
 
     @Test
-    void takesTabsAndBytesAbove127() {
-        EntityTags tags = of("\t\"\u00fc\" \t,\t\"1\" ");
+    void acceptsTabsAndBytesAbove127() {
+        EntityTags tags = parseTags("\t\"\u00fc\" \t,\t\"1\" ");
 
         assertThat(tags.matchStrongly(VERSION)).isTrue();
         assertThat(tags.matchStrongly(new EntityTag("\u00fc"))).isTrue();
@@ -87,8 +87,8 @@ class EntityTagsTest {
                 "**",
                 "\"1\"; \"2\""
             })
-    void refusesByNameWhatIsNoList(String value) {
-        assertThatThrownBy(() -> of(value))
+    void malformedListIsRejectedWithTheHeaderName(String value) {
+        assertThatThrownBy(() -> parseTags(value))
                 .isInstanceOf(BrokerException.class)
                 .hasMessageContaining("header If-Match: ")
                 .hasMessageContaining(value.isBlank() ? "empty" : value)
@@ -96,7 +96,7 @@ class EntityTagsTest {
     }
 
     @Test
-    void refusesAnythingBesideAStarOnSeveralLines() {
-        assertThatThrownBy(() -> of("*", "\"1\"")).hasMessageContaining("header If-Match: *, \"1\"");
+    void rejectsAStarCombinedWithAnotherHeaderLine() {
+        assertThatThrownBy(() -> parseTags("*", "\"1\"")).hasMessageContaining("header If-Match: *, \"1\"");
     }
 }

@@ -2,7 +2,7 @@ package io.reprise.broker.web.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
@@ -18,21 +18,21 @@ class SessionTest {
     @RegisterExtension
     final HttpServer server = new HttpServer().withQueue();
 
-    private Answer send(String method, String path, String body, String... headers) {
+    private TestResponse send(String method, String path, String body, String... headers) {
         return server.as("guest").call("", method, path, BodyPublishers.ofString(body), headers);
     }
 
-    private Answer signIn() {
+    private TestResponse signIn() {
         return send("POST", SESSION, CREDENTIALS, TOKEN, "none");
     }
 
-    private static String cookie(Answer answer) {
-        return answer.header("Set-Cookie").replaceFirst(";.*", "");
+    private static String cookie(TestResponse response) {
+        return response.header("Set-Cookie").replaceFirst(";.*", "");
     }
 
     @Test
     void changesNeedTheSessionsOwnToken() {
-        Answer own = signIn();
+        TestResponse own = signIn();
         String otherToken = signIn().json().getString("csrfToken");
 
         assertThat(send("DELETE", QUEUE, "", "Cookie", cookie(own)).status()).isEqualTo(403);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
@@ -22,24 +22,24 @@ class DefinitionsTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
-    private boolean isThere(String queue) {
+    private boolean queueExists(String queue) {
         return server.vpn().endpoint(EndpointKind.QUEUE, queue).isPresent();
     }
 
     @Test
-    void anExportIsTheDocumentThatAnImportTakes() {
-        Answer imported = server.as("admin").json("PUT", ALL, ONE_QUEUE);
+    void exportCanBeImportedWithoutChanges() {
+        TestResponse imported = server.as("admin").json("PUT", ALL, ONE_QUEUE);
         assertThat(imported.status()).as(imported.text()).isEqualTo(200);
         assertThat(imported.data().getBoolean("applied")).isTrue();
         assertThat(imported.data().getInt("createCount")).isEqualTo(1);
 
-        Answer export = server.as("monitor").get(VPN);
+        TestResponse export = server.as("monitor").get(VPN);
 
         assertThat(export.text())
                 .startsWith("{")
                 .endsWith("}\n")
                 .contains("\"definitionsVersion\": 1", "\"queueName\": \"q\"");
-        Answer again = server.as("admin")
+        TestResponse again = server.as("admin")
                 .call("PUT", VPN, BodyPublishers.ofString(export.text()), "Content-Type", "application/json");
         // The VPN, the queue, the dead message queue, and the default ACL profile and client username
         assertThat(again.data().getInt("unchangedCount")).isEqualTo(5);
@@ -47,56 +47,56 @@ class DefinitionsTest {
     }
 
     @Test
-    void aDryRunTellsProblemsInItsAnswerAndAnImportInItsError() {
+    void dryRunListsProblemsAndARealImportFailsWithThem() {
         server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/default/queues/q", "{'maxBindCount':5}");
         String wrong = ONE_QUEUE.replace("}]}]}", "},{'queueName':'r','colour':1}]}]}");
 
-        Answer planned = server.as("admin").json("PUT", ALL + "?dryRun=true", wrong);
-        Answer refused = server.as("admin").json("PUT", ALL, wrong);
+        TestResponse planned = server.as("admin").json("PUT", ALL + "?dryRun=true", wrong);
+        TestResponse refused = server.as("admin").json("PUT", ALL, wrong);
 
         assertThat(planned.status()).isEqualTo(200);
         assertThat(planned.data().getBoolean("applied")).isFalse();
         assertThat(planned.data().getJsonArray("problems")).hasSize(2);
         assertThat(refused.sempError()).isEqualTo("11 INVALID_PARAMETER");
         assertThat(refused.text()).contains("colour = 1", "'q' exists with other settings");
-        assertThat(isThere("r")).isFalse();
+        assertThat(queueExists("r")).isFalse();
     }
 
     @Test
-    void anImportIsMadeOnTopOfWhatWasReadOrNotAtAll() {
-        String read = server.as("monitor").get(ALL).header("ETag");
-        assertThat(server.as("monitor").get(ALL, "If-None-Match", read).status())
+    void importWithAStaleIfMatchIsRejected() {
+        String staleEtag = server.as("monitor").get(ALL).header("ETag");
+        assertThat(server.as("monitor").get(ALL, "If-None-Match", staleEtag).status())
                 .isEqualTo(304);
         server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/default/queues/other", "{}");
 
-        Answer late = server.as("admin").json("PUT", ALL, ONE_QUEUE, "If-Match", read);
+        TestResponse late = server.as("admin").json("PUT", ALL, ONE_QUEUE, "If-Match", staleEtag);
 
         assertThat(late.status()).isEqualTo(412);
-        assertThat(isThere("q")).isFalse();
-        String now = server.as("monitor").get(VPN).header("ETag");
+        assertThat(queueExists("q")).isFalse();
+        String currentEtag = server.as("monitor").get(VPN).header("ETag");
         assertThat(server.as("admin")
-                        .json("PUT", VPN, ONE_QUEUE, "If-Match", now)
+                        .json("PUT", VPN, ONE_QUEUE, "If-Match", currentEtag)
                         .status())
                 .isEqualTo(200);
     }
 
     @Test
-    void aVpnIsMadeOnlyForWhoDoesNotBelieveThatItExists() {
+    void missingVpnIsCreatedWithIfNoneMatchButNotWithIfMatch() {
         String path = "SEMP/v2/config/msgVpns/third/definitions";
         String document = ONE_QUEUE.replace("default", "third");
 
-        Answer any = server.as("admin").json("PUT", path, document, "If-Match", "*");
-        Answer version = server.as("admin").json("PUT", path, document, "If-Match", "\"1\"");
+        TestResponse any = server.as("admin").json("PUT", path, document, "If-Match", "*");
+        TestResponse version = server.as("admin").json("PUT", path, document, "If-Match", "\"1\"");
         assertThat(List.of(any.status(), version.status()))
                 .as(any.text() + version.text())
                 .containsOnly(412);
         assertThat(server.broker().vpnNames()).doesNotContain("third");
 
-        Answer made = server.as("admin").json("PUT", path, document, "If-None-Match", "*");
-        assertThat(made.status()).as(made.text()).isEqualTo(200);
+        TestResponse created = server.as("admin").json("PUT", path, document, "If-None-Match", "*");
+        assertThat(created.status()).as(created.text()).isEqualTo(200);
         assertThat(new BrokerAdapter(server.broker()).administration("third").endpoint(EndpointKind.QUEUE, "q"))
                 .isPresent();
-        Answer again = server.as("admin").json("PUT", path, document, "If-None-Match", "*");
+        TestResponse again = server.as("admin").json("PUT", path, document, "If-None-Match", "*");
         assertThat(again.status()).isEqualTo(412);
     }
 
@@ -108,25 +108,25 @@ class DefinitionsTest {
             ?prune=true&prune=true| parameter prune: 2 times
             """)
     void refusesBadParameters(String query, String text) {
-        Answer answer = server.as("admin").json("PUT", ALL + query, ONE_QUEUE);
+        TestResponse answer = server.as("admin").json("PUT", ALL + query, ONE_QUEUE);
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.text()).contains(text);
-        assertThat(isThere("q")).isFalse();
+        assertThat(queueExists("q")).isFalse();
     }
 
     @Test
-    void aVpnsDocumentHasThatVpnAlone() {
-        Answer answer = server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/other/definitions", ONE_QUEUE);
+    void vpnImportRejectsADocumentForAnotherVpn() {
+        TestResponse answer = server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/other/definitions", ONE_QUEUE);
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.text()).contains("VPNs of the document: ['default']; allowed: 'other' alone");
-        assertThat(isThere("q")).isFalse();
+        assertThat(queueExists("q")).isFalse();
     }
 
     @Test
     void moreThanEightMebibytesAreRefused() {
-        Answer answer = server.as("admin").json("PUT", ALL, ONE_QUEUE + " ".repeat(8 << 20));
+        TestResponse answer = server.as("admin").json("PUT", ALL, ONE_QUEUE + " ".repeat(8 << 20));
 
         assertThat(answer.sempError()).isEqualTo("27 PARSE_ERROR");
         assertThat(answer.text()).contains("more than 8388608 bytes");

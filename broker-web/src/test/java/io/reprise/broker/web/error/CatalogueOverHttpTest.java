@@ -6,7 +6,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,12 +24,12 @@ class CatalogueOverHttpTest {
 
     @ParameterizedTest
     @EnumSource(ErrorCode.class)
-    void isASempErrorOnThePathsOfManagement(ErrorCode code) {
+    void managementPathsReturnASempError(ErrorCode code) {
         server.spy().intercept(VpnEndpoints.class, "createEndpoint", call -> {
             throw new BrokerException(code, TEXT);
         });
 
-        Answer answer = server.as("admin").json("POST", "SEMP/v2/config/msgVpns/default/queues", "{'queueName':'r'}");
+        TestResponse answer = server.as("admin").json("POST", "SEMP/v2/config/msgVpns/default/queues", "{'queueName':'r'}");
 
         assertThat(answer.status()).isEqualTo(code.sempHttpStatus());
         assertThat(answer.sempError()).isEqualTo(code.semp().code() + " " + code.semp());
@@ -39,10 +39,10 @@ class CatalogueOverHttpTest {
 
     @ParameterizedTest
     @EnumSource(ErrorCode.class)
-    void isAProblemDocumentElsewhere(ErrorCode code) {
+    void otherPathsReturnAProblemDocument(ErrorCode code) {
         server.engine().failCommits(new CommitOutcome.Rejected(code, TEXT));
 
-        Answer answer = server.as("client").post("rest/v1/default/TOPIC/a", "x");
+        TestResponse answer = server.as("client").post("rest/v1/default/TOPIC/a", "x");
 
         assertThat(answer.status()).isEqualTo(code.httpStatus());
         assertThat(answer.header("Content-Type")).startsWith("application/problem+json");
@@ -54,7 +54,7 @@ class CatalogueOverHttpTest {
         assertRetryAfter(answer, code, code.httpStatus());
     }
 
-    private static void assertRetryAfter(Answer answer, ErrorCode code, int status) {
+    private static void assertRetryAfter(TestResponse answer, ErrorCode code, int status) {
         assertThat(answer.header("Retry-After").isEmpty()).isEqualTo(!(code.retryable() && status == 503));
     }
 }

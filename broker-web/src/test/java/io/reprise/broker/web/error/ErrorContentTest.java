@@ -2,7 +2,7 @@ package io.reprise.broker.web.error;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
 import java.util.List;
@@ -35,7 +35,7 @@ class ErrorContentTest {
             PUT  | config/msgVpns/default?token=hunter2&opaquePassword=hunter2 | {}
             """)
     void doesNotEchoASecret(String method, String path, String body) {
-        Answer answer = server.as("admin").json(method, "SEMP/v2/" + path, body);
+        TestResponse answer = server.as("admin").json(method, "SEMP/v2/" + path, body);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(400);
         assertThat(answer.text()).doesNotContain("hunter2");
@@ -47,7 +47,7 @@ class ErrorContentTest {
         String attributes =
                 IntStream.range(0, 5_000).mapToObj(n -> "'a" + n + "':1").collect(Collectors.joining(",", "{", "}"));
 
-        List<Answer> errors = List.of(
+        List<TestResponse> errors = List.of(
                 admin.get(VPN + "/queues?select=" + "x,".repeat(5_500)),
                 admin.get(VPN + "/queues?where=" + "x==1,".repeat(5_500)),
                 admin.get("x".repeat(50_000)),
@@ -55,7 +55,7 @@ class ErrorContentTest {
                 admin.json("PUT", VPN + "/definitions", attributes),
                 admin.json("PATCH", VPN, "{'enabled':'" + "x".repeat(100_000) + "'}"));
 
-        assertThat(errors).map(Answer::status).containsOnly(400, 404);
+        assertThat(errors).map(TestResponse::status).containsOnly(400, 404);
         assertThat(errors).map(error -> error.text().length()).allMatch(length -> length < 12_000);
     }
 }

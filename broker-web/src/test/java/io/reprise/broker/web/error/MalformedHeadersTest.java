@@ -2,7 +2,7 @@ package io.reprise.broker.web.error;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,12 +27,12 @@ class MalformedHeadersTest {
                 "a/b;c",
                 "\""
             })
-    void areRefusedAsContentType(String value) {
+    void malformedContentTypeIsNotAServerError(String value) {
         for (String path :
                 new String[] {"SEMP/v2/config/msgVpns", "rest/v1/default/TOPIC/a", "rest/produce?subject=/a", "metrics"
                 }) {
             for (String verb : new String[] {"GET", "POST"}) {
-                Answer answer =
+                TestResponse answer =
                         server.as("admin").call(verb, path, BodyPublishers.ofString("{}"), "Content-Type", value);
 
                 assertThat(answer.status()).as(verb + path + answer.text()).isNotEqualTo(500);
@@ -54,7 +54,7 @@ class MalformedHeadersTest {
                 ",",
                 "*/*;q=\""
             })
-    void areRefusedAsAccept(String value) {
+    void malformedAcceptOrConditionalHeaderIsNotAServerError(String value) {
         for (String name : new String[] {
             "Accept",
             "Accept-Language",
@@ -65,7 +65,7 @@ class MalformedHeadersTest {
             "If-Modified-Since",
             "Cookie"
         }) {
-            Answer answer = server.as("admin").get("SEMP/v2/config/msgVpns/default", name, value);
+            TestResponse answer = server.as("admin").get("SEMP/v2/config/msgVpns/default", name, value);
 
             assertThat(answer.status()).as(name + answer.text()).isNotEqualTo(500);
         }
@@ -73,8 +73,8 @@ class MalformedHeadersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"*/*", "application/*", "*/json", "text/*;q=0.1"})
-    void areRefusedAsContentTypeOfAChange(String value) {
-        Answer answer = server.as("admin")
+    void wildcardContentTypeOnAPatchIsNotAServerError(String value) {
+        TestResponse answer = server.as("admin")
                 .call("PATCH", "SEMP/v2/config/msgVpns/other", BodyPublishers.ofString("{}"), "Content-Type", value);
 
         assertThat(answer.status()).as(answer.text()).isNotEqualTo(500);

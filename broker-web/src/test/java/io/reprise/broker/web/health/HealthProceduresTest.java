@@ -16,7 +16,7 @@ class HealthProceduresTest {
     private final TestEngine engine = new TestEngine();
 
     @Test
-    void livesWithoutAskingAnything() {
+    void livenessIsUpUnlessACheckFails() {
         assertThat(HealthProcedures.live(List.of()).getName()).isEqualTo("reprise-live");
         assertThat(HealthProcedures.live(List.of()).getStatus()).isEqualTo(Status.UP);
         assertThat(HealthProcedures.live(List.of(new HealthCheck("threads", false, "")))
@@ -25,7 +25,7 @@ class HealthProceduresTest {
     }
 
     @Test
-    void isReadyWhenEveryPartWorks() {
+    void isReadyWhenEveryComponentIsUp() {
         HealthCheckResponse ready = ready();
 
         assertThat(ready.getName()).isEqualTo("reprise-ready");
@@ -37,7 +37,7 @@ class HealthProceduresTest {
     }
 
     @Test
-    void isNotReadyWhenOnePartDoesNotWorkAndTellsNobodyWhy() {
+    void failedComponentMakesReadinessDownWithoutDetails() {
         engine.broker().reportHealth(new HealthCheck("database", false, "connection to db.internal refused"));
 
         assertThat(ready().getStatus()).isEqualTo(Status.DOWN);
@@ -47,7 +47,7 @@ class HealthProceduresTest {
     }
 
     @Test
-    void isNotReadyWhenOnePartNeverStarted() {
+    void isNotReadyWhenAComponentNeverStarted() {
         engine.hideHealth("adapter");
 
         assertThat(ready().getStatus()).isEqualTo(Status.DOWN);

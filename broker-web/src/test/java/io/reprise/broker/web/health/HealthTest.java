@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
@@ -21,10 +21,10 @@ class HealthTest {
     final HttpServer server = new HttpServer();
 
     @Test
-    void livesWithoutAPasswordAndWithoutABroker() {
-        server.takeBrokerAway();
+    void livenessIsUpWithoutCredentialsOrABroker() {
+        server.makeBrokerUnavailable();
 
-        Answer answer = server.as("").call("", "GET", "health/live", BodyPublishers.noBody());
+        TestResponse answer = server.as("").call("", "GET", "health/live", BodyPublishers.noBody());
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.text()).isEqualTo("{\"status\":\"UP\",\"checks\":[]}");
@@ -32,8 +32,8 @@ class HealthTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"health", "health/ready"})
-    void isReadyWhenEveryPartWorks(String path) {
-        Answer answer = server.as("client").get(path);
+    void isReadyWhenEveryComponentIsUp(String path) {
+        TestResponse answer = server.as("client").get(path);
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().getString("status")).isEqualTo("UP");
@@ -44,10 +44,10 @@ class HealthTest {
     }
 
     @Test
-    void isNotReadyWhenOnePartDoesNotWork() {
+    void isNotReadyWhenAComponentIsDown() {
         server.broker().reportHealth(new HealthCheck("database", false, "connection refused"));
 
-        Answer answer = server.as("monitor").get("health/ready");
+        TestResponse answer = server.as("monitor").get("health/ready");
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.json().getString("status")).isEqualTo("DOWN");
@@ -57,10 +57,10 @@ class HealthTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"adapter", "database", "committer.default"})
-    void isNotReadyWhenOnePartNeverStarted(String part) {
+    void isNotReadyWhenAComponentNeverStarted(String part) {
         server.engine().hideHealth(part);
 
-        Answer answer = server.as("monitor").get("health/ready");
+        TestResponse answer = server.as("monitor").get("health/ready");
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.text()).contains("{\"name\":\"" + part + "\",\"status\":\"DOWN\"");
@@ -68,7 +68,7 @@ class HealthTest {
 
     @ParameterizedTest
     @CsvSource({"true, 200", "false, 503"})
-    void aBeanThatCannotBindConcernsTheServerOnlyIfItsVpnIsServed(boolean vpnDown, int status) {
+    void unboundBeanFailsServerReadinessOnlyIfItsVpnIsServed(boolean vpnDown, int status) {
         server.spy()
                 .intercept(
                         BrokerSpi.class,
@@ -88,7 +88,7 @@ class HealthTest {
     void isNotAliveOnceAThreadIsLost() {
         ThreadFailures.of(server.broker()).lost("A thread of VPN 'secret'", null);
 
-        Answer answer = server.as("").call("", "GET", "health/live", BodyPublishers.noBody());
+        TestResponse answer = server.as("").call("", "GET", "health/live", BodyPublishers.noBody());
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.text()).contains("threads").doesNotContain("secret");
@@ -97,9 +97,9 @@ class HealthTest {
 
     @Test
     void isNotReadyWithoutABroker() {
-        server.takeBrokerAway();
+        server.makeBrokerUnavailable();
 
-        Answer answer = server.as("monitor").get("health/ready");
+        TestResponse answer = server.as("monitor").get("health/ready");
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.text()).contains("not running");
@@ -107,7 +107,7 @@ class HealthTest {
 
     @Test
     void writesMetricsForPrometheus() {
-        Answer answer = server.as("monitor").get("metrics");
+        TestResponse answer = server.as("monitor").get("metrics");
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.header("Content-Type")).isEqualTo("text/plain;version=0.0.4;charset=utf-8");
@@ -115,12 +115,12 @@ class HealthTest {
     }
 
     @Test
-    void hidesTheCauseOfAFaultBehindANumber() {
+    void internalErrorReturnsAnIncidentIdInsteadOfItsCause() {
         server.spy().intercept(BrokerSpi.class, "writeMetrics", call -> {
             throw new IllegalStateException("secret of the inside");
         });
 
-        Answer answer = server.as("monitor").get("metrics");
+        TestResponse answer = server.as("monitor").get("metrics");
 
         assertThat(answer.status()).isEqualTo(500);
         assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");

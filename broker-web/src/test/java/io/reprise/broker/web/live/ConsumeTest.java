@@ -11,7 +11,7 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -29,10 +29,10 @@ class ConsumeTest {
     private final Subjects subjects = new Subjects(server.engine());
 
     @Test
-    void givesTheSnapshotWithItsOwnPositionAndTheSubjectsHead() {
+    void returnsTheSnapshotWithItsPositionAndTheSubjectsHead() {
         String snapshot = subjects.publishSnapshotBehindHead();
 
-        Answer answer = server.as("client").get(CONSUME);
+        TestResponse answer = server.as("client").get(CONSUME);
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.header("Cache-Control")).isEqualTo("no-store");
@@ -41,8 +41,8 @@ class ConsumeTest {
 
     @ParameterizedTest
     @CsvSource({"rest/consume?subject=/none", "rest/consume?subject=/none&history=0", "rest/consume?subject=/w/*"})
-    void givesAnEmptyListWhereThereIsNoSnapshot(String path) {
-        Answer answer = server.as("client").get(path);
+    void returnsAnEmptyListWithoutASnapshot(String path) {
+        TestResponse answer = server.as("client").get(path);
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().getJsonArray("messages")).isEmpty();
@@ -50,7 +50,7 @@ class ConsumeTest {
     }
 
     @Test
-    void givesBinaryContentInBase64AndSaysSo() {
+    void returnsBinaryContentAsBase64WithAnEncodingField() {
         Message direct = Message.to(TopicName.of("/a"))
                 .deliveryMode(DeliveryMode.DIRECT)
                 .contentType("image/png")
@@ -59,7 +59,7 @@ class ConsumeTest {
                 .build();
         subjects.live().publish(direct);
 
-        Answer answer = server.as("client").get(CONSUME);
+        TestResponse answer = server.as("client").get(CONSUME);
 
         assertThat(answer.text())
                 .contains("\"content\":\"Af8=\",\"encoding\":\"base64\",\"content_type\":\"image/png\"")
@@ -68,7 +68,7 @@ class ConsumeTest {
     }
 
     @Test
-    void givesTheNewestOfTheHistory() {
+    void returnsTheNewestHistoryMessages() {
         subjects.publish("/a", "0", "1", "2");
         server.spy().intercept(LiveSubjects.class, "subscribe", call -> {
             Object subscription = call.proceed();
@@ -76,28 +76,28 @@ class ConsumeTest {
             return subscription;
         });
 
-        Answer answer = server.as("client").get(CONSUME + "&history=2");
+        TestResponse answer = server.as("client").get(CONSUME + "&history=2");
 
         assertThat(answer.json().getJsonArray("messages"))
                 .extracting(message -> message.asJsonObject().getString("message_type")
                         + message.asJsonObject().getString("content"))
                 .containsExactly("HISTORICAL1", "HISTORICAL2");
         assertThat(answer.json().containsKey("status")).isFalse();
-        Subjects.Subscribed subscription = subjects.subscriptions().get(0);
+        Subjects.RecordedSubscription subscription = subjects.subscriptions().get(0);
         assertThat(subscription.request().start()).isEqualTo(new LiveStart.History(2));
         assertThat(subscription.isClosed()).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"true, DATA_SYNC", "false, DATA_RESYNC"})
-    void givesWhatCameAfterAPositionAndSaysWhetherThatIsAll(boolean complete, String status) {
+    void returnsMessagesAfterAPositionWithTheSyncStatus(boolean complete, String status) {
         subjects.publish("/a", "1", "2", "3");
         long epoch = subjects.epoch("/a");
         if (!complete) {
             subjects.expireHistory();
         }
 
-        Answer answer = server.as("client").get(CONSUME + "&epoch=" + epoch + "&seq=2");
+        TestResponse answer = server.as("client").get(CONSUME + "&epoch=" + epoch + "&seq=2");
 
         assertThat(answer.json().getJsonArray("messages")).hasSize(1);
         assertThat(answer.json().getString("status")).isEqualTo(status);
@@ -106,14 +106,14 @@ class ConsumeTest {
     }
 
     @Test
-    void waitsForABeginningThatComesLater() throws Exception {
+    void waitsForInitialMessagesThatAreNotReadyYet() throws Exception {
         subjects.publish("/a", "1");
         server.spy().intercept(LiveSubscription.class, "poll", call -> {
             server.spy().restore(LiveSubscription.class, "poll");
             return null;
         });
 
-        Answer answer = server.as("client").get(CONSUME + "&history=5");
+        TestResponse answer = server.as("client").get(CONSUME + "&history=5");
 
         assertThat(answer.json().getJsonArray("messages")).hasSize(1);
     }
@@ -126,7 +126,7 @@ class ConsumeTest {
             return call.proceed();
         });
 
-        Answer answer = server.as("client").get(CONSUME + "&history=5");
+        TestResponse answer = server.as("client").get(CONSUME + "&history=5");
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.json().getString("detail")).contains("the VPN went down");
@@ -142,7 +142,7 @@ class ConsumeTest {
     }
 
     @Test
-    void refusesAnAnswerThatIsTooLarge() {
+    void oversizeResponseIsRejectedWith413() {
         byte[] large = new byte[SubjectContent.MAX_BYTES / 3 + 1];
         Message message = Message.to(TopicName.of("/a")).bytes(large).build();
         server.vpn()
@@ -151,7 +151,7 @@ class ConsumeTest {
             server.engine().publish(message);
         }
 
-        Answer answer = server.as("client").get(CONSUME + "&history=3");
+        TestResponse answer = server.as("client").get(CONSUME + "&history=3");
 
         assertThat(answer.status()).isEqualTo(413);
         assertThat(answer.json().getString("detail")).contains("/rest/subscribe");
@@ -174,8 +174,8 @@ class ConsumeTest {
             rest/consume?subject=/a&limit=1                  | 400 invalid-parameter
             rest/consume?subject=/a&vpn=none                 | 404 not-found
             """)
-    void refusesWhatIsNoRequest(String path, String problem) {
-        Answer answer = server.as("client").get(path);
+    void invalidRequestIsRejectedWithAProblemDocument(String path, String problem) {
+        TestResponse answer = server.as("client").get(path);
 
         assertThat(answer.status() + " " + answer.json().getString("code"))
                 .as(answer.text())
@@ -185,7 +185,7 @@ class ConsumeTest {
     }
 
     @Test
-    void isForClientsAndAdmins() {
+    void requiresTheClientOrAdminRole() {
         assertThat(server.as("admin").get(CONSUME).status()).isEqualTo(200);
         assertThat(server.as("monitor").get(CONSUME).status()).isEqualTo(403);
         assertThat(server.as("guest").get(CONSUME).status()).isEqualTo(403);

@@ -7,7 +7,7 @@ import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ class ProduceTest {
 
     @Test
     void storesRetainedTextByDefault() {
-        Answer answer = server.as("client").post(PRODUCE, "142 €");
+        TestResponse answer = server.as("client").post(PRODUCE, "142 €");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.text())
@@ -51,8 +51,8 @@ class ProduceTest {
     }
 
     @Test
-    void takesWhatTheParametersSay() {
-        Answer answer = server.as("client")
+    void appliesTheClosureAndRetainedParameters() {
+        TestResponse answer = server.as("client")
                 .post(PRODUCE + "&closure=c%201&retained=false&qos=guaranteed&vpn=default&token=t", "142");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
@@ -71,8 +71,8 @@ class ProduceTest {
     }
 
     @Test
-    void handsAStandardMessageOverWithoutStoringIt() {
-        Answer answer = server.as("client").post(PRODUCE + "&qos=standard", "142");
+    void standardQosPublishesADirectMessage() {
+        TestResponse answer = server.as("client").post(PRODUCE + "&qos=standard", "142");
 
         assertThat(answer.json().getString("status")).isEqualTo("OK");
         assertThat(server.engine().published()).isEmpty();
@@ -83,7 +83,7 @@ class ProduceTest {
     }
 
     @Test
-    void takesTheContentTypesOfFormsForTextAndOthersForWhatTheyAre() {
+    void treatsFormContentAsTextAndKeepsOtherContentTypes() {
         server.as("client").post(PRODUCE, "a=b", "Content-Type", "application/x-www-form-urlencoded");
         server.as("client").post(PRODUCE, "{}", "Content-Type", "application/json");
         server.as("client")
@@ -110,10 +110,10 @@ class ProduceTest {
         "ACCESS_DENIED,        403, DENY,   ''",
         "MESSAGE_TOO_BIG,      413, MESSAGE_SIZE_LIMIT_EXCEEDED, ''"
     })
-    void saysWhyAMessageIsNowhere(ErrorCode code, int httpStatus, String status, String retryAfter) {
+    void rejectedPublishReportsStatusCodeAndDetail(ErrorCode code, int httpStatus, String status, String retryAfter) {
         server.engine().failCommits(new CommitOutcome.Rejected(code, "queue 'q': no"));
 
-        Answer answer = server.as("client").post(PRODUCE + "&closure=1", "142");
+        TestResponse answer = server.as("client").post(PRODUCE + "&closure=1", "142");
 
         assertThat(answer.status()).isEqualTo(httpStatus);
         assertThat(answer.header("Content-Type")).startsWith("application/json");
@@ -124,10 +124,10 @@ class ProduceTest {
     }
 
     @Test
-    void doesNotInviteToRepeatWhatMayBeStored() {
+    void unknownOutcomeHasNoRetryAfterHeader() {
         server.engine().failCommits(new CommitOutcome.Unknown("lost the database"));
 
-        Answer answer = server.as("client").post(PRODUCE, "142");
+        TestResponse answer = server.as("client").post(PRODUCE, "142");
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.json().getString("code")).isEqualTo("outcome-unknown");
@@ -136,7 +136,7 @@ class ProduceTest {
 
     @Test
     void refusesContentAboveTheLargestSize() {
-        Answer answer = server.as("client")
+        TestResponse answer = server.as("client")
                 .call("POST", PRODUCE, BodyPublishers.ofByteArray(new byte[30_000_001]), "Content-Type", "image/png");
 
         assertThat(answer.status()).isEqualTo(413);
@@ -146,7 +146,7 @@ class ProduceTest {
     @ParameterizedTest
     @ValueSource(strings = {"guest", "monitor", "operator"})
     void deniesUsersWithoutTheRole(String user) {
-        Answer answer = server.as(user).post(PRODUCE + "&closure=1", "142");
+        TestResponse answer = server.as(user).post(PRODUCE + "&closure=1", "142");
 
         assertThat(answer.status()).isEqualTo(403);
         assertThat(answer.json().getString("status")).isEqualTo("DENY");
@@ -166,8 +166,8 @@ class ProduceTest {
             rest/produce?subject=/a&ttl=1               | invalid-parameter
             rest/produce?subject=/a&vpn=none            | not-found
             """)
-    void refusesWhatIsNoRequest(String path, String code) {
-        Answer answer = server.as("client").post(path, "142");
+    void invalidRequestIsRejectedWithAProblemDocument(String path, String code) {
+        TestResponse answer = server.as("client").post(path, "142");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(code.equals("not-found") ? 404 : 400);
         assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
@@ -177,7 +177,7 @@ class ProduceTest {
 
     @Test
     void refusesEmptyContent() {
-        Answer answer = server.as("client").post(PRODUCE, "");
+        TestResponse answer = server.as("client").post(PRODUCE, "");
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.json().getString("code")).isEqualTo("invalid-parameter");
@@ -189,8 +189,8 @@ class ProduceTest {
     void deletesASnapshot() {
         new Subjects(server.engine()).publish("/a", "1");
 
-        Answer first = server.as("client").delete("rest/snapshot?subject=/a");
-        Answer again = server.as("client").delete("rest/snapshot?subject=/a");
+        TestResponse first = server.as("client").delete("rest/snapshot?subject=/a");
+        TestResponse again = server.as("client").delete("rest/snapshot?subject=/a");
 
         assertThat(first.status()).isEqualTo(200);
         assertThat(first.text()).isEqualTo("{\"subject\":\"/a\",\"deleted\":true}");
@@ -198,7 +198,7 @@ class ProduceTest {
     }
 
     @Test
-    void deletesNoSnapshotForOthersOrOfABadSubject() {
+    void unauthorizedOrInvalidDeleteKeepsTheSnapshot() {
         new Subjects(server.engine()).publish("/a", "1");
 
         assertThat(server.as("monitor").delete("rest/snapshot?subject=/a").status())

@@ -23,7 +23,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final CompletableFuture<Integer> closed = new CompletableFuture<>();
     private final CompletableFuture<Boolean> pinged = new CompletableFuture<>();
-    private final StringBuilder begun = new StringBuilder();
+    private final StringBuilder partialFrame = new StringBuilder();
     private @Nullable WebSocket socket;
 
     static SocketClient open(HttpCalls calls, String query) {
@@ -61,7 +61,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
     }
 
     /** Waits for the next reply or keep-alive. */
-    String nextOfAny() throws InterruptedException {
+    String nextReplyOrKeepAlive() throws InterruptedException {
         return frames.take();
     }
 
@@ -92,10 +92,10 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
 
     @Override
     public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
-        begun.append(data);
+        partialFrame.append(data);
         if (last) {
-            (begun.indexOf("\"subscription\":") < 0 ? frames : events).add(begun.toString());
-            begun.setLength(0);
+            (partialFrame.indexOf("\"subscription\":") < 0 ? frames : events).add(partialFrame.toString());
+            partialFrame.setLength(0);
         }
         from.request(1);
         return null;

@@ -12,7 +12,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.settings.WebSettings;
 import jakarta.json.JsonObject;
@@ -45,7 +45,7 @@ class SocketTest {
             client.send("{'type':'subscribe','id':1,'subject':'/a'}");
             String subscribedA = client.nextText();
             String snapshot = client.nextEvent().toString();
-            String begun = client.nextEvent().toString();
+            String liveStatus = client.nextEvent().toString();
             client.send("{'type':'subscribe','subject':'/b/*','history':2,'conflate':100}");
             String subscribedB = client.nextText();
             assertThat(statusOf(client, "/b/*")).isEqualTo("LIVE");
@@ -56,7 +56,7 @@ class SocketTest {
             assertThat(subscribedB).isEqualTo(json("{'type':'status','subject':'/b/*','status':'SUBSCRIBED'}"));
             assertThat(snapshot)
                     .isEqualTo(json("{'type':'message','subscription':'/a','subject':'/a'," + members + "}"));
-            assertThat(begun)
+            assertThat(liveStatus)
                     .isEqualTo(
                             json("{'type':'status','subscription':'/a','status':'LIVE','position':'" + id(9) + "'}"));
             assertThat(update)
@@ -69,7 +69,7 @@ class SocketTest {
     }
 
     @Test
-    void recoversBehindAPosition() throws Exception {
+    void recoversAfterAPosition() throws Exception {
         subjects.publish("/b", "1", "2", "3");
         subjects.publish("/a", "4");
         long epoch = subjects.epoch("/b");
@@ -85,7 +85,7 @@ class SocketTest {
     }
 
     @Test
-    void doesNotRecoverBehindAPositionOfAnotherOrigin() throws Exception {
+    void positionFromAnotherOriginCausesAResync() throws Exception {
         String foreign = new ReplicationGroupMsgId(server.vpn().vpn().origin() + 1, 17).format();
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.send("{'type':'subscribe','subject':'/a','position':'" + foreign + "'}");
@@ -102,7 +102,7 @@ class SocketTest {
     }
 
     @Test
-    void takesASecondSubscribeToASubjectForNothing() throws Exception {
+    void repeatedSubscribeToASubjectIsIdempotent() throws Exception {
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.send("{'type':'subscribe','subject':'/a'}");
             client.send("{'type':'subscribe','subject':'/a'}");
@@ -130,7 +130,7 @@ class SocketTest {
     }
 
     @Test
-    void publishesStoredAndDirect() throws Exception {
+    void publishesGuaranteedAndDirectMessages() throws Exception {
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.send("{'type':'publish','id':7,'subject':'/a','content':'142 €'}");
             String stored = client.nextText();
@@ -154,7 +154,7 @@ class SocketTest {
     }
 
     @Test
-    void saysWhyAMessageIsNowhere() throws Exception {
+    void rejectedPublishReportsStatusCodeAndDetail() throws Exception {
         server.engine().failCommits(new CommitOutcome.Rejected(ErrorCode.MESSAGE_TOO_BIG, "queue 'q': no"));
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.send("{'type':'publish','id':7,'subject':'/a','content':'142','closure':'c'}");
@@ -201,7 +201,7 @@ class SocketTest {
     }
 
     @Test
-    void refusesMoreSubjectsThanAConnectionMayHave() throws Exception {
+    void refusesSubscriptionsAboveTheConnectionsLimit() throws Exception {
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             for (int i = 0; i < 100; i++) {
                 client.send("{'type':'subscribe','subject':'/s/" + i + "'}");
@@ -233,13 +233,13 @@ class SocketTest {
     }
 
     @Test
-    void showsThatItLivesEachTimeItIsTime() throws Exception {
+    void sendsAKeepAliveAndAPingAtEachInterval() throws Exception {
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.send("{'type':'subscribe','subject':'/a'}");
             client.next();
-            server.tick();
+            server.triggerKeepAlive();
 
-            assertThat(client.nextOfAny()).isEqualTo(json("{'type':'status','status':'ALIVE'}"));
+            assertThat(client.nextReplyOrKeepAlive()).isEqualTo(json("{'type':'status','status':'ALIVE'}"));
             await().until(client::wasPinged);
         }
     }
@@ -274,7 +274,7 @@ class SocketTest {
     }
 
     @Test
-    void refusesMoreConnectionsThanThereMayBe() throws Exception {
+    void refusesConnectionsAboveTheLimit() throws Exception {
         server.redeploy(WebSettings.DEFAULTS.withMaxConnections(2));
         try (SocketClient first = SocketClient.open(server.as("client"), "");
                 SocketClient second = SocketClient.open(server.as("client"), "")) {
@@ -296,15 +296,15 @@ class SocketTest {
     }
 
     @Test
-    void answersARequestThatIsNoHandshake() {
-        Answer answer = server.as("client").get("rest/ws");
+    void requestWithoutUpgradeGets426() {
+        TestResponse answer = server.as("client").get("rest/ws");
 
         assertThat(answer.status()).isEqualTo(426);
         assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
     }
 
     @Test
-    void usesTheVpnOfTheAddress() throws Exception {
+    void usesTheVpnNamedInTheUrl() throws Exception {
         try (SocketClient client = SocketClient.open(server.as("client"), "?vpn=other")) {
             client.send("{'type':'subscribe','subject':'/a'}");
             client.next();
@@ -322,7 +322,7 @@ class SocketTest {
         return handshake.getResponse().statusCode();
     }
 
-    private Subjects.Subscribed subscription(int index) {
+    private Subjects.RecordedSubscription subscription(int index) {
         return subjects.subscriptions().get(index);
     }
 

@@ -35,7 +35,7 @@ class StreamMemoryTest {
     private final MemoryBudget budget = MemoryBudget.of(server.broker());
 
     @AfterEach
-    void everythingIsGivenBack() {
+    void assertAllMemoryIsFreed() {
         await().until(() -> budget.usedBytes(MemoryUse.OUTBOUND) + budget.usedBytes(MemoryUse.INBOUND) == 0);
     }
 
@@ -90,7 +90,7 @@ class StreamMemoryTest {
     }
 
     @Test
-    void aClientIsNotReadWhileItsPublishWaits() throws InterruptedException {
+    void socketIsNotReadWhileItsPublishIsPending() throws InterruptedException {
         CompletableFuture<Boolean> room = new CompletableFuture<>();
         server.spy().intercept(VpnSpi.class, "submit", call -> {
             room.join();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Publishes on the default VPN's subjects and shows the subscriptions that the application made. */
 record Subjects(TestEngine engine) {
     /** A subscription in the engine. */
-    record Subscribed(LiveRequest request, LiveSubscription stream, Spy spy) {
+    record RecordedSubscription(LiveRequest request, LiveSubscription stream, Spy spy) {
         /** Ends the subscription from the broker's side. */
         void end(String reason) {
             ((Revocable) stream).revoke(reason);
@@ -81,11 +81,11 @@ record Subjects(TestEngine engine) {
     }
 
     /** Returns all successful subscriptions, oldest first. */
-    List<Subscribed> subscriptions() {
+    List<RecordedSubscription> subscriptions() {
         return engine.spy()
                 .calls(LiveSubjects.class, "subscribe")
                 .filter(Call::hasReturned)
-                .map(call -> new Subscribed(
+                .map(call -> new RecordedSubscription(
                         call.argument(LiveRequest.class), call.result(LiveSubscription.class), engine.spy()))
                 .toList();
     }

@@ -11,7 +11,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.live.EventSource.Event;
 import io.reprise.broker.web.settings.WebSettings;
@@ -41,12 +41,12 @@ class SubscribeTest {
     private final Subjects subjects = new Subjects(server.engine());
 
     @Test
-    void beginsWithTheSnapshotAndGoesOnLive() throws Exception {
+    void sendsTheSnapshotThenLiveUpdates() throws Exception {
         String members = subjects.publishSnapshotBehindHead();
 
         try (EventSource events = EventSource.open(server.as("client"), SUBSCRIBE)) {
             Event snapshot = events.next();
-            Event begun = events.next();
+            Event statusEvent = events.next();
             subjects.publish("/a", "u10");
             Event update = events.next();
 
@@ -57,7 +57,7 @@ class SubscribeTest {
             assertThat(snapshot.name()).isEqualTo("SNAPSHOT");
             assertThat(snapshot.id()).isEmpty();
             assertThat(snapshot.data()).isEqualTo("{\"subject\":\"/a\"," + members + "}");
-            assertThat(begun).isEqualTo(new Event("LIVE", id(9), "{}"));
+            assertThat(statusEvent).isEqualTo(new Event("LIVE", id(9), "{}"));
             assertThat(update.name()).isEqualTo("UPDATE");
             assertThat(update.id()).isEqualTo(id(10));
             assertThat(update.data()).contains("\"content\":\"u10\"");
@@ -65,7 +65,7 @@ class SubscribeTest {
     }
 
     @Test
-    void asksForWhatTheAddressSays() throws Exception {
+    void subscribesWithTheQueryParameters() throws Exception {
         String path = "rest/subscribe?subject=/a/*&subject=/b/%3E&history=5&conflate=250&vpn=default&token=t";
         try (EventSource events = EventSource.open(server.as("client"), path)) {
             assertThat(events.response().statusCode()).isEqualTo(200);
@@ -79,7 +79,7 @@ class SubscribeTest {
 
     @ParameterizedTest
     @CsvSource({"true, DATA_SYNC", "false, DATA_RESYNC"})
-    void recoversBehindTheLastEventAndSaysHowThatWent(boolean complete, String status) throws Exception {
+    void recoversAfterLastEventIdAndReportsTheSyncStatus(boolean complete, String status) throws Exception {
         subjects.publish("/a", "seen", "missed");
         subjects.publish("/b", "unrelated");
         if (!complete) {
@@ -89,17 +89,17 @@ class SubscribeTest {
         try (EventSource events =
                 EventSource.open(server.as("client"), SUBSCRIBE + "&history=3", "Last-Event-ID", id(1))) {
             Event recovered = events.next();
-            Event begun = events.next();
+            Event statusEvent = events.next();
 
             assertThat(recovered.name()).isEqualTo(complete ? "RECOVERED" : "SNAPSHOT");
             assertThat(recovered.id()).isEqualTo(complete ? id(2) : "");
-            assertThat(begun).isEqualTo(new Event(status, id(3), "{}"));
+            assertThat(statusEvent).isEqualTo(new Event(status, id(3), "{}"));
         }
         assertThat(subscription().request().start()).isEqualTo(new LiveStart.AfterMessage(1));
     }
 
     @Test
-    void doesNotRecoverBehindAnEventOfAnotherOrigin() throws Exception {
+    void lastEventIdFromAnotherOriginCausesAResync() throws Exception {
         subjects.publish("/b", "1", "2");
         String foreign = new ReplicationGroupMsgId(server.vpn().vpn().origin() + 1, 17).format();
 
@@ -110,7 +110,7 @@ class SubscribeTest {
     }
 
     @Test
-    void saysHowManyDirectMessagesWereLost() throws Exception {
+    void reportsTheNumberOfDiscardedDirectMessages() throws Exception {
         Message direct = Message.to(TopicName.of("/a"))
                 .deliveryMode(DeliveryMode.DIRECT)
                 .text("x")
@@ -151,7 +151,7 @@ class SubscribeTest {
     }
 
     @Test
-    void endsWhenTheBrokerEndsTheSubscriptionAfterWhatCameBefore() throws Exception {
+    void sendsPendingEventsAndEndsWhenTheBrokerEndsTheSubscription() throws Exception {
         try (EventSource events = openLive()) {
             subjects.publish("/a", "u1");
             subscription().end("the VPN went down");
@@ -163,11 +163,11 @@ class SubscribeTest {
     }
 
     @Test
-    void showsThatItLivesAtTheBeginningAndEachTimeItIsTime() throws Exception {
+    void sendsAKeepAliveAtTheStartAndAtEachInterval() throws Exception {
         try (EventSource events = EventSource.open(server.as("client"), SUBSCRIBE)) {
             events.awaitComment();
             assertThat(events.next().name()).isEqualTo("LIVE");
-            server.tick();
+            server.triggerKeepAlive();
             events.awaitComment();
             subjects.publish("/a", "u1");
 
@@ -178,7 +178,7 @@ class SubscribeTest {
     @Test
     void unsubscribesWhenTheClientIsGone() throws Exception {
         EventSource.open(server.as("client"), SUBSCRIBE).close();
-        Subjects.Subscribed subscription = subscription();
+        Subjects.RecordedSubscription subscription = subscription();
 
         await().until(() -> {
             subjects.publish("/a", "u1");
@@ -197,11 +197,11 @@ class SubscribeTest {
     }
 
     @Test
-    void leavesOthersAloneWhenOneDoesNotReadAndPollsNoMoreThanItTakes() throws Exception {
+    void stalledClientIsBackPressuredWithoutAffectingOthers() throws Exception {
         try (EventSource other = openLive();
                 Socket stalled = openAndNeverRead("rest/subscribe?subject=/large")) {
             await().until(() -> subjects.subscriptions().size() == 2);
-            Subjects.Subscribed ofStalled = subjects.subscriptions().get(1);
+            Subjects.RecordedSubscription stalledSubscription = subjects.subscriptions().get(1);
 
             for (int seq = 1; seq <= 200; seq++) {
                 subjects.publish("/large", "x".repeat(100_000));
@@ -212,9 +212,9 @@ class SubscribeTest {
                 }
             }
 
-            await().until(ofStalled::isClosed);
-            assertThat(ofStalled.stream().endReason()).contains("did not keep up");
-            assertThat(server.vpn().client(ofStalled.request().clientName()).liveMsgs())
+            await().until(stalledSubscription::isClosed);
+            assertThat(stalledSubscription.stream().endReason()).contains("did not keep up");
+            assertThat(server.vpn().client(stalledSubscription.request().clientName()).liveMsgs())
                     .isLessThan(100);
         }
     }
@@ -236,14 +236,14 @@ class SubscribeTest {
     }
 
     @Test
-    void refusesMoreConnectionsThanThereMayBeAndTakesThemAgainWhenOthersHaveGone() throws Exception {
+    void refusesConnectionsAboveTheLimitUntilOthersClose() throws Exception {
         server.redeploy(WebSettings.DEFAULTS.withMaxConnections(5));
         List<EventSource> open = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             open.add(EventSource.open(server.as("client"), SUBSCRIBE));
         }
 
-        Answer refused = server.as("client").get(SUBSCRIBE);
+        TestResponse refused = server.as("client").get(SUBSCRIBE);
 
         assertThat(refused.status()).isEqualTo(503);
         assertThat(refused.header("Content-Type")).isEqualTo("application/problem+json");
@@ -254,19 +254,19 @@ class SubscribeTest {
             events.close();
         }
         subjects.subscriptions().forEach(subscription -> subscription.end("test"));
-        await().until(() -> subjects.subscriptions().stream().allMatch(Subjects.Subscribed::isClosed));
+        await().until(() -> subjects.subscriptions().stream().allMatch(Subjects.RecordedSubscription::isClosed));
         try (EventSource events = EventSource.open(server.as("client"), SUBSCRIBE)) {
             assertThat(events.response().statusCode()).isEqualTo(200);
         }
     }
 
     @Test
-    void answers503WhileTheVpnIsNotServedAndKeepsNoPlaceForIt() throws Exception {
+    void unavailableVpnGives503WithoutUsingAConnectionSlot() throws Exception {
         server.redeploy(WebSettings.DEFAULTS.withMaxConnections(5));
         server.spy().refuse(LiveSubjects.class, "subscribe", ErrorCode.VPN_DOWN);
 
         for (int i = 0; i < 6; i++) {
-            Answer answer = server.as("client").get(SUBSCRIBE);
+            TestResponse answer = server.as("client").get(SUBSCRIBE);
             assertThat(answer.status()).isEqualTo(503);
             assertThat(answer.json().getString("code")).isEqualTo("vpn-down");
         }
@@ -284,8 +284,8 @@ class SubscribeTest {
             rest/subscribe?subject=/a&epoch=1          | 400 invalid-parameter
             rest/subscribe?subject=/a&vpn=none         | 404 not-found
             """)
-    void refusesWhatIsNoRequest(String path, String problem) {
-        Answer answer = server.as("client").get(path);
+    void invalidRequestIsRejectedWithAProblemDocument(String path, String problem) {
+        TestResponse answer = server.as("client").get(path);
 
         assertThat(answer.status() + " " + answer.json().getString("code"))
                 .as(answer.text())
@@ -295,28 +295,28 @@ class SubscribeTest {
     }
 
     @Test
-    void refusesMoreSubjectsThanARequestMayHaveAndSaysHowMany() throws Exception {
-        String most = IntStream.range(0, 100).mapToObj(i -> "subject=/s/" + i).collect(Collectors.joining("&"));
+    void tooManySubjectsAreRejectedWithTheCountAndLimit() throws Exception {
+        String maxSubjectsQuery = IntStream.range(0, 100).mapToObj(i -> "subject=/s/" + i).collect(Collectors.joining("&"));
 
-        Answer refused = server.as("client").get("rest/subscribe?" + most + "&subject=/one/more");
+        TestResponse refused = server.as("client").get("rest/subscribe?" + maxSubjectsQuery + "&subject=/one/more");
 
         assertThat(refused.status()).isEqualTo(400);
         assertThat(refused.json().getString("detail")).contains("101 times", "1–100");
-        try (EventSource events = EventSource.open(server.as("client"), "rest/subscribe?" + most)) {
+        try (EventSource events = EventSource.open(server.as("client"), "rest/subscribe?" + maxSubjectsQuery)) {
             assertThat(events.response().statusCode()).isEqualTo(200);
         }
     }
 
     @Test
-    void refusesALastEventIdThatIsNone() {
-        Answer answer = server.as("client").get(SUBSCRIBE, "Last-Event-ID", "17");
+    void refusesAMalformedLastEventId() {
+        TestResponse answer = server.as("client").get(SUBSCRIBE, "Last-Event-ID", "17");
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.json().getString("detail")).contains("'17'");
     }
 
     @Test
-    void isForClientsAndAdminsAndGetOnly() throws Exception {
+    void requiresGetAndTheClientOrAdminRole() throws Exception {
         try (EventSource events = EventSource.open(server.as("admin"), SUBSCRIBE)) {
             assertThat(events.response().statusCode()).isEqualTo(200);
         }
@@ -328,10 +328,10 @@ class SubscribeTest {
     @Test
     void asksAReconnectingClientToRetryWhileTheVpnIsUnavailable() {
         String last = id(1);
-        Answer missing = server.as("client").get(SUBSCRIBE + "&vpn=none", "Last-Event-ID", last);
+        TestResponse missing = server.as("client").get(SUBSCRIBE + "&vpn=none", "Last-Event-ID", last);
         server.broker().close(Duration.ZERO);
 
-        Answer answer = server.as("client").get(SUBSCRIBE, "Last-Event-ID", last);
+        TestResponse answer = server.as("client").get(SUBSCRIBE, "Last-Event-ID", last);
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.header("Content-Type")).startsWith("text/event-stream");
@@ -339,7 +339,7 @@ class SubscribeTest {
         assertThat(missing.status()).isEqualTo(404);
     }
 
-    private Subjects.Subscribed subscription() {
+    private Subjects.RecordedSubscription subscription() {
         return subjects.subscriptions().get(0);
     }
 

@@ -2,7 +2,7 @@ package io.reprise.broker.web.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import org.junit.jupiter.api.Test;
@@ -26,15 +26,15 @@ class TokenTest {
         "GET,  rest/ws?token=token-of-nobody,                      401",
         "GET,  rest/ws?token=token-of-client,                      426"
     })
-    void isTakenAsABearerCredential(String method, String path, int status) {
-        Answer answer = server.as("").call("", method, path, BodyPublishers.ofString("x"));
+    void tokenParameterAuthenticatesLikeABearerHeader(String method, String path, int status) {
+        TestResponse answer = server.as("").call("", method, path, BodyPublishers.ofString("x"));
 
         assertThat(answer.status()).isEqualTo(status);
         assertThat(answer.text()).doesNotContain("token-of");
     }
 
     @Test
-    void givesWayToAHeader() {
+    void authorizationHeaderTakesPrecedenceOverTokenParameter() {
         assertThat(server.as("client")
                         .get("rest/consume?subject=/a&token=token-of-monitor")
                         .status())
@@ -46,8 +46,8 @@ class TokenTest {
     }
 
     @Test
-    void isNotRepeatedInARefusal() {
-        Answer answer = server.as("client").get("rest/consume?subject=/a&token=secret-1&token=secret-2");
+    void errorResponseDoesNotEchoTheToken() {
+        TestResponse answer = server.as("client").get("rest/consume?subject=/a&token=secret-1&token=secret-2");
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.text()).contains("parameter token").doesNotContain("secret");

@@ -54,11 +54,11 @@ public final class ManagedObjects {
         Map<String, ManagedObject> objects = new LinkedHashMap<>();
         objects.put("MsgVpn", new ManagedObject(ConfigVpns.COLUMNS, VpnAttributes.ALL.all()));
         objects.put("MonitorMsgVpn", new ManagedObject(MonitorVpns.COLUMNS, VpnAttributes.ALL.all()));
-        objects.put("About", figures(Columns.none()));
-        objects.put("AboutApi", figures(AboutResource.API_COLUMNS));
-        objects.put("AboutUser", figures(AboutResource.USER_COLUMNS));
-        objects.put("AboutUserMsgVpn", figures(AboutResource.VPN_COLUMNS));
-        objects.put("MsgVpnClientProfile", figures(ClientProfiles.COLUMNS));
+        objects.put("About", readOnly(Columns.none()));
+        objects.put("AboutApi", readOnly(AboutResource.API_COLUMNS));
+        objects.put("AboutUser", readOnly(AboutResource.USER_COLUMNS));
+        objects.put("AboutUserMsgVpn", readOnly(AboutResource.VPN_COLUMNS));
+        objects.put("MsgVpnClientProfile", readOnly(ClientProfiles.COLUMNS));
         for (EndpointCollection collection : EndpointCollection.values()) {
             String name = collection == EndpointCollection.QUEUES ? "Queue" : "TopicEndpoint";
             Collection<Attribute<?>> settings = settings(collection.kind());
@@ -66,48 +66,48 @@ public final class ManagedObjects {
             objects.put("MonitorMsgVpn" + name, new ManagedObject(MonitorEndpoints.columns(collection), settings));
             objects.put(
                     "MsgVpn" + name + "Subscription",
-                    figures(filters(collection.nameAttribute(), "subscriptionTopic")));
-            objects.put("MonitorMsgVpn" + name + "TxFlow", figures(FlowResource.columns(collection)));
+                    readOnly(filters(collection.nameAttribute(), "subscriptionTopic")));
+            objects.put("MonitorMsgVpn" + name + "TxFlow", readOnly(FlowResource.columns(collection)));
             objects.put(
                     "MonitorMsgVpn" + name + "Msg",
-                    figures(MessageContentFields.addTo(MessageRows.columns(collection, true), true)));
+                    readOnly(MessageContentFields.addTo(MessageRows.columns(collection, true), true)));
         }
         objects.put("MsgVpnReplayLog", new ManagedObject(ReplayLogCall.columns(), ReplayLogAttributes.ALL.all()));
         objects.put(
                 "MonitorMsgVpnReplayLog", new ManagedObject(MonitorReplayLogs.COLUMNS, ReplayLogAttributes.ALL.all()));
         objects.put(
                 "MsgVpnReplayLogTopicFilterSubscription",
-                figures(filters(ReplayLogCall.NAME, "topicFilterSubscription")));
+                readOnly(filters(ReplayLogCall.NAME, "topicFilterSubscription")));
         for (ObjectKind kind : ObjectKind.values()) {
-            String name = "MsgVpn" + kind.parent().map(ManagedObjects::word).orElse("") + word(kind);
+            String name = "MsgVpn" + kind.parent().map(ManagedObjects::singularName).orElse("") + singularName(kind);
             Collection<Attribute<?>> settings = kind.attributes().all();
             objects.put(name, new ManagedObject(ObjectCall.columns(kind, "config"), settings));
-            if (ObjectCall.hasFigures(kind, "monitor")) {
+            if (ObjectCall.hasStatistics(kind, "monitor")) {
                 objects.put("Monitor" + name, new ManagedObject(ObjectCall.columns(kind, "monitor"), settings));
             }
         }
-        objects.put("MonitorMsgVpnReplayLogMsg", figures(LoggedMessageRows.columns(true)));
-        objects.put("MonitorMsgVpnActivation", figures(ActivationResource.COLUMNS));
-        objects.put("MonitorMsgVpnSnapshot", figures(SnapshotListing.columns(true)));
-        objects.put("MonitorMsgVpnMqttSession", figures(MqttSessionResource.COLUMNS));
-        objects.put("MonitorMsgVpnMqttSessionSubscription", figures(MqttSessionResource.SUBSCRIPTION_COLUMNS));
-        objects.put("MonitorMsgVpnAlarm", figures(AlarmResource.COLUMNS));
-        objects.put("MonitorNode", figures(NodeResource.COLUMNS));
-        objects.put("MonitorMsgVpnConnection", figures(ConnectionResource.COLUMNS));
-        objects.put("MonitorMsgVpnListener", figures(ConnectionResource.LISTENER_COLUMNS));
-        objects.put("MonitorMsgVpnClient", figures(ClientResource.COLUMNS));
-        objects.put("MonitorMsgVpnTransaction", figures(TransactionResource.COLUMNS));
-        objects.put("MonitorMsgVpnRejection", figures(RejectionResource.COLUMNS));
+        objects.put("MonitorMsgVpnReplayLogMsg", readOnly(LoggedMessageRows.columns(true)));
+        objects.put("MonitorMsgVpnActivation", readOnly(ActivationResource.COLUMNS));
+        objects.put("MonitorMsgVpnSnapshot", readOnly(SnapshotListing.columns(true)));
+        objects.put("MonitorMsgVpnMqttSession", readOnly(MqttSessionResource.COLUMNS));
+        objects.put("MonitorMsgVpnMqttSessionSubscription", readOnly(MqttSessionResource.SUBSCRIPTION_COLUMNS));
+        objects.put("MonitorMsgVpnAlarm", readOnly(AlarmResource.COLUMNS));
+        objects.put("MonitorNode", readOnly(NodeResource.COLUMNS));
+        objects.put("MonitorMsgVpnConnection", readOnly(ConnectionResource.COLUMNS));
+        objects.put("MonitorMsgVpnListener", readOnly(ConnectionResource.LISTENER_COLUMNS));
+        objects.put("MonitorMsgVpnClient", readOnly(ClientResource.COLUMNS));
+        objects.put("MonitorMsgVpnTransaction", readOnly(TransactionResource.COLUMNS));
+        objects.put("MonitorMsgVpnRejection", readOnly(RejectionResource.COLUMNS));
         return objects;
     }
 
     /** Returns the capitalised singular of the collection's name, as used in schema names, e.g. {@code AclProfile}. */
-    private static String word(ObjectKind kind) {
+    private static String singularName(ObjectKind kind) {
         String plural = kind.collection();
         return Character.toUpperCase(plural.charAt(0)) + plural.substring(1, plural.length() - 1);
     }
 
-    private static ManagedObject figures(Columns columns) {
+    private static ManagedObject readOnly(Columns columns) {
         return new ManagedObject(columns, List.of());
     }
 

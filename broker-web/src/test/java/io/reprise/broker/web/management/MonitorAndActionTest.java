@@ -26,7 +26,7 @@ import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Replay;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import jakarta.json.JsonObject;
 import java.lang.reflect.RecordComponent;
@@ -48,7 +48,7 @@ class MonitorAndActionTest {
     final HttpServer server = new HttpServer();
 
     @Test
-    void showsEveryFigureOfAVpnUnderItsOwnName() {
+    void showsEveryVpnStatisticUnderItsFieldName() {
         VpnSpi vpn = server.broker().vpn("default");
         List<TopicFilter> filters = List.of(TopicFilter.ofDirectSubscriber("t"));
         for (int buffer : new int[] {1, 10, 10}) {
@@ -61,10 +61,10 @@ class MonitorAndActionTest {
         server.engine().publish(message, message, message, message);
         await().until(() -> vpn.live().statistics().slowSubscribersEnded() == 1
                 && vpn.live().statistics().subscribers() == 2);
-        Answer answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN);
+        TestResponse answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN);
 
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.data()).containsKeys(names(VpnStatistics.class)).containsKey("msgVpnName");
+        assertThat(answer.data()).containsKeys(componentNames(VpnStatistics.class)).containsKey("msgVpnName");
         assertThat(answer.data().getString("state")).isEqualTo("ACTIVE");
         assertThat(answer.data().getInt("subscribers")).isEqualTo(2);
         assertThat(answer.data().getInt("slowSubscribersEnded")).isEqualTo(1);
@@ -72,20 +72,20 @@ class MonitorAndActionTest {
     }
 
     @Test
-    void showsSettingsAndEveryFigureOfAQueue() {
+    void showsTheSettingsAndEveryStatisticOfAQueue() {
         createQueue("a/b");
         server.as("client").post("rest/v1/default/QUEUE/a%2Fb", "x");
 
-        Answer answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/a%2Fb");
+        TestResponse answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/a%2Fb");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(answer.data()).containsKeys(names(EndpointStatistics.class));
+        assertThat(answer.data()).containsKeys(componentNames(EndpointStatistics.class));
         assertThat(answer.data().getInt("spooledMsgCount")).isEqualTo(1);
         assertThat(answer.data().getInt("maxBindCount")).isEqualTo(1000);
     }
 
     @Test
-    void showsTheReplayOfAQueue() {
+    void showsTheReplayStatusOfAQueue() {
         createQueue("q");
         // Every field gets a different value, so that a swapped field shows.
         server.spy()
@@ -116,7 +116,7 @@ class MonitorAndActionTest {
                 .get("SEMP/v2/monitor/" + VPN + "/queues/q?select=replay*,lastReplay*")
                 .data();
 
-        assertThat(queue.toString()).isEqualTo(text("""
+        assertThat(queue.toString()).isEqualTo(compactJson("""
                 {'replayState':'pending-complete','replayStartCount':31,'replaySuccessCount':32,'replayFailureCount':33,
                 'replayRefusedCount':34,'replayedTxMsgCount':35,'replayedAckedMsgCount':36,'lastReplayStartTime':37,
                 'lastReplayCompleteTime':38,'lastReplayFailureTime':39,'lastReplayFailureReason':'REPLAY_CANCELLED',
@@ -126,13 +126,13 @@ class MonitorAndActionTest {
     }
 
     @Test
-    void findsTheEndpointsThatAreReplayed() {
+    void filtersEndpointsByReplayState() {
         replayUnconsumed("q");
 
-        Answer some = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues?where=replayState==pending*");
-        Answer none = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues?where=replayState==active");
+        TestResponse matching = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues?where=replayState==pending*");
+        TestResponse none = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues?where=replayState==active");
 
-        assertThat(some.column("queueName")).containsExactly("q");
+        assertThat(matching.column("queueName")).containsExactly("q");
         assertThat(none.column("queueName")).isEmpty();
     }
 
@@ -140,50 +140,50 @@ class MonitorAndActionTest {
     void countsTheReplaysOfAVpnByTheirStates() {
         replayUnconsumed("a", "b", "c", "d");
         server.vpn().replays().cancel(EndpointKind.QUEUE, "d");
-        Answer answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "?select=msgReplay*");
+        TestResponse answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "?select=msgReplay*");
 
-        assertThat(answer.data().toString()).isEqualTo(text("""
+        assertThat(answer.data().toString()).isEqualTo(compactJson("""
                 {'msgReplayInitializingCount':0,'msgReplayActiveCount':0,'msgReplayPendingCompleteCount':3,
                 'msgReplayCompleteCount':0,'msgReplayFailedCount':1}"""));
     }
 
-    private static String text(String json) {
+    private static String compactJson(String json) {
         return json.replace('\'', '"').replace("\n", "");
     }
 
     @Test
-    void listsQueuesByTheirFigures() {
+    void filtersQueuesByStatistic() {
         createQueue("q");
         for (int i = 0; i < 6; i++) {
             new BrokerAdapter(server.broker()).vpn("default").bind(new BindRequest(EndpointKind.QUEUE, "q", "c" + i));
         }
 
-        Answer some = server.as("operator").get("SEMP/v2/monitor/" + VPN + "/queues?where=bindCount==6");
-        Answer none = server.as("operator").get("SEMP/v2/monitor/" + VPN + "/queues?where=bindCount==7");
+        TestResponse matching = server.as("operator").get("SEMP/v2/monitor/" + VPN + "/queues?where=bindCount==6");
+        TestResponse none = server.as("operator").get("SEMP/v2/monitor/" + VPN + "/queues?where=bindCount==7");
 
-        assertThat(some.column("queueName")).containsExactly("q");
+        assertThat(matching.column("queueName")).containsExactly("q");
         assertThat(none.column("queueName")).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"config", "monitor"})
     void listsAndReadsTheVpns(String api) {
-        Answer list = server.as("monitor").get("SEMP/v2/" + api + "/msgVpns?count=1");
-        Answer rest = server.as("monitor").get("SEMP/v2/" + api + "/msgVpns?" + list.nextPage());
-        Answer missing = server.as("monitor").get("SEMP/v2/" + api + "/msgVpns/none");
+        TestResponse list = server.as("monitor").get("SEMP/v2/" + api + "/msgVpns?count=1");
+        TestResponse secondPage = server.as("monitor").get("SEMP/v2/" + api + "/msgVpns?" + list.nextPage());
+        TestResponse missing = server.as("monitor").get("SEMP/v2/" + api + "/msgVpns/none");
 
         assertThat(list.column("msgVpnName")).containsExactly("default");
-        assertThat(rest.column("msgVpnName")).containsExactly("other");
+        assertThat(secondPage.column("msgVpnName")).containsExactly("other");
         assertThat(missing.status()).isEqualTo(400);
         assertThat(missing.sempError()).isEqualTo("6 NOT_FOUND");
     }
 
     @Test
-    void purgesAQueueAndSaysHowManyThatWere() {
+    void purgeReturnsTheNumberOfDeletedMessages() {
         createQueue("q");
         server.as("client").post("rest/v1/default/QUEUE/q", "x");
 
-        Answer answer = server.as("operator").json("PUT", "SEMP/v2/action/" + VPN + "/queues/q/deleteMsgs", "{}");
+        TestResponse answer = server.as("operator").json("PUT", "SEMP/v2/action/" + VPN + "/queues/q/deleteMsgs", "{}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().getInt("deletedMsgCount")).isEqualTo(1);
@@ -191,13 +191,13 @@ class MonitorAndActionTest {
     }
 
     @Test
-    void purgesNothingWhenTheBodySaysMoreThanItMay() {
+    void purgeWithUnknownAttributeOrParameterDeletesNothing() {
         createQueue("q");
         server.as("client").post("rest/v1/default/QUEUE/q", "x");
 
-        Answer body =
+        TestResponse body =
                 server.as("operator").json("PUT", "SEMP/v2/action/" + VPN + "/queues/q/deleteMsgs", "{'olderThan':5}");
-        Answer parameter =
+        TestResponse parameter =
                 server.as("operator").json("PUT", "SEMP/v2/action/" + VPN + "/queues/q/deleteMsgs?all=1", "{}");
 
         assertThat(body.sempError()).isEqualTo("11 INVALID_PARAMETER");
@@ -216,7 +216,7 @@ class MonitorAndActionTest {
         String id = server.engine().id(2).format();
         String action = "SEMP/v2/action/msgVpns/default/queues/q/copyMsgFromQueue";
 
-        Answer answer = server.as("operator")
+        TestResponse answer = server.as("operator")
                 .json("PUT", action, "{'sourceQueueName':'other','replicationGroupMsgId':'" + id + "'}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
@@ -235,8 +235,8 @@ class MonitorAndActionTest {
         "PUT,    action/msgVpns/default/queues/q/pause, pause",
         "GET,    config/msgVpns/default/clients, clients"
     })
-    void refusesByNameWhatIsNotBuilt(String method, String path, String name) {
-        Answer answer = server.as("admin").json(method, "SEMP/v2/" + path, "{}");
+    void unsupportedCollectionOrActionIsRejectedAndNamed(String method, String path, String name) {
+        TestResponse answer = server.as("admin").json(method, "SEMP/v2/" + path, "{}");
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo("14 NOT_SUPPORTED");
@@ -245,7 +245,7 @@ class MonitorAndActionTest {
 
     @Test
     void listsASingleServerAsTheOwnerOfEveryVpn() {
-        Answer nodes = server.as("monitor").get("SEMP/v2/monitor/nodes?where=local==true");
+        TestResponse nodes = server.as("monitor").get("SEMP/v2/monitor/nodes?where=local==true");
 
         assertThat(nodes.column("nodeName")).containsExactly("test");
         assertThat(nodes.column("state")).containsExactly("standalone");
@@ -255,7 +255,7 @@ class MonitorAndActionTest {
     }
 
     @Test
-    void listsAlarmsThatHoldAndThoseThatEnded() {
+    void listsActiveAndClearedAlarms() {
         Alarms alarms = new Alarms(); // Use a separate instance: the engine would clear these alarms, because their causes do not exist.
         server.spy()
                 .intercept(
@@ -267,8 +267,8 @@ class MonitorAndActionTest {
         alarms.raise(AlarmCode.DATABASE_AWAY, "other", "", "refused", Instant.ofEpochSecond(6));
         alarms.clear(AlarmCode.DATABASE_AWAY, "default", "", Instant.ofEpochSecond(9));
 
-        Answer all = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/alarms");
-        Answer active = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/alarms?where=active==true");
+        TestResponse all = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/alarms");
+        TestResponse active = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/alarms?where=active==true");
 
         assertThat(all.column("alarmName")).containsExactly("database-away", "messages-held");
         assertThat(all.column("since")).containsExactly("6", "5");
@@ -278,8 +278,8 @@ class MonitorAndActionTest {
 
     @Test
     void refusesAnUnknownActionAndAnUnknownPath() {
-        Answer action = server.as("admin").json("PUT", "SEMP/v2/action/" + VPN + "/queues/q/explode", "{}");
-        Answer path = server.as("admin").get("SEMP/v2/config/" + VPN + "/fridges");
+        TestResponse action = server.as("admin").json("PUT", "SEMP/v2/action/" + VPN + "/queues/q/explode", "{}");
+        TestResponse path = server.as("admin").get("SEMP/v2/config/" + VPN + "/fridges");
 
         assertThat(action.sempError()).isEqualTo("11 INVALID_PARAMETER");
         assertThat(path.status()).isEqualTo(404);
@@ -306,8 +306,8 @@ class MonitorAndActionTest {
         }
     }
 
-    private static String[] names(Class<? extends Record> figures) {
-        return Arrays.stream(figures.getRecordComponents())
+    private static String[] componentNames(Class<? extends Record> recordType) {
+        return Arrays.stream(recordType.getRecordComponents())
                 .map(RecordComponent::getName)
                 .toArray(String[]::new);
     }

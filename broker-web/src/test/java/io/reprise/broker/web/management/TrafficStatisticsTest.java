@@ -4,7 +4,7 @@ import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.time.Duration;
 import java.util.Map;
@@ -26,7 +26,7 @@ class TrafficStatisticsTest {
         server.as("client").post("rest/v1/default/TOPIC/t", "123456789", headers);
     }
 
-    private Answer bind() {
+    private TestResponse bind() {
         return server.as("client").json("POST", "rest/v1/default/QUEUE/q/consumers", "{}");
     }
 
@@ -45,13 +45,13 @@ class TrafficStatisticsTest {
         server.as("client").json("POST", consumer + "/settlements", "{'" + outcome + "':['" + token + "']}");
     }
 
-    private void expect(String object, String figures) {
+    private void expect(String object, String expectedCounters) {
         await().untilAsserted(() -> assertThat(server.as("monitor")
                         .get("SEMP/v2/monitor/" + object)
                         .data()
                         .entrySet())
                 .map(String::valueOf)
-                .contains(figures.split(" ")));
+                .contains(expectedCounters.split(" ")));
     }
 
     @Test
@@ -63,7 +63,7 @@ class TrafficStatisticsTest {
         receiveAnd(consumer, "fail");
         receiveAnd(consumer, "fail");
         receiveAnd(consumer, "accept");
-        server.pass(Duration.ofSeconds(1));
+        server.advanceClock(Duration.ofSeconds(1));
 
         expect(QUEUE, "rxMsgRate=2 rxByteRate=20 txMsgRate=3 txByteRate=30 redeliveredMsgCount=2 txUnackedMsgCount=0");
         expect(QUEUE, "msgSpoolUsage=10 msgSpoolPeakUsage=20 highestAckedMsgId=1 lowestMsgId=2 lastSpooledMsgId=2");
@@ -93,13 +93,13 @@ class TrafficStatisticsTest {
 
     @ParameterizedTest
     @CsvSource({"'#DEAD_MSG_QUEUE', ToDmq, 2", "'', Discarded, 0", "closed, ToDmqFailed, 0"})
-    void countsWhereDeadMessagesWent(String deadMsgQueue, String outcome, int moved) {
+    void countsDeadLetteredMessagesByOutcome(String deadMsgQueue, String outcome, int moved) {
         server.as("admin").json("PUT", "SEMP/v2/config/" + VPN + "/queues/closed", "{}");
         server.queue().change(Map.of("deadMsgQueue", deadMsgQueue, "maxRedelivery", 1));
         send();
         receiveAnd(consumer(), "fail");
         send("Solace-Time-To-Live-In-ms", "1");
-        server.pass(Duration.ofSeconds(2));
+        server.advanceClock(Duration.ofSeconds(2));
 
         String counted =
                 "?where=maxTtlExpired" + outcome + "MsgCount%3E0,maxRedeliveryExceeded" + outcome + "MsgCount%3E0";
@@ -125,10 +125,10 @@ class TrafficStatisticsTest {
     @Test
     void exportsMetricsPerQueue() {
         send();
-        server.pass(Duration.ofSeconds(10));
+        server.advanceClock(Duration.ofSeconds(10));
         send();
         send();
-        server.pass(Duration.ofSeconds(7));
+        server.advanceClock(Duration.ofSeconds(7));
         expect(QUEUE, "oldestSpooledTime=" + HttpServer.NOW.getEpochSecond());
         receiveAnd(consumer(), "reject");
         expect(QUEUE, "spooledMsgCount=2");

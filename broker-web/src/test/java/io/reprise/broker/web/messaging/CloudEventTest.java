@@ -9,7 +9,7 @@ import io.cloudevents.jackson.JsonFormat;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CloudEventTest {
     private static final String TOPIC = "rest/v1/default/TOPIC/events";
     private static final String STRUCTURED = "application/cloudevents+json";
-    private static final String[] LEGAL = {"ce-specversion", "1.0", "ce-id", "1", "ce-source", "/s", "ce-type", "t"};
+    private static final String[] VALID_HEADERS = {"ce-specversion", "1.0", "ce-id", "1", "ce-source", "/s", "ce-type", "t"};
 
     @RegisterExtension
     final HttpServer server = new HttpServer();
@@ -38,11 +38,11 @@ class CloudEventTest {
     private int sentCount;
 
     static Stream<CloudEvent> events() {
-        CloudEventBuilder least = CloudEventBuilder.v1()
+        CloudEventBuilder minimal = CloudEventBuilder.v1()
                 .withId("e-1")
                 .withSource(URI.create("/least"))
                 .withType("least");
-        CloudEventBuilder most = CloudEventBuilder.v1()
+        CloudEventBuilder full = CloudEventBuilder.v1()
                 .withId("e-2")
                 .withSource(URI.create("https://example.org/a?b=c#d"))
                 .withType("org.example.most")
@@ -53,21 +53,21 @@ class CloudEventTest {
                 .withExtension("count", 7)
                 .withExtension("urgent", true);
         return Stream.of(
-                least.build(),
-                most.build(),
-                most.withData("application/json", "{\"a\":[1,\"ü\",null]}".getBytes(StandardCharsets.UTF_8))
+                minimal.build(),
+                full.build(),
+                full.withData("application/json", "{\"a\":[1,\"ü\",null]}".getBytes(StandardCharsets.UTF_8))
                         .build(),
-                most.withData("text/plain", "Grüße".getBytes(StandardCharsets.UTF_8))
+                full.withData("text/plain", "Grüße".getBytes(StandardCharsets.UTF_8))
                         .build(),
-                most.withData("application/octet-stream", new byte[] {0, -1, 5}).build());
+                full.withData("application/octet-stream", new byte[] {0, -1, 5}).build());
     }
 
     @ParameterizedTest
     @MethodSource("events")
-    void isTheSameMessageInBothModesAndComesBackAsItWas(CloudEvent event) {
+    void binaryAndStructuredModesGiveTheSameMessageAndRoundTrip(CloudEvent event) {
         server.engine().createEndpoint(EndpointKind.QUEUE, "q", "events");
-        Message binary = sentBinary(event);
-        Message structured = sentStructured(event);
+        Message binary = sendBinary(event);
+        Message structured = sendStructured(event);
 
         assertThat(structured.properties()).isEqualTo(binary.properties());
         assertThat(structured.contentType()).isEqualTo(binary.contentType());
@@ -75,7 +75,7 @@ class CloudEventTest {
         assertThat(structured.body()).isEqualTo(binary.body());
         assertThat(properties(event)).isEqualTo(binary.properties());
         for (String mode : List.of("binary", "structured")) {
-            CloudEvent received = received();
+            CloudEvent received = receiveEvent();
             assertThat(attributes(received)).as(mode).isEqualTo(attributes(event));
             assertThat(dataOf(received)).as(mode).isEqualTo(dataOf(event));
         }
@@ -105,32 +105,32 @@ class CloudEventTest {
                 : Arrays.toString(event.getData().toBytes());
     }
 
-    private Message sentBinary(CloudEvent event) {
+    private Message sendBinary(CloudEvent event) {
         List<String> headers = new ArrayList<>();
         List<byte[]> bodies = new ArrayList<>();
         HttpMessageFactory.createWriter(
                         (name, value) -> headers.addAll(List.of(name, value)),
                         body -> bodies.add(body == null ? new byte[0] : body))
                 .writeBinary(event);
-        return sent(bodies.get(0), headers.toArray(new String[0]));
+        return send(bodies.get(0), headers.toArray(new String[0]));
     }
 
-    private Message sentStructured(CloudEvent event) {
-        return sent(new JsonFormat().serialize(event), "Content-Type", STRUCTURED);
+    private Message sendStructured(CloudEvent event) {
+        return send(new JsonFormat().serialize(event), "Content-Type", STRUCTURED);
     }
 
-    private Message sent(byte[] body, String... headers) {
-        Answer answer = server.as("client").call("POST", TOPIC, BodyPublishers.ofByteArray(body), headers);
+    private Message send(byte[] body, String... headers) {
+        TestResponse answer = server.as("client").call("POST", TOPIC, BodyPublishers.ofByteArray(body), headers);
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         sentCount++;
         assertThat(server.engine().published()).hasSize(sentCount);
         return server.engine().published().get(sentCount - 1);
     }
 
-    private CloudEvent received() {
+    private CloudEvent receiveEvent() {
         String consumers = "rest/v1/default/QUEUE/q/consumers";
         String id = server.as("client").json("POST", consumers, "{}").json().getString("consumerId");
-        Answer answer = server.as("client").json("POST", consumers + "/" + id + "/messages", "{}");
+        TestResponse answer = server.as("client").json("POST", consumers + "/" + id + "/messages", "{}");
         server.as("client").json("POST", consumers + "/" + id + "/settlements", "{'accept':['1']}");
         server.as("client").delete(consumers + "/" + id);
         String json = answer.json()
@@ -143,7 +143,7 @@ class CloudEventTest {
 
     @Test
     void headersArePercentDecodedOnceAndMayBeQuoted() {
-        Message message = sent(
+        Message message = send(
                 new byte[0],
                 "ce-specversion",
                 "1.0",
@@ -161,14 +161,14 @@ class CloudEventTest {
     }
 
     @Test
-    void goesTogetherWithTheHeadersOfAMessage() {
-        String[] headers = Arrays.copyOf(LEGAL, LEGAL.length + 4);
+    void eventHeadersCanBeCombinedWithMessageHeaders() {
+        String[] headers = Arrays.copyOf(VALID_HEADERS, VALID_HEADERS.length + 4);
         headers[8] = "Solace-Priority";
         headers[9] = "7";
         headers[10] = "Solace-User-Property-colour";
         headers[11] = "red";
 
-        Message message = sent("x".getBytes(StandardCharsets.UTF_8), headers);
+        Message message = send("x".getBytes(StandardCharsets.UTF_8), headers);
 
         assertThat(message.priority()).isEqualTo(7);
         assertThat(message.properties()).containsEntry("colour", "red").containsEntry("cloudEvents_id", "1");
@@ -195,11 +195,11 @@ class CloudEventTest {
             ce-mine            | a%0Ab      | allowed: text without control characters
             Solace-User-Property-cloudEvents_id | 5 | user property 'cloudEvents_id': beside a CloudEvent
             """)
-    void refusesAHeaderThatIsNoneOfAnEventAndPublishesNothing(String name, String value, String detail) {
+    void invalidEventHeaderIsRejectedAndNothingIsPublished(String name, String value, String detail) {
         List<String> headers = new ArrayList<>();
-        for (int i = 0; i < LEGAL.length; i += 2) {
-            if (!LEGAL[i].equals(name)) {
-                headers.addAll(List.of(LEGAL[i], LEGAL[i + 1]));
+        for (int i = 0; i < VALID_HEADERS.length; i += 2) {
+            if (!VALID_HEADERS[i].equals(name)) {
+                headers.addAll(List.of(VALID_HEADERS[i], VALID_HEADERS[i + 1]));
             }
         }
         headers.addAll(List.of(name, value));
@@ -212,9 +212,9 @@ class CloudEventTest {
     @CsvSource({"ce-id", "ce-source", "ce-type", "ce-specversion"})
     void namesTheAttributeThatIsMissing(String missing) {
         List<String> headers = new ArrayList<>();
-        for (int i = 0; i < LEGAL.length; i += 2) {
-            if (!LEGAL[i].equals(missing)) {
-                headers.addAll(List.of(LEGAL[i], LEGAL[i + 1]));
+        for (int i = 0; i < VALID_HEADERS.length; i += 2) {
+            if (!VALID_HEADERS[i].equals(missing)) {
+                headers.addAll(List.of(VALID_HEADERS[i], VALID_HEADERS[i + 1]));
             }
         }
 
@@ -242,7 +242,7 @@ class CloudEventTest {
             []                            | parse-error       | it does not begin with {
             {EVENT                        | parse-error       | JSON
             """)
-    void refusesAStructuredEventThatIsNoneAndPublishesNothing(String json, String code, String detail) {
+    void invalidStructuredEventIsRejectedAndNothingIsPublished(String json, String code, String detail) {
         String body = json.replace("EVENT", "'specversion':'1.0','id':'1','source':'/s','type':'t'")
                 .replace('\'', '"');
 
@@ -250,18 +250,18 @@ class CloudEventTest {
     }
 
     @Test
-    void aStructuredEventsHeadersMayRepeatWhatIsInItAndNothingElse() {
+    void headersOfAStructuredEventMustMatchItsAttributes() {
         String event = "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"/s\",\"type\":\"t\",\"mine\":null}";
 
-        sent(event.getBytes(StandardCharsets.UTF_8), "Content-Type", STRUCTURED + "; charset=UTF-8", "ce-id", "1");
-        Answer other = server.as("client").post(TOPIC, event, "Content-Type", STRUCTURED, "ce-id", "2");
-        Answer more = server.as("client").post(TOPIC, event, "Content-Type", STRUCTURED, "ce-mine", "2");
+        send(event.getBytes(StandardCharsets.UTF_8), "Content-Type", STRUCTURED + "; charset=UTF-8", "ce-id", "1");
+        TestResponse differentId = server.as("client").post(TOPIC, event, "Content-Type", STRUCTURED, "ce-id", "2");
+        TestResponse extraAttribute = server.as("client").post(TOPIC, event, "Content-Type", STRUCTURED, "ce-mine", "2");
 
-        assertRefused(other, "invalid-parameter", "header ce-id: '2'; allowed: the event's own value: '1'");
-        assertRefused(more, "invalid-parameter", "the event's own value: nothing");
+        assertRefused(differentId, "invalid-parameter", "header ce-id: '2'; allowed: the event's own value: '1'");
+        assertRefused(extraAttribute, "invalid-parameter", "the event's own value: nothing");
     }
 
-    private void assertRefused(Answer answer, String code, String detail) {
+    private void assertRefused(TestResponse answer, String code, String detail) {
         assertThat(answer.status()).as(answer.text()).isEqualTo(400);
         assertThat(answer.json().getString("code")).as(answer.text()).isEqualTo(code);
         assertThat(answer.json().getString("detail")).contains(detail);

@@ -11,7 +11,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.request.PayloadType;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -36,7 +36,7 @@ class PublishTest {
     void sendsTextToATopicAndAnswersWithItsId() {
         server.engine().publish(Message.to(TopicName.of("earlier")).build());
 
-        Answer answer = server.as("client").post(TOPIC + "a/b", "Grüße", "Content-Type", "text/plain");
+        TestResponse answer = server.as("client").post(TOPIC + "a/b", "Grüße", "Content-Type", "text/plain");
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.text()).isEqualTo("{\"msgId\":2}");
@@ -74,16 +74,16 @@ class PublishTest {
         "x/TOPIC/y, x/TOPIC/y",
         "100%25, 100%",
     })
-    void takesTheTopicAsThePathSpellsIt(String path, String topic) {
-        Answer answer = server.as("client").post(TOPIC + path, "x");
+    void topicIsTheDecodedPath(String path, String topic) {
+        TestResponse answer = server.as("client").post(TOPIC + path, "x");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(published().topic().text()).isEqualTo(topic);
     }
 
     @Test
-    void readsWhatTheHeadersSay() {
-        Answer answer = server.as("client")
+    void mapsHeadersToMessageFields() {
+        TestResponse answer = server.as("client")
                 .post(
                         TOPIC + "a",
                         "{}",
@@ -129,7 +129,7 @@ class PublishTest {
 
     @Test
     void readsTypedUserProperties() {
-        Answer answer = server.as("client")
+        TestResponse answer = server.as("client")
                 .post(
                         TOPIC + "a",
                         "x",
@@ -210,8 +210,8 @@ class PublishTest {
             Content-Type                  | text/plain;charset=zzz | invalid-parameter | charset
             Content-Encoding              | gzip                   | not-supported     | Content-Encoding: gzip
             """)
-    void refusesAHeaderByNameAndPublishesNothing(String name, String value, String code, String text) {
-        Answer answer = server.as("client").post(TOPIC + "a", "x", name, value);
+    void invalidHeaderIsRejectedAndNothingIsPublished(String name, String value, String code, String text) {
+        TestResponse answer = server.as("client").post(TOPIC + "a", "x", name, value);
 
         assertProblem(answer, 400, code);
         assertThat(answer.json().getString("detail")).contains(text);
@@ -219,8 +219,8 @@ class PublishTest {
     }
 
     @Test
-    void handsADirectMessageOverAndStoresNothing() {
-        Answer answer = server.as("client").post(TOPIC + "a", "x", "Solace-Delivery-Mode", "Direct");
+    void directMessageIsPublishedWithoutBeingStored() {
+        TestResponse answer = server.as("client").post(TOPIC + "a", "x", "Solace-Delivery-Mode", "Direct");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.text()).isEqualTo("{\"direct\":true}");
@@ -232,7 +232,7 @@ class PublishTest {
 
     @Test
     void refusesAPublisherSequenceOfADirectMessage() {
-        Answer answer = server.as("client")
+        TestResponse answer = server.as("client")
                 .post(
                         TOPIC + "a",
                         "x",
@@ -248,8 +248,8 @@ class PublishTest {
     }
 
     @Test
-    void reportsEverythingWrongTogether() {
-        Answer answer = server.as("client")
+    void reportsAllValidationErrorsTogether() {
+        TestResponse answer = server.as("client")
                 .post(TOPIC + "x".repeat(251) + "?ttl=5", "x", "Solace-Priority", "no", "Solace-Delivery-Mode", "Fast");
 
         assertProblem(answer, 400, "invalid-parameter");
@@ -270,21 +270,21 @@ class PublishTest {
             application/octet-stream           | BYTES | application/octet-stream
             image/png                          | BYTES | image/png
             """)
-    void takesTextOrBytesByContentType(String contentType, BodyKind kind, String kept) {
-        Charset sent = contentType.contains("8859") ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
+    void contentTypeSelectsATextOrBytesBody(String contentType, BodyKind kind, String storedContentType) {
+        Charset charset = contentType.contains("8859") ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
 
-        Answer answer = server.as("client")
-                .call("POST", TOPIC + "a", BodyPublishers.ofByteArray("ü".getBytes(sent)), "Content-Type", contentType);
+        TestResponse answer = server.as("client")
+                .call("POST", TOPIC + "a", BodyPublishers.ofByteArray("ü".getBytes(charset)), "Content-Type", contentType);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(published().bodyKind()).isEqualTo(kind);
         assertThat(published().body()).isEqualTo("ü".getBytes(StandardCharsets.UTF_8));
-        assertThat(published().contentType()).isEqualTo(kept);
+        assertThat(published().contentType()).isEqualTo(storedContentType);
     }
 
     @Test
     void sendsAMessageWithoutABody() {
-        Answer answer = server.as("client").post(TOPIC + "a", "");
+        TestResponse answer = server.as("client").post(TOPIC + "a", "");
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(published().bodyKind()).isEqualTo(BodyKind.NONE);
@@ -293,7 +293,7 @@ class PublishTest {
 
     @Test
     void refusesTextThatIsNotInItsCharset() {
-        Answer answer = server.as("client")
+        TestResponse answer = server.as("client")
                 .call(
                         "POST",
                         TOPIC + "a",
@@ -306,11 +306,11 @@ class PublishTest {
     }
 
     @Test
-    void refusesABodyLargerThanAnyEndpointTakes() {
+    void rejectsABodyAboveTheMaximumSize() {
         byte[] body = new byte[PayloadType.MAX_BYTES + 1];
 
-        Answer declared = server.as("client").call("POST", TOPIC + "a", BodyPublishers.ofByteArray(body));
-        Answer chunked = server.as("client")
+        TestResponse declared = server.as("client").call("POST", TOPIC + "a", BodyPublishers.ofByteArray(body));
+        TestResponse chunked = server.as("client")
                 .call("POST", TOPIC + "a", BodyPublishers.ofInputStream(() -> new java.io.ByteArrayInputStream(body)));
 
         assertProblem(declared, 413, "message-too-big");
@@ -319,11 +319,11 @@ class PublishTest {
     }
 
     @Test
-    void takesABodyOfTheLargestSize() {
+    void acceptsABodyOfTheMaximumSize() {
         byte[] body = new byte[PayloadType.MAX_BYTES - "a".length()]; // the topic counts too
         Arrays.fill(body, (byte) 'x');
 
-        Answer answer = server.as("client").call("POST", TOPIC + "a", BodyPublishers.ofByteArray(body));
+        TestResponse answer = server.as("client").call("POST", TOPIC + "a", BodyPublishers.ofByteArray(body));
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(published().body()).hasSize(body.length);
@@ -338,7 +338,7 @@ class PublishTest {
     void answersANackWithItsStatusAndReason(ErrorCode code) {
         server.engine().failCommits(new CommitOutcome.Rejected(code, "queue 'q': full"));
 
-        Answer answer = server.as("client").post(TOPIC + "a", "x");
+        TestResponse answer = server.as("client").post(TOPIC + "a", "x");
 
         assertProblem(answer, code.httpStatus(), code.slug());
         assertThat(answer.json().getString("type")).isEqualTo("urn:reprise:error:" + code.slug());
@@ -351,7 +351,7 @@ class PublishTest {
     void answers504WhenTheOutcomeIsUnknown() {
         server.engine().failCommits(new CommitOutcome.Unknown("lost the database"));
 
-        Answer answer = server.as("client").post(TOPIC + "a", "x");
+        TestResponse answer = server.as("client").post(TOPIC + "a", "x");
 
         assertProblem(answer, 504, "outcome-unknown");
     }
@@ -360,7 +360,7 @@ class PublishTest {
     void acknowledgesADuplicateWithoutAnId() {
         server.as("client").post(TOPIC + "a", "x", "Reprise-Publisher-Id", "p", "Reprise-Publisher-Sequence", "1");
 
-        Answer answer = server.as("client")
+        TestResponse answer = server.as("client")
                 .post(TOPIC + "a", "x", "Reprise-Publisher-Id", "p", "Reprise-Publisher-Sequence", "1");
 
         assertThat(answer.status()).isEqualTo(200);
@@ -369,9 +369,9 @@ class PublishTest {
 
     @Test
     void refusesAMissingVpnAnEmptyTopicAndAnotherMethod() {
-        Answer vpn = server.as("client").post("rest/v1/none/TOPIC/a", "x");
-        Answer empty = server.as("client").post("rest/v1/default/TOPIC/", "x");
-        Answer get = server.as("client").get(TOPIC + "a");
+        TestResponse vpn = server.as("client").post("rest/v1/none/TOPIC/a", "x");
+        TestResponse empty = server.as("client").post("rest/v1/default/TOPIC/", "x");
+        TestResponse get = server.as("client").get(TOPIC + "a");
 
         assertProblem(vpn, 404, "not-found");
         assertThat(empty.status()).isIn(400, 404);
@@ -380,9 +380,9 @@ class PublishTest {
 
     @Test
     void answers503WhileThereIsNoBroker() {
-        server.takeBrokerAway();
+        server.makeBrokerUnavailable();
 
-        Answer answer = server.as("client").post(TOPIC + "a", "x");
+        TestResponse answer = server.as("client").post(TOPIC + "a", "x");
 
         assertProblem(answer, 503, "vpn-down");
         assertThat(answer.header("Retry-After")).isEqualTo("1");
@@ -393,7 +393,7 @@ class PublishTest {
         return server.engine().published().get(0);
     }
 
-    private static void assertProblem(Answer answer, int status, String code) {
+    private static void assertProblem(TestResponse answer, int status, String code) {
         assertThat(answer.status()).as(answer.text()).isEqualTo(status);
         assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
         assertThat(answer.json().getInt("status")).isEqualTo(status);

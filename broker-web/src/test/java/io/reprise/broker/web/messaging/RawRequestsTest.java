@@ -28,20 +28,20 @@ class RawRequestsTest {
     @RegisterExtension
     final HttpServer server = new HttpServer().withQueue();
 
-    private Socket sent(String path, String rest) throws IOException {
+    private Socket sendRaw(String path, String headersAndBody) throws IOException {
         URI root = server.as("client").root();
         Socket socket = new Socket(root.getHost(), root.getPort());
         socket.getOutputStream()
                 .write(("POST /reprise/" + path + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: "
-                                + server.as("client").authorization() + "\r\n" + rest)
+                                + server.as("client").authorization() + "\r\n" + headersAndBody)
                         .getBytes(StandardCharsets.UTF_8));
         socket.getOutputStream().flush();
         return socket;
     }
 
     /** Sends a request with {@code Connection: close} and returns everything that the server sends before it closes. */
-    private String answer(String path, String headers, String body) throws IOException {
-        try (Socket socket = sent(path, headers + "Connection: close\r\n\r\n" + body);
+    private String exchange(String path, String headers, String body) throws IOException {
+        try (Socket socket = sendRaw(path, headers + "Connection: close\r\n\r\n" + body);
                 InputStream in = socket.getInputStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -75,12 +75,12 @@ class RawRequestsTest {
                 "Solace-Delivery-Mode: Direct\r\nContent-Length: 10\r\n\r\nhalf",
                 "Content-Type: text/plain\r\nContent-Le",
             })
-    void whatBreaksOffIsNoMessage(String rest) throws IOException {
-        try (Socket socket = sent(TOPIC, rest)) {
+    void truncatedRequestPublishesNothing(String headersAndBody) throws IOException {
+        try (Socket socket = sendRaw(TOPIC, headersAndBody)) {
             socket.shutdownOutput();
             socket.getInputStream().readAllBytes(); // wait until the server has handled the request
         }
-        try (Socket socket = sent(TOPIC, rest)) {
+        try (Socket socket = sendRaw(TOPIC, headersAndBody)) {
             socket.setSoLinger(true, 0);
         }
 
@@ -93,8 +93,8 @@ class RawRequestsTest {
                 "consumers",
                 "consumers/none/messages",
             })
-    void whatBreaksOffMakesNoConsumer(String path) throws IOException {
-        try (Socket socket = sent(
+    void truncatedRequestCreatesNoConsumer(String path) throws IOException {
+        try (Socket socket = sendRaw(
                 "rest/v1/default/QUEUE/q/" + path, "Content-Type: application/json\r\nContent-Length: 20\r\n\r\n{}")) {
             socket.shutdownOutput();
             socket.getInputStream().readAllBytes();
@@ -112,8 +112,8 @@ class RawRequestsTest {
             Expect: 100-continue~Content-Length: 5                   | hello
             content-length: 5~CONTENT-ENCODING: identity             | hello
             """)
-    void takesAWholeBodyHoweverItIsFramed(String headers, String body) throws IOException {
-        String answer = answer(
+    void acceptsACompleteBodyWithAnyFraming(String headers, String body) throws IOException {
+        String answer = exchange(
                 TOPIC,
                 "Content-Type: text/plain\r\n" + headers.replace("~", "\r\n") + "\r\n",
                 body.replace("~", "\r\n"));
@@ -138,17 +138,17 @@ class RawRequestsTest {
             Solace-User-Property-: x
             Transfer-Encoding: gzip, chunked
             """)
-    void refusesHeadersThatSayTwoThings(String headers) throws IOException {
+    void rejectsDuplicateOrConflictingHeaders(String headers) throws IOException {
         String answer =
-                answer(TOPIC, headers.replace("~", "\r\n") + "\r\nContent-Length: " + EVENT.length() + "\r\n", EVENT);
+                exchange(TOPIC, headers.replace("~", "\r\n") + "\r\nContent-Length: " + EVENT.length() + "\r\n", EVENT);
 
         assertThat(answer).contains("HTTP/1.1 400");
         assertNothingHappened();
     }
 
     @Test
-    void whoSendsABodyByDropsHoldsNobodyUp() throws IOException {
-        try (Socket slow = sent(TOPIC, "Content-Type: text/plain\r\nContent-Length: 5\r\n\r\nhe")) {
+    void slowUploadDoesNotBlockOtherRequests() throws IOException {
+        try (Socket slow = sendRaw(TOPIC, "Content-Type: text/plain\r\nContent-Length: 5\r\n\r\nhe")) {
             assertThat(server.as("client").post(TOPIC, "quick").status()).isEqualTo(200);
 
             slow.getOutputStream().write("llo".getBytes(StandardCharsets.UTF_8));

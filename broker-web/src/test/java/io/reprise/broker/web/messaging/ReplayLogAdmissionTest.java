@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.replay.LoggedMessage;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
 import java.util.List;
@@ -56,7 +56,7 @@ class ReplayLogAdmissionTest {
 
     @Test
     void aMessageLargerThanTheQuotaIsNotRetryable() {
-        Answer answer = server.as("client").post(TOPIC + "t", "x".repeat(1_000_000));
+        TestResponse answer = server.as("client").post(TOPIC + "t", "x".repeat(1_000_000));
 
         assertThat(answer.status()).isEqualTo(413);
         assertThat(answer.json().getBoolean("retryable")).isFalse();

@@ -3,7 +3,7 @@ package io.reprise.broker.web.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.error.SempStatus;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -32,12 +32,12 @@ class AccessTableTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
-    private final Stage stage = new Stage(server);
+    private final ExampleFixture fixture = new ExampleFixture(server);
 
-    private final Map<String, String> table = table();
+    private final Map<String, String> table = readTable();
 
     @Test
-    void namesEveryOperationAndNoOther() {
+    void tableListsExactlyTheDocumentedOperations() {
         assertThat(table.keySet())
                 .as("docs/access.md is the table of who may do what: add or take away a row")
                 .containsExactlyInAnyOrderElementsOf(
@@ -45,7 +45,7 @@ class AccessTableTest {
     }
 
     @Test
-    void saysWhatTheDocumentSays() {
+    void tableMatchesTheRolesInTheOpenApiDocument() {
         for (ExampleRequest request : ExampleRequest.all()) {
             Object roles =
                     Objects.requireNonNull(request.operation().getExtensions().get("x-roles"));
@@ -54,36 +54,36 @@ class AccessTableTest {
                             .map(role -> role.toString().replace("reprise-", ""))
                             .collect(Collectors.toCollection(TreeSet::new));
 
-            String who = who(request);
+            String allowed = allowedRoles(request);
             assertThat(documented)
                     .as(request.id())
-                    .isEqualTo(who.startsWith("every") ? Set.of() : new TreeSet<>(Set.of(who.split(", "))));
+                    .isEqualTo(allowed.startsWith("every") ? Set.of() : new TreeSet<>(Set.of(allowed.split(", "))));
         }
     }
 
     @Test
-    void refusesWhoIsNotNamedAndNothingHappens() {
+    void unlistedRolesAreRejectedWithoutEffect() {
         for (ExampleRequest request : ExampleRequest.all()) {
-            stage.create();
-            List<Object> before = stage.everything();
+            fixture.create();
+            List<Object> before = fixture.brokerState();
 
             Stream.concat(Stream.of("guest"), ROLES.stream())
                     .filter(user -> !isAllowed(user, request))
                     .forEach(user -> assertRefused(request, 403, send(request, user)));
-            if (!who(request).equals("everybody")) {
-                assertRefused(request, 401, sendAsNobody(request));
+            if (!allowedRoles(request).equals("everybody")) {
+                assertRefused(request, 401, sendAnonymously(request));
             }
 
-            assertThat(stage.everything()).as(request.id()).isEqualTo(before);
+            assertThat(fixture.brokerState()).as(request.id()).isEqualTo(before);
         }
     }
 
     @Test
-    void opensItselfToWhomItNames() {
+    void listedRolesAreAuthorized() {
         for (ExampleRequest request : ExampleRequest.all()) {
             for (String user : ROLES) {
                 if (isAllowed(user, request)) {
-                    stage.create();
+                    fixture.create();
                     assertThat(send(request, user).status())
                             .as(request.id() + " by " + user)
                             .isNotIn(401, 403, 404, 405, 415, 500);
@@ -98,19 +98,19 @@ class AccessTableTest {
     }
 
     private boolean isAllowed(String user, ExampleRequest request) {
-        String who = who(request);
-        return who.startsWith("every") || List.of(who.split(", ")).contains(user);
+        String allowed = allowedRoles(request);
+        return allowed.startsWith("every") || List.of(allowed.split(", ")).contains(user);
     }
 
-    private String who(ExampleRequest request) {
+    private String allowedRoles(ExampleRequest request) {
         return Objects.requireNonNull(table.get(request.id()), request.id());
     }
 
-    private Answer send(ExampleRequest request, String user) {
+    private TestResponse send(ExampleRequest request, String user) {
         return server.as(user).json(request.verb(), path(request), request.body());
     }
 
-    private Answer sendAsNobody(ExampleRequest request) {
+    private TestResponse sendAnonymously(ExampleRequest request) {
         return server.as("").call("", request.verb(), path(request), BodyPublishers.ofString(request.body()));
     }
 
@@ -119,11 +119,11 @@ class AccessTableTest {
      * an unknown parameter, which the server rejects after authorization.
      */
     private static String path(ExampleRequest request) {
-        boolean unasked = request.isStream() || request.path().contains("/consumers/");
-        return unasked ? request.pathWith("unheardOf=1") : request.path();
+        boolean needsEarlyRejection = request.isStream() || request.path().contains("/consumers/");
+        return needsEarlyRejection ? request.pathWith("unheardOf=1") : request.path();
     }
 
-    private static void assertRefused(ExampleRequest request, int status, Answer answer) {
+    private static void assertRefused(ExampleRequest request, int status, TestResponse answer) {
         assertThat(answer.status()).as(request.id() + answer.text()).isEqualTo(status);
         if (request.path().startsWith("SEMP")) {
             assertThat(answer.sempError()).isEqualTo("72 " + SempStatus.UNAUTHORIZED);
@@ -132,7 +132,7 @@ class AccessTableTest {
         }
     }
 
-    private static Map<String, String> table() {
+    private static Map<String, String> readTable() {
         try (Stream<String> lines = Files.lines(Path.of("..", "docs", "access.md"))) {
             Map<String, String> table = new HashMap<>();
             lines.map(ROW::matcher).filter(Matcher::matches).forEach(row -> table.put(row.group(1), row.group(4)));

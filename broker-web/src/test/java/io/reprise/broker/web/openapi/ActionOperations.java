@@ -23,36 +23,36 @@ final class ActionOperations {
     static List<Description> all() {
         return List.of(
                 Description.of("EndpointActions.retryMsgs", "Returns dead messages to their source endpoints.")
-                        .butNot("topicEndpoints")
-                        .takes("Selection", EMPTY)
-                        .tells("RetriedMsgs")
-                        .refuses(ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_ALLOWED),
+                        .except("topicEndpoints")
+                        .accepts("Selection", EMPTY)
+                        .returns("RetriedMsgs")
+                        .failsWith(ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_ALLOWED),
                 Description.of("EndpointActions.deleteMsgs", "Removes messages that are not in flight.")
-                        .takes("Selection", "{'selector':'JMSPriority < 2'}")
-                        .tells("DeletedMsgs")
-                        .refuses(ErrorCode.INVALID_SELECTOR),
+                        .accepts("Selection", "{'selector':'JMSPriority < 2'}")
+                        .returns("DeletedMsgs")
+                        .failsWith(ErrorCode.INVALID_SELECTOR),
                 Description.of(
                                 "EndpointActions.deadLetterMsgs",
                                 "Moves messages that are not in flight to the dead message queue.")
-                        .takes("Selection", EMPTY)
-                        .tells("DeadLetteredMsgs")
-                        .refuses(ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_ALLOWED),
+                        .accepts("Selection", EMPTY)
+                        .returns("DeadLetteredMsgs")
+                        .failsWith(ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_ALLOWED),
                 Description.of("EndpointActions.releaseMsgs", "Makes delayed messages available now.")
-                        .takes("Nothing", EMPTY)
-                        .tells("ReleasedMsgs"),
+                        .accepts("Nothing", EMPTY)
+                        .returns("ReleasedMsgs"),
                 Description.of("Messages.act", "Applies the {action} action to one message.")
-                        .words("action", "delete", "retry", "release")
-                        .butNot("topicEndpoints", "retry")
-                        .takes("Nothing", EMPTY)
-                        .refuses(ErrorCode.NOT_ALLOWED),
+                        .pathValues("action", "delete", "retry", "release")
+                        .except("topicEndpoints", "retry")
+                        .accepts("Nothing", EMPTY)
+                        .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "ReplayActions.start",
                                 "Replaces the {endpoint}'s backlog with the logged messages that match "
                                         + "its subscriptions. A client may replay only an exclusive endpoint that "
                                         + "it can consume from.")
-                        .takes("StartReplay", "{'dryRun':true}")
-                        .tells("StartedReplay")
-                        .refuses(
+                        .accepts("StartReplay", "{'dryRun':true}")
+                        .returns("StartedReplay")
+                        .failsWith(
                                 ErrorCode.REPLAY_DISABLED,
                                 ErrorCode.REPLAY_START_TIME_NOT_AVAILABLE,
                                 ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
@@ -62,12 +62,12 @@ final class ActionOperations {
                 Description.of(
                                 "ReplayActions.cancel",
                                 "Cancels the running replay and restores the unacknowledged backlog.")
-                        .takes("CancelReplay", EMPTY)
-                        .refuses(ErrorCode.REPLAY_NOT_RUNNING),
+                        .accepts("CancelReplay", EMPTY)
+                        .failsWith(ErrorCode.REPLAY_NOT_RUNNING),
                 Description.of("ReplayActions.copy", "Copies one message from the replay log to the {endpoint}.")
-                        .takes("CopyMsgFromReplayLog", "{'replicationGroupMsgId':'{replicationGroupMsgId}'}")
-                        .tells("CopiedMsg")
-                        .refuses(
+                        .accepts("CopyMsgFromReplayLog", "{'replicationGroupMsgId':'{replicationGroupMsgId}'}")
+                        .returns("CopiedMsg")
+                        .failsWith(
                                 ErrorCode.MISSING_PARAMETER,
                                 ErrorCode.REPLAY_DISABLED,
                                 ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
@@ -75,60 +75,60 @@ final class ActionOperations {
                                 ErrorCode.QUEUE_QUOTA_EXCEEDED,
                                 ErrorCode.VPN_QUOTA_EXCEEDED),
                 Description.of("EndpointActions.copyMsgFromQueue", "Copies one message from a queue to the {endpoint}.")
-                        .takes(
+                        .accepts(
                                 "CopyMsgFromQueue",
                                 "{'sourceQueueName':'orders/eu','replicationGroupMsgId':'{replicationGroupMsgId}'}")
-                        .tells("CopiedMsgOfQueue")
-                        .refuses(
+                        .returns("CopiedMsgOfQueue")
+                        .failsWith(
                                 ErrorCode.MISSING_PARAMETER,
                                 ErrorCode.NOT_ALLOWED,
                                 ErrorCode.QUEUE_QUOTA_EXCEEDED,
                                 ErrorCode.VPN_QUOTA_EXCEEDED),
                 Description.of("TransactionResource.act", "Applies the {action} action to a prepared XA branch.")
-                        .words("action", "commit", "rollback", "forget")
-                        .takes("Nothing", EMPTY)
-                        .refuses(ErrorCode.NOT_ALLOWED),
+                        .pathValues("action", "commit", "rollback", "forget")
+                        .accepts("Nothing", EMPTY)
+                        .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "RepairResource.repair",
                                 "Discards the damaged log entries that keep a VPN from starting.")
-                        .takes("RepairLog", "{'dryRun':true}")
-                        .tells("LogDamage")
-                        .refuses(ErrorCode.MISSING_PARAMETER),
+                        .accepts("RepairLog", "{'dryRun':true}")
+                        .returns("LogDamage")
+                        .failsWith(ErrorCode.MISSING_PARAMETER),
                 Description.of(
                                 "HandoverResource.handOver",
                                 "Makes another node of the cluster the owner of the VPN, as a clean stop does.")
-                        .takes("HandOver", "{'nodeName':'node2'}")
-                        .tells("VpnMove")
-                        .refuses(ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
+                        .accepts("SessionDispatcher", "{'nodeName':'node2'}")
+                        .returns("VpnMove")
+                        .failsWith(ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "HandoverResource.rebalance",
                                 "Hands VPNs over until the numbers that the nodes own differ by at most one.")
-                        .takes("Nothing", EMPTY)
-                        .tells("VpnMoves")
-                        .refuses(ErrorCode.NOT_ALLOWED),
+                        .accepts("Nothing", EMPTY)
+                        .returns("VpnMoves")
+                        .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "MqttSessionResource.delete",
                                 "Disconnects an MQTT session, publishes its will, and deletes it with its queue.")
-                        .takes("Nothing", EMPTY),
+                        .accepts("Nothing", EMPTY),
                 Description.of("Snapshots.delete", "Deletes the snapshot of a subject.")
-                        .takes("Nothing", EMPTY)
-                        .refuses(ErrorCode.INVALID_TOPIC),
+                        .accepts("Nothing", EMPTY)
+                        .failsWith(ErrorCode.INVALID_TOPIC),
                 Description.of("ReplayLogActions.trim", "Trims the oldest messages from the replay log.")
-                        .takes("TrimLoggedMsgs", "{'olderThanTime':'-P7D'}")
-                        .tells("TrimmedMsgs")
-                        .refuses(ErrorCode.MISSING_PARAMETER),
+                        .accepts("TrimLoggedMsgs", "{'olderThanTime':'-P7D'}")
+                        .returns("TrimmedMsgs")
+                        .failsWith(ErrorCode.MISSING_PARAMETER),
                 Description.of(
                                 "ConnectionResource.disconnect",
                                 "Closes an AMQP or MQTT connection. The client may reconnect.")
-                        .takes("Nothing", EMPTY)
-                        .tells("MonitorMsgVpnConnection"),
+                        .accepts("Nothing", EMPTY)
+                        .returns("MonitorMsgVpnConnection"),
                 Description.of(
                                 "ActivationResource.act",
                                 "Applies the {action} action to a bean on this server. The effect does "
                                         + "not survive a restart.")
-                        .words("action", "pause", "resume")
-                        .takes("Nothing", EMPTY)
-                        .tells("MonitorMsgVpnActivation"));
+                        .pathValues("action", "pause", "resume")
+                        .accepts("Nothing", EMPTY)
+                        .returns("MonitorMsgVpnActivation"));
     }
 
     static Map<String, Schema<?>> schemas() {
@@ -238,7 +238,7 @@ final class ActionOperations {
 
     private static void putHandovers(Map<String, Schema<?>> schemas) {
         schemas.put(
-                "HandOver",
+                "SessionDispatcher",
                 Fields.of("Where the VPN goes.")
                         .text("nodeName", "The next owner. Required.")
                         .schema());

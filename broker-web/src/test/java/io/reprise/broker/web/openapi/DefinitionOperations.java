@@ -27,15 +27,15 @@ final class DefinitionOperations {
                 Description.of("DefinitionsResource.readVpn", "Exports the configuration of one VPN.")
                         .plain(JSON, Fields.reference("Definitions"), DOCUMENT, "")
                         .versioned(),
-                imports(Description.of(
+                asImport(Description.of(
                         "DefinitionsResource.replace",
                         "Validates the whole document, then imports each VPN in one transaction.")),
-                imports(Description.of(
+                asImport(Description.of(
                         "DefinitionsResource.replaceVpn",
                         "Imports the definitions of one VPN, creating it if necessary.")));
     }
 
-    private static Description imports(Description description) {
+    private static Description asImport(Description description) {
         return description
                 .with(List.of(
                         Parameters.query("dryRun", Parameters.flag(false), "Returns the plan without applying it."),
@@ -49,12 +49,12 @@ final class DefinitionOperations {
                                 "Allows pruning endpoints and replay logs that contain messages."),
                         Parameters.query(
                                 "onConflict",
-                                Parameters.words("fail", "fail", "replace", "keep"),
+                                Parameters.oneOf("fail", "fail", "replace", "keep"),
                                 "How to handle an existing object with different settings.")))
-                .takes("Definitions", EXAMPLE)
-                .tells("ImportPlan")
+                .accepts("Definitions", EXAMPLE)
+                .returns("ImportPlan")
                 .versioned()
-                .refuses(
+                .failsWith(
                         ErrorCode.ALREADY_EXISTS,
                         ErrorCode.MISSING_PARAMETER,
                         ErrorCode.NOT_ALLOWED,

@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 /** A resource method with its description. */
 record DescribedMethod(ResourceMethod method, Description description) {
     /** Methods that always return an error and are therefore left out of the document, each with the reason. */
-    private static final Map<String, String> REFUSALS = Map.ofEntries(
-            Map.entry("NotBuilt.get", "what is not built is refused by name"),
-            Map.entry("NotBuilt.post", "what is not built is refused by name"),
-            Map.entry("NotBuilt.put", "what is not built is refused by name"),
-            Map.entry("NotBuilt.patch", "what is not built is refused by name"),
-            Map.entry("NotBuilt.delete", "what is not built is refused by name"),
+    private static final Map<String, String> ERROR_ONLY_METHODS = Map.ofEntries(
+            Map.entry("UnsupportedCollections.get", "what is not built is refused by name"),
+            Map.entry("UnsupportedCollections.post", "what is not built is refused by name"),
+            Map.entry("UnsupportedCollections.put", "what is not built is refused by name"),
+            Map.entry("UnsupportedCollections.patch", "what is not built is refused by name"),
+            Map.entry("UnsupportedCollections.delete", "what is not built is refused by name"),
             Map.entry("ClientProfiles.create", "there is only the default profile"),
             Map.entry("EndpointActions.other", "an action that there isn't"),
             Map.entry("ReplayLogActions.other", "an action that there isn't"),
@@ -27,11 +27,11 @@ record DescribedMethod(ResourceMethod method, Description description) {
         Map<String, List<Description>> descriptions = descriptions();
         List<DescribedMethod> result = new ArrayList<>();
         TreeSet<String> unused = new TreeSet<>(descriptions.keySet());
-        unused.addAll(REFUSALS.keySet());
+        unused.addAll(ERROR_ONLY_METHODS.keySet());
         for (ResourceMethod method : ResourceMethod.all()) {
             unused.remove(method.name());
-            if (!REFUSALS.containsKey(method.name())) {
-                required(descriptions, method)
+            if (!ERROR_ONLY_METHODS.containsKey(method.name())) {
+                requireDescriptions(descriptions, method)
                         .forEach(description -> result.add(new DescribedMethod(method, description)));
             }
         }
@@ -53,7 +53,7 @@ record DescribedMethod(ResourceMethod method, Description description) {
                 .collect(Collectors.groupingBy(Description::method));
     }
 
-    private static List<Description> required(Map<String, List<Description>> descriptions, ResourceMethod method) {
+    private static List<Description> requireDescriptions(Map<String, List<Description>> descriptions, ResourceMethod method) {
         List<Description> description = descriptions.get(method.name());
         if (description == null) {
             throw new AssertionError(

@@ -18,31 +18,31 @@ import org.jspecify.annotations.Nullable;
 final class Description {
     private final String method;
     private final String summary;
-    private final Map<String, List<String>> words = new LinkedHashMap<>();
+    private final Map<String, List<String>> pathValues = new LinkedHashMap<>();
     private final List<Parameter> parameters = new ArrayList<>();
     private final List<ErrorCode> errors = new ArrayList<>();
     private final List<List<String>> excluded = new ArrayList<>();
     private List<String> roles = List.of();
     private String id = "";
     private @Nullable Body body;
-    private Answer answer = new Done();
+    private ResponseShape response = new EmptyResponse();
     private boolean versioned;
     private int status = 200;
 
     /** The shape of a method's response. */
-    sealed interface Answer {}
+    sealed interface ResponseShape {}
 
     /** The SEMP envelope without data. */
-    record Done() implements Answer {}
+    record EmptyResponse() implements ResponseShape {}
 
     /** The SEMP envelope with one object. */
-    record OfObject(String schema, boolean selectable) implements Answer {}
+    record ObjectResponse(String schema, boolean selectable) implements ResponseShape {}
 
     /** The SEMP envelope with one page of a list. */
-    record OfList(String schema) implements Answer {}
+    record ListResponse(String schema) implements ResponseShape {}
 
     /** A response without the SEMP envelope. */
-    record Plain(String mediaType, Schema<?> schema, String text, String example) implements Answer {}
+    record PlainResponse(String mediaType, Schema<?> schema, String text, String example) implements ResponseShape {}
 
     /**
      * A method's request body.
@@ -67,50 +67,50 @@ final class Description {
     }
 
     /** Sets the allowed values of a path variable whose template does not list them. */
-    Description words(String variable, String... allowed) {
-        words.put(variable, List.of(allowed));
+    Description pathValues(String variable, String... allowed) {
+        pathValues.put(variable, List.of(allowed));
         return this;
     }
 
     /** Declares that the method returns a page of objects and accepts the standard list parameters. */
     Description list(String schema) {
-        answer = new OfList(schema);
+        response = new ListResponse(schema);
         return this;
     }
 
     /** Declares that the method returns one object and accepts {@code select}. */
     Description object(String schema) {
-        answer = new OfObject(schema, true);
+        response = new ObjectResponse(schema, true);
         return this;
     }
 
     /** Declares that the method returns an action's result, without {@code select}. */
-    Description tells(String schema) {
-        answer = new OfObject(schema, false);
+    Description returns(String schema) {
+        response = new ObjectResponse(schema, false);
         return this;
     }
 
     /** Declares a response without the SEMP envelope. */
     Description plain(String mediaType, Schema<?> schema, String text, String example) {
-        answer = new Plain(mediaType, schema, text, example);
+        response = new PlainResponse(mediaType, schema, text, example);
         return this;
     }
 
     /** Declares a JSON request body with the given schema. */
-    Description takes(String schema, String example) {
+    Description accepts(String schema, String example) {
         body = new Body("application/json", schema, example);
         return this;
     }
 
     /** Declares a request body that is an arbitrary message payload. */
-    Description takesPayload(String mediaType, String example) {
+    Description acceptsPayload(String mediaType, String example) {
         body = new Body(mediaType, "", example);
         return this;
     }
 
     /** Adds query or header parameters. */
-    Description with(List<Parameter> more) {
-        parameters.addAll(more);
+    Description with(List<Parameter> additional) {
+        parameters.addAll(additional);
         return this;
     }
 
@@ -121,26 +121,26 @@ final class Description {
     }
 
     /** Adds error codes to those that every operation of this kind can return. */
-    Description refuses(ErrorCode... more) {
-        errors.addAll(List.of(more));
+    Description failsWith(ErrorCode... additional) {
+        errors.addAll(List.of(additional));
         return this;
     }
 
     /** Sets the status of a successful response. Status 204 has no body. */
-    Description status(int other) {
-        status = other;
+    Description status(int httpStatus) {
+        status = httpStatus;
         return this;
     }
 
     /** Leaves out the path variants that contain all of the given segments. */
-    Description butNot(String... together) {
-        excluded.add(List.of(together));
+    Description except(String... segments) {
+        excluded.add(List.of(segments));
         return this;
     }
 
     /** Sets the operation id, for an operation that is named neither by SEMP's convention nor after its method. */
-    Description id(String own) {
-        id = own;
+    Description id(String operationId) {
+        id = operationId;
         return this;
     }
 
@@ -158,8 +158,8 @@ final class Description {
         return id;
     }
 
-    boolean excludes(Collection<String> wordsOfThePath) {
-        return excluded.stream().anyMatch(wordsOfThePath::containsAll);
+    boolean excludes(Collection<String> pathSegments) {
+        return excluded.stream().anyMatch(pathSegments::containsAll);
     }
 
     String summary() {
@@ -167,7 +167,7 @@ final class Description {
     }
 
     Map<String, List<String>> words() {
-        return words;
+        return pathValues;
     }
 
     List<Parameter> parameters() {
@@ -191,8 +191,8 @@ final class Description {
         return body;
     }
 
-    Answer answer() {
-        return answer;
+    ResponseShape response() {
+        return response;
     }
 
     boolean isVersioned() {

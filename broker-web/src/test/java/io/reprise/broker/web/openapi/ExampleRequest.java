@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 record ExampleRequest(Operation operation, String verb, String path, String body) {
     /** Replaces the placeholder for a message id, which only the server knows. */
-    private static final String SOME_MESSAGE = "rmid1:00000-00000000001-00000000-00000001";
+    private static final String DUMMY_MESSAGE_ID = "rmid1:00000-00000000001-00000000-00000001";
 
     static final OpenAPI DOCUMENT = OpenApiDocument.build();
 
@@ -36,7 +36,7 @@ record ExampleRequest(Operation operation, String verb, String path, String body
         document.getPaths()
                 .forEach((path, item) -> item.readOperationsMap()
                         .forEach((verb, operation) -> result.add(new ExampleRequest(
-                                operation, verb.name(), concrete(path, operation), body(operation)))));
+                                operation, verb.name(), examplePath(path, operation), body(operation)))));
         return result;
     }
 
@@ -64,7 +64,7 @@ record ExampleRequest(Operation operation, String verb, String path, String body
     }
 
     /** Returns the schema name of the JSON request body, if there is one. */
-    Optional<String> takes() {
+    Optional<String> requestSchema() {
         return Optional.ofNullable(operation.getRequestBody())
                 .map(body -> body.getContent().get("application/json"))
                 .map(content -> content.getSchema().get$ref().substring(Fields.REFERENCE.length()));
@@ -75,7 +75,7 @@ record ExampleRequest(Operation operation, String verb, String path, String body
                 .filter(parameter -> parameter.getIn().equals(in));
     }
 
-    private static String concrete(String path, Operation operation) {
+    private static String examplePath(String path, Operation operation) {
         String result = path.substring(1);
         for (Parameter parameter : parameters(operation, "path").toList()) {
             result = result.replace("{" + parameter.getName() + "}", encoded(parameter.getExample()));
@@ -100,6 +100,6 @@ record ExampleRequest(Operation operation, String verb, String path, String body
                         .filter(content -> content.getExample() != null)
                         .map(content -> content.getExample().toString())
                         .collect(Collectors.joining())
-                        .replace("{replicationGroupMsgId}", SOME_MESSAGE);
+                        .replace("{replicationGroupMsgId}", DUMMY_MESSAGE_ID);
     }
 }

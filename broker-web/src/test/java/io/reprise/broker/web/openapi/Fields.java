@@ -25,7 +25,7 @@ final class Fields {
         return new Schema<>().$ref(REFERENCE + name);
     }
 
-    static Schema<?> whole(long from, long to) {
+    static Schema<?> integer(long from, long to) {
         return new IntegerSchema()
                 .format("int64")
                 .minimum(BigDecimal.valueOf(from))
@@ -36,8 +36,8 @@ final class Fields {
         return add(name, new StringSchema(), description);
     }
 
-    Fields oneOf(String name, String description, String... words) {
-        return add(name, new StringSchema()._enum(List.of(words)), description);
+    Fields oneOf(String name, String description, String... values) {
+        return add(name, new StringSchema()._enum(List.of(values)), description);
     }
 
     Fields flag(String name, String description) {
@@ -49,7 +49,7 @@ final class Fields {
     }
 
     Fields number(String name, String description, long from, long to) {
-        return add(name, whole(from, to), description);
+        return add(name, integer(from, to), description);
     }
 
     Fields object(String name, String schemaName) {

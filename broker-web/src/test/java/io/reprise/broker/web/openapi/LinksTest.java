@@ -2,7 +2,7 @@ package io.reprise.broker.web.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import jakarta.json.JsonObject;
 import java.util.List;
@@ -21,20 +21,20 @@ class LinksTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
-    private final Stage stage = new Stage(server);
+    private final ExampleFixture fixture = new ExampleFixture(server);
 
     @Test
     void anObjectLinksToEachCollectionBelowIt() {
-        stage.create();
+        fixture.create();
         Map<String, List<String>> missing = new TreeMap<>();
 
-        int[] looked = {0};
-        collections().forEach((object, below) -> {
-            Answer answer = server.as("admin").get(object);
+        int[] checked = {0};
+        collections().forEach((object, children) -> {
+            TestResponse answer = server.as("admin").get(object);
             if (answer.status() == 200) {
-                looked[0]++;
+                checked[0]++;
                 JsonObject links = answer.json().getJsonObject("links");
-                List<String> unlinked = below.stream()
+                List<String> unlinked = children.stream()
                         .filter(name -> !links.getString(name + "Uri", "").endsWith("/" + object + "/" + name))
                         .toList();
                 if (!unlinked.isEmpty()) {
@@ -44,22 +44,22 @@ class LinksTest {
         });
 
         assertThat(missing).isEmpty();
-        assertThat(looked[0]).as("objects with something below them").isGreaterThan(10);
+        assertThat(checked[0]).as("objects with something below them").isGreaterThan(10);
     }
 
     /** Returns the names of the child collections by the example path of their parent object. */
     private static Map<String, List<String>> collections() {
         Map<String, List<String>> result = new TreeMap<>();
         for (ExampleRequest request : ExampleRequest.all()) {
-            Matcher below = BELOW_AN_OBJECT.matcher(request.path());
-            if (request.verb().equals("GET") && below.matches()) {
-                result.merge(below.group(1), List.of(below.group(2)), LinksTest::both);
+            Matcher children = BELOW_AN_OBJECT.matcher(request.path());
+            if (request.verb().equals("GET") && children.matches()) {
+                result.merge(children.group(1), List.of(children.group(2)), LinksTest::concat);
             }
         }
         return result;
     }
 
-    private static List<String> both(List<String> some, List<String> more) {
-        return Stream.concat(some.stream(), more.stream()).toList();
+    private static List<String> concat(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

@@ -22,17 +22,17 @@ final class ManagementOperations {
                         .object("MsgVpn")
                         .versioned(),
                 Description.of("ConfigVpns.create", "Creates a VPN and waits until it is ready.")
-                        .takes("MsgVpn", "{'msgVpnName':'orders','maxMsgSpoolUsage':500}")
+                        .accepts("MsgVpn", "{'msgVpnName':'orders','maxMsgSpoolUsage':500}")
                         .object("MsgVpn")
-                        .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER),
+                        .failsWith(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER),
                 Description.of(
                                 "ConfigVpns.replace",
                                 "Creates or replaces a VPN. Omitted settings get their defaults. " + VERSION)
-                        .takes("MsgVpn", "{'maxMsgSpoolUsage':800}")
+                        .accepts("MsgVpn", "{'maxMsgSpoolUsage':800}")
                         .object("MsgVpn")
                         .versioned(),
                 Description.of("ConfigVpns.change", "Updates the given settings. " + VERSION)
-                        .takes("MsgVpn", "{'maxMsgSpoolUsage':900}")
+                        .accepts("MsgVpn", "{'maxMsgSpoolUsage':900}")
                         .object("MsgVpn")
                         .versioned(),
                 Description.of(
@@ -40,134 +40,134 @@ final class ManagementOperations {
                                 "Deletes a VPN. It must have no messages, no replay log and no endpoints "
                                         + "except its dead message queue.")
                         .versioned()
-                        .refuses(ErrorCode.NOT_ALLOWED),
-                ofEndpoints("ConfigSpools.list", "Lists a VPN's {endpoints} and their settings by name.")
+                        .failsWith(ErrorCode.NOT_ALLOWED),
+                forEndpoints("ConfigSpools.list", "Lists a VPN's {endpoints} and their settings by name.")
                         .list("MsgVpn{Endpoint}"),
-                ofEndpoints("ConfigSpools.read", "A {endpoint}'s settings.")
+                forEndpoints("ConfigSpools.read", "A {endpoint}'s settings.")
                         .object("MsgVpn{Endpoint}")
                         .versioned(),
-                ofEndpoints("ConfigSpools.create", "Creates a {endpoint}. Omitted settings get their defaults.")
-                        .takes(
+                forEndpoints("ConfigSpools.create", "Creates a {endpoint}. Omitted settings get their defaults.")
+                        .accepts(
                                 "MsgVpn{Endpoint}",
                                 "{'{attribute}':'{example}','ingressEnabled':true,'egressEnabled':true}")
                         .object("MsgVpn{Endpoint}")
-                        .refuses(
+                        .failsWith(
                                 ErrorCode.ALREADY_EXISTS,
                                 ErrorCode.MISSING_PARAMETER,
                                 ErrorCode.INVALID_SELECTOR,
                                 ErrorCode.NOT_SUPPORTED),
-                ofEndpoints(
+                forEndpoints(
                                 "ConfigSpools.replace",
                                 "Creates or replaces a {endpoint}. Omitted settings get their defaults. "
                                         + "Subscriptions and messages are kept. "
                                         + VERSION)
-                        .takes("MsgVpn{Endpoint}", "{'ingressEnabled':true,'egressEnabled':true}")
+                        .accepts("MsgVpn{Endpoint}", "{'ingressEnabled':true,'egressEnabled':true}")
                         .object("MsgVpn{Endpoint}")
                         .versioned()
-                        .refuses(ErrorCode.NOT_ALLOWED, ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_SUPPORTED),
-                ofEndpoints("ConfigSpools.change", "Updates the given settings. " + VERSION)
-                        .takes("MsgVpn{Endpoint}", "{'maxBindCount':20}")
+                        .failsWith(ErrorCode.NOT_ALLOWED, ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_SUPPORTED),
+                forEndpoints("ConfigSpools.change", "Updates the given settings. " + VERSION)
+                        .accepts("MsgVpn{Endpoint}", "{'maxBindCount':20}")
                         .object("MsgVpn{Endpoint}")
                         .versioned()
-                        .refuses(ErrorCode.NOT_ALLOWED, ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_SUPPORTED),
-                ofEndpoints("ConfigSpools.delete", "Deletes a {endpoint} with its messages.")
+                        .failsWith(ErrorCode.NOT_ALLOWED, ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_SUPPORTED),
+                forEndpoints("ConfigSpools.delete", "Deletes a {endpoint} with its messages.")
                         .versioned()
-                        .refuses(ErrorCode.NOT_ALLOWED),
-                ofEndpoints("Subscriptions.list", "The subscriptions of a {endpoint}.")
+                        .failsWith(ErrorCode.NOT_ALLOWED),
+                forEndpoints("Subscriptions.list", "The subscriptions of a {endpoint}.")
                         .list("MsgVpn{Endpoint}Subscription"),
-                ofEndpoints("Subscriptions.read", "A subscription of a {endpoint}.")
+                forEndpoints("Subscriptions.read", "A subscription of a {endpoint}.")
                         .object("MsgVpn{Endpoint}Subscription"),
-                ofEndpoints(
+                forEndpoints(
                                 "Subscriptions.create",
                                 "Subscribes a {endpoint} to a topic filter. A topic endpoint can have "
                                         + "only one subscription.")
-                        .takes("MsgVpn{Endpoint}Subscription", "{'subscriptionTopic':'orders/eu/>'}")
+                        .accepts("MsgVpn{Endpoint}Subscription", "{'subscriptionTopic':'orders/eu/>'}")
                         .object("MsgVpn{Endpoint}Subscription")
-                        .refuses(
+                        .failsWith(
                                 ErrorCode.ALREADY_EXISTS,
                                 ErrorCode.MISSING_PARAMETER,
                                 ErrorCode.INVALID_TOPIC,
                                 ErrorCode.NOT_ALLOWED,
                                 ErrorCode.SUBSCRIPTION_LIMIT),
-                ofEndpoints(
+                forEndpoints(
                                 "Subscriptions.createIfAbsent",
                                 "Subscribes a {endpoint} to a topic filter if it is not subscribed yet.")
-                        .takes("MsgVpn{Endpoint}Subscription", EMPTY)
+                        .accepts("MsgVpn{Endpoint}Subscription", EMPTY)
                         .object("MsgVpn{Endpoint}Subscription")
-                        .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.NOT_ALLOWED, ErrorCode.SUBSCRIPTION_LIMIT),
-                ofEndpoints(
+                        .failsWith(ErrorCode.INVALID_TOPIC, ErrorCode.NOT_ALLOWED, ErrorCode.SUBSCRIPTION_LIMIT),
+                forEndpoints(
                                 "Subscriptions.delete",
                                 "Deletes a subscription. Messages already on the endpoint are kept.")
-                        .refuses(ErrorCode.INVALID_TOPIC),
-                ofReplayLog("ConfigSpools.list", "Lists the VPN's replay log, if it has one.")
+                        .failsWith(ErrorCode.INVALID_TOPIC),
+                forReplayLog("ConfigSpools.list", "Lists the VPN's replay log, if it has one.")
                         .list("MsgVpnReplayLog"),
-                ofReplayLog("ConfigSpools.read", "The replay log's settings.")
+                forReplayLog("ConfigSpools.read", "The replay log's settings.")
                         .object("MsgVpnReplayLog")
                         .versioned(),
-                ofReplayLog("ConfigSpools.create", "Creates the VPN's replay log; a second is refused.")
-                        .takes(
+                forReplayLog("ConfigSpools.create", "Creates the VPN's replay log; a second is refused.")
+                        .accepts(
                                 "MsgVpnReplayLog",
                                 "{'replayLogName':'all','ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':1000}")
                         .object("MsgVpnReplayLog")
-                        .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
-                ofReplayLog(
+                        .failsWith(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
+                forReplayLog(
                                 "ConfigSpools.replace",
                                 "Creates or replaces the replay log. Omitted settings get their defaults. " + VERSION)
-                        .takes("MsgVpnReplayLog", "{'ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':1000}")
+                        .accepts("MsgVpnReplayLog", "{'ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':1000}")
                         .object("MsgVpnReplayLog")
                         .versioned()
-                        .refuses(ErrorCode.NOT_ALLOWED),
-                ofReplayLog("ConfigSpools.change", "Updates the given settings. " + VERSION)
-                        .takes("MsgVpnReplayLog", "{'topicFilterEnabled':true}")
+                        .failsWith(ErrorCode.NOT_ALLOWED),
+                forReplayLog("ConfigSpools.change", "Updates the given settings. " + VERSION)
+                        .accepts("MsgVpnReplayLog", "{'topicFilterEnabled':true}")
                         .object("MsgVpnReplayLog")
                         .versioned()
-                        .refuses(ErrorCode.NOT_ALLOWED),
-                ofReplayLog("ConfigSpools.delete", "Deletes the replay log with the messages in it.")
+                        .failsWith(ErrorCode.NOT_ALLOWED),
+                forReplayLog("ConfigSpools.delete", "Deletes the replay log with the messages in it.")
                         .versioned(),
-                ofReplayLog("Subscriptions.list", "Lists the subscriptions of the replay log's topic filter.")
+                forReplayLog("Subscriptions.list", "Lists the subscriptions of the replay log's topic filter.")
                         .list("MsgVpnReplayLogTopicFilterSubscription"),
-                ofReplayLog("Subscriptions.read", "A subscription or exception of the replay log's topic filter.")
+                forReplayLog("Subscriptions.read", "A subscription or exception of the replay log's topic filter.")
                         .object("MsgVpnReplayLogTopicFilterSubscription"),
-                ofReplayLog(
+                forReplayLog(
                                 "Subscriptions.create",
                                 "Adds a subscription to the topic filter. A leading ! makes it an exception.")
-                        .takes("MsgVpnReplayLogTopicFilterSubscription", "{'topicFilterSubscription':'orders/>'}")
+                        .accepts("MsgVpnReplayLogTopicFilterSubscription", "{'topicFilterSubscription':'orders/>'}")
                         .object("MsgVpnReplayLogTopicFilterSubscription")
-                        .refuses(
+                        .failsWith(
                                 ErrorCode.ALREADY_EXISTS,
                                 ErrorCode.MISSING_PARAMETER,
                                 ErrorCode.INVALID_TOPIC,
                                 ErrorCode.SUBSCRIPTION_LIMIT),
-                ofReplayLog("Subscriptions.createIfAbsent", "Adds a subscription or exception unless it exists.")
-                        .takes("MsgVpnReplayLogTopicFilterSubscription", EMPTY)
+                forReplayLog("Subscriptions.createIfAbsent", "Adds a subscription or exception unless it exists.")
+                        .accepts("MsgVpnReplayLogTopicFilterSubscription", EMPTY)
                         .object("MsgVpnReplayLogTopicFilterSubscription")
-                        .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.SUBSCRIPTION_LIMIT),
-                ofReplayLog("Subscriptions.delete", "Deletes a subscription or exception.")
-                        .refuses(ErrorCode.INVALID_TOPIC),
+                        .failsWith(ErrorCode.INVALID_TOPIC, ErrorCode.SUBSCRIPTION_LIMIT),
+                forReplayLog("Subscriptions.delete", "Deletes a subscription or exception.")
+                        .failsWith(ErrorCode.INVALID_TOPIC),
                 Description.of("ConfigObjects.list", "Lists a VPN's {objects} by name.")
                         .list("{Monitor}MsgVpn{Object}"),
                 Description.of("ConfigObjects.read", "Returns the {object}.")
                         .object("{Monitor}MsgVpn{Object}")
                         .versioned(),
                 Description.of("ConfigObjects.create", "Creates the {object}. Omitted settings get their defaults.")
-                        .takes("MsgVpn{Object}", "{'{attribute}':'{example}'}")
+                        .accepts("MsgVpn{Object}", "{'{attribute}':'{example}'}")
                         .object("MsgVpn{Object}")
-                        .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
+                        .failsWith(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "ConfigObjects.replace",
                                 "Creates or replaces the {object}. Omitted settings get their defaults. " + VERSION)
-                        .takes("MsgVpn{Object}", EMPTY)
+                        .accepts("MsgVpn{Object}", EMPTY)
                         .object("MsgVpn{Object}")
                         .versioned()
-                        .refuses(ErrorCode.NOT_ALLOWED),
+                        .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of("ConfigObjects.change", "Updates the given settings of the {object}. " + VERSION)
-                        .takes("MsgVpn{Object}", EMPTY)
+                        .accepts("MsgVpn{Object}", EMPTY)
                         .object("MsgVpn{Object}")
                         .versioned()
-                        .refuses(ErrorCode.NOT_ALLOWED),
+                        .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of("ConfigObjects.delete", "Deletes the {object} and its child objects.")
                         .versioned()
-                        .refuses(ErrorCode.NOT_ALLOWED),
+                        .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of("ConfigObjects.listOwned", "Lists an ACL profile's {objects} by name.")
                         .list("MsgVpnAclProfile{Object}"),
                 Description.of("ConfigObjects.readOwned", "Returns the {object}.")
@@ -176,19 +176,19 @@ final class ManagementOperations {
                 Description.of(
                                 "ConfigObjects.createOwned",
                                 "Creates the {object}. Omitted settings get their defaults.")
-                        .takes("MsgVpnAclProfile{Object}", "{'{attribute}':'{example}'}")
+                        .accepts("MsgVpnAclProfile{Object}", "{'{attribute}':'{example}'}")
                         .object("MsgVpnAclProfile{Object}")
-                        .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
+                        .failsWith(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "ConfigObjects.replaceOwned",
                                 "Creates or replaces the {object}. Omitted settings get their defaults. " + VERSION)
-                        .takes("MsgVpnAclProfile{Object}", EMPTY)
+                        .accepts("MsgVpnAclProfile{Object}", EMPTY)
                         .object("MsgVpnAclProfile{Object}")
                         .versioned()
-                        .refuses(ErrorCode.NOT_ALLOWED),
+                        .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of("ConfigObjects.deleteOwned", "Deletes the {object} and its child objects.")
                         .versioned()
-                        .refuses(ErrorCode.NOT_ALLOWED),
+                        .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of("DeliveryPointParts.list", "Lists a REST delivery point's {objects} by name.")
                         .list("{Monitor}MsgVpnRestDeliveryPoint{Object}"),
                 Description.of("DeliveryPointParts.read", "Returns the {object}.")
@@ -197,23 +197,23 @@ final class ManagementOperations {
                 Description.of(
                                 "DeliveryPointParts.create",
                                 "Creates the {object}. Omitted settings get their defaults.")
-                        .takes("MsgVpnRestDeliveryPoint{Object}", "{'{attribute}':'{example}'}")
+                        .accepts("MsgVpnRestDeliveryPoint{Object}", "{'{attribute}':'{example}'}")
                         .object("MsgVpnRestDeliveryPoint{Object}")
-                        .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_SUPPORTED),
+                        .failsWith(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_SUPPORTED),
                 Description.of(
                                 "DeliveryPointParts.replace",
                                 "Creates or replaces the {object}. Omitted settings get their defaults, "
                                         + "but secrets are kept. "
                                         + VERSION)
-                        .takes("MsgVpnRestDeliveryPoint{Object}", EMPTY)
+                        .accepts("MsgVpnRestDeliveryPoint{Object}", EMPTY)
                         .object("MsgVpnRestDeliveryPoint{Object}")
                         .versioned()
-                        .refuses(ErrorCode.NOT_SUPPORTED),
+                        .failsWith(ErrorCode.NOT_SUPPORTED),
                 Description.of("DeliveryPointParts.change", "Updates the given settings of the {object}. " + VERSION)
-                        .takes("MsgVpnRestDeliveryPoint{Object}", EMPTY)
+                        .accepts("MsgVpnRestDeliveryPoint{Object}", EMPTY)
                         .object("MsgVpnRestDeliveryPoint{Object}")
                         .versioned()
-                        .refuses(ErrorCode.NOT_SUPPORTED),
+                        .failsWith(ErrorCode.NOT_SUPPORTED),
                 Description.of("DeliveryPointParts.delete", "Deletes the {object}. Requests in progress finish first.")
                         .versioned(),
                 Description.of("MonitorVpns.list", "Lists the VPNs and their statistics.")
@@ -227,7 +227,7 @@ final class ManagementOperations {
                                         "search", Parameters.text(), "Text that the name must contain, ignoring case."),
                                 Parameters.query(
                                         "sort",
-                                        Parameters.words("name", "name", "depth", "age"),
+                                        Parameters.oneOf("name", "name", "depth", "age"),
                                         "depth lists the most messages first, and age the oldest message first.")))
                         .list("MonitorMsgVpn{Endpoint}"),
                 Description.of("MonitorEndpoints.read", "A {endpoint}'s statistics and replay state.")
@@ -240,7 +240,7 @@ final class ManagementOperations {
                         .list("MonitorMsgVpn{Endpoint}Msg"),
                 payload("Messages.payload", "a message on a {endpoint}"),
                 payload("LoggedMessages.payload", "a logged message"),
-                payload("Snapshots.payload", "a snapshot").refuses(ErrorCode.INVALID_TOPIC),
+                payload("Snapshots.payload", "a snapshot").failsWith(ErrorCode.INVALID_TOPIC),
                 Description.of("LoggedMessages.timeline", "Counts the logged messages in equal intervals of time.")
                         .with(List.of(
                                 Parameters.query(
@@ -249,8 +249,8 @@ final class ManagementOperations {
                                         "The first second. The default is the oldest message's."),
                                 Parameters.query("toTime", Parameters.text(), "The last second. The default is now."),
                                 Parameters.query(
-                                        "buckets", Parameters.whole(1, 500, 60), "Maximum number of intervals.")))
-                        .tells("ReplayLogTimeline"),
+                                        "buckets", Parameters.integer(1, 500, 60), "Maximum number of intervals.")))
+                        .returns("ReplayLogTimeline"),
                 Description.of("Messages.read", "A message on a {endpoint}.").object("MonitorMsgVpn{Endpoint}Msg"),
                 Description.of("MonitorReplayLogs.list", "Lists the VPN's replay log with its statistics.")
                         .list("MonitorMsgVpnReplayLog"),
@@ -262,7 +262,7 @@ final class ManagementOperations {
                                         + "filtered list has no count.")
                         .with(List.of(
                                 Parameters.query(
-                                        "order", Parameters.words("asc", "asc", "desc"), "Sort order by message id."),
+                                        "order", Parameters.oneOf("asc", "asc", "desc"), "Sort order by message id."),
                                 Parameters.query(
                                         "fromTime",
                                         Parameters.text(),
@@ -288,7 +288,7 @@ final class ManagementOperations {
                         .list("MonitorMsgVpnSnapshot"),
                 Description.of("Snapshots.read", "The snapshot of a subject.")
                         .object("MonitorMsgVpnSnapshot")
-                        .refuses(ErrorCode.INVALID_TOPIC),
+                        .failsWith(ErrorCode.INVALID_TOPIC),
                 Description.of("ActivationResource.list", "The activations of message-driven beans on this server.")
                         .list("MonitorMsgVpnActivation"),
                 Description.of("ActivationResource.read", "An activation of a message-driven bean on this server.")
@@ -326,30 +326,30 @@ final class ManagementOperations {
                         .list("MonitorMsgVpnRejection"));
     }
 
-    private static Description ofEndpoints(String method, String summary) {
-        return Description.of(method, summary).butNot("replayLogs").butNot("topicFilterSubscriptions");
+    private static Description forEndpoints(String method, String summary) {
+        return Description.of(method, summary).except("replayLogs").except("topicFilterSubscriptions");
     }
 
-    private static Description ofReplayLog(String method, String summary) {
+    private static Description forReplayLog(String method, String summary) {
         return Description.of(method, summary)
-                .butNot("queues")
-                .butNot("topicEndpoints")
-                .butNot("subscriptions");
+                .except("queues")
+                .except("topicEndpoints")
+                .except("subscriptions");
     }
 
-    private static Description payload(String method, String of) {
+    private static Description payload(String method, String source) {
         return Description.of(
                         method,
-                        "Downloads the payload of " + of + ". Operators and monitors also need the browse role.")
+                        "Downloads the payload of " + source + ". Operators and monitors also need the browse role.")
                 .with(List.of(Parameters.query(
-                        "maxBytes", Fields.whole(1, Integer.MAX_VALUE), "Returns only the first bytes.")))
+                        "maxBytes", Fields.integer(1, Integer.MAX_VALUE), "Returns only the first bytes.")))
                 .plain(
                         "application/octet-stream",
                         Parameters.text().format("binary"),
                         "The body. Map and stream messages are JSON.",
                         "")
                 .roles(Roles.ADMIN)
-                .refuses(ErrorCode.CORRUPT_BODY);
+                .failsWith(ErrorCode.CORRUPT_BODY);
     }
 
     static Schema<?> timeline() {

@@ -3,8 +3,8 @@ package io.reprise.broker.web.openapi;
 import static io.reprise.broker.web.openapi.Parameters.header;
 import static io.reprise.broker.web.openapi.Parameters.query;
 import static io.reprise.broker.web.openapi.Parameters.text;
-import static io.reprise.broker.web.openapi.Parameters.whole;
-import static io.reprise.broker.web.openapi.Parameters.words;
+import static io.reprise.broker.web.openapi.Parameters.integer;
+import static io.reprise.broker.web.openapi.Parameters.oneOf;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorKind;
@@ -34,30 +34,30 @@ final class MessagingOperations {
                                 "Publishes the body to a topic. A persistent message is on disk before the response.")
                         .id("publishToTopic")
                         .with(messageHeaders())
-                        .takesPayload("text/plain", "an order")
+                        .acceptsPayload("text/plain", "an order")
                         .plain(
                                 JSON,
                                 Fields.reference("Published"),
                                 "The message was stored, accepted as direct, or recognised as a duplicate.",
                                 "")
-                        .refuses(nacks()),
+                        .failsWith(nacks()),
                 Description.of(
                                 "PublishResource.toQueue",
                                 "Sends the body to a queue. A persistent message is on disk before the response.")
                         .id("publishToQueue")
                         .with(messageHeaders())
-                        .takesPayload("text/plain", "an order")
+                        .acceptsPayload("text/plain", "an order")
                         .plain(
                                 JSON,
                                 Fields.reference("Published"),
                                 "The message was stored, accepted as direct, or recognised as a duplicate.",
                                 "")
-                        .refuses(nacks()),
+                        .failsWith(nacks()),
                 Description.of(
                                 "ProduceResource.produce",
                                 "Publishes the body as the content of a message on a subject.")
                         .with(List.of(Parameters.subject()))
-                        .with(Parameters.ofSubjects())
+                        .with(Parameters.forSubjects())
                         .with(List.of(
                                 query("closure", text(), "Correlation text. The default is the time of receipt."),
                                 query(
@@ -66,39 +66,39 @@ final class MessagingOperations {
                                         "Whether the message becomes the subject's snapshot."),
                                 query(
                                         "qos",
-                                        words("guaranteed", "guaranteed", "standard"),
+                                        oneOf("guaranteed", "guaranteed", "standard"),
                                         "A guaranteed message is stored before the response; a standard "
                                                 + "one is best-effort.")))
-                        .takesPayload("text/plain", "142")
+                        .acceptsPayload("text/plain", "142")
                         .plain(
                                 JSON,
                                 Fields.reference("Produced"),
                                 "Published. A rejected message (403, 413, 503) gets a response of the same form.",
                                 "")
                         .roles(Roles.ADMIN, Roles.CLIENT)
-                        .refuses(nacks()),
+                        .failsWith(nacks()),
                 Description.of("ConsumeResource.consume", "Returns a subject's snapshot, history or missed messages.")
                         .with(List.of(Parameters.subject()))
-                        .with(Parameters.ofSubjects())
+                        .with(Parameters.forSubjects())
                         .with(List.of(
                                 query(
                                         "history",
-                                        whole(0, Integer.MAX_VALUE, 0),
+                                        integer(0, Integer.MAX_VALUE, 0),
                                         "Number of recent messages to return, oldest first. 0 returns the snapshot."),
                                 query(
                                         "epoch",
-                                        Fields.whole(0, Long.MAX_VALUE),
+                                        Fields.integer(0, Long.MAX_VALUE),
                                         "With seq, the position to recover from."),
                                 query(
                                         "seq",
-                                        Fields.whole(0, Long.MAX_VALUE),
+                                        Fields.integer(0, Long.MAX_VALUE),
                                         "With epoch, the position to recover from.")))
                         .plain(JSON, Fields.reference("SubjectContent"), "The messages.", "")
-                        .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.MESSAGE_TOO_BIG, ErrorCode.NOT_FOUND),
+                        .failsWith(ErrorCode.INVALID_TOPIC, ErrorCode.MESSAGE_TOO_BIG, ErrorCode.NOT_FOUND),
                 Description.of("SnapshotResource.delete", "Deletes a subject's snapshot, if it has one.")
                         .id("deleteSnapshot")
                         .with(List.of(Parameters.subject()))
-                        .with(Parameters.ofSubjects())
+                        .with(Parameters.forSubjects())
                         .plain(
                                 JSON,
                                 Fields.of("Whether there was a snapshot.")
@@ -107,7 +107,7 @@ final class MessagingOperations {
                                         .schema(),
                                 "Deleted.",
                                 "")
-                        .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.NOT_FOUND),
+                        .failsWith(ErrorCode.INVALID_TOPIC, ErrorCode.NOT_FOUND),
                 Description.of("MetricsResource.metrics", "Every metric of the broker as Prometheus text.")
                         .plain("text/plain", new StringSchema(), "Prometheus text format 0.0.4.", ""),
                 Description.of(
@@ -125,7 +125,7 @@ final class MessagingOperations {
                 Description.of("HealthResource.vpnReady", "Readiness check of one VPN on this server.")
                         .id("healthVpnReady")
                         .plain(JSON, Fields.reference("Health"), "UP. A 503 response has the same form.", "")
-                        .refuses(ErrorCode.NOT_FOUND),
+                        .failsWith(ErrorCode.NOT_FOUND),
                 Description.of("HealthResource.all", "The same as ready.")
                         .id("health")
                         .plain(JSON, Fields.reference("Health"), "UP. A 503 response has the same form.", ""),
@@ -148,22 +148,22 @@ final class MessagingOperations {
         return List.of(
                 header(
                         "Solace-Delivery-Mode",
-                        words("Persistent", "Persistent", "Non-Persistent", "Direct"),
+                        oneOf("Persistent", "Persistent", "Non-Persistent", "Direct"),
                         "The delivery mode. Direct messages are best-effort."),
-                header("Solace-Time-To-Live-In-ms", whole(0, Long.MAX_VALUE, 0), "Time to live; 0 means no limit."),
-                header("Solace-Priority", whole(0, 255, 4), "The priority. Values above 9 become 9."),
+                header("Solace-Time-To-Live-In-ms", integer(0, Long.MAX_VALUE, 0), "Time to live; 0 means no limit."),
+                header("Solace-Priority", integer(0, 255, 4), "The priority. Values above 9 become 9."),
                 header("Solace-DMQ-Eligible", Parameters.flag(true), "Whether it may go to a dead message queue."),
                 header("Solace-Correlation-ID", text(), "JMSCorrelationID."),
                 header("Solace-Message-ID", text(), "JMSMessageID. Generated if omitted."),
                 header(
                         "Solace-Timestamp",
-                        Fields.whole(0, Long.MAX_VALUE),
+                        Fields.integer(0, Long.MAX_VALUE),
                         "JMSTimestamp in milliseconds. The default is the current time."),
                 header("Solace-Reply-To-Destination", text(), "/TOPIC/… or /QUEUE/…, not encoded."),
                 header("Reprise-Publisher-Id", text(), "The publisher id. Requires Reprise-Publisher-Sequence."),
                 header(
                         "Reprise-Publisher-Sequence",
-                        Fields.whole(0, Long.MAX_VALUE),
+                        Fields.integer(0, Long.MAX_VALUE),
                         "The publisher's sequence number. A duplicate is confirmed but not stored again."));
     }
 

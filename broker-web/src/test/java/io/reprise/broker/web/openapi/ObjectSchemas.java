@@ -40,7 +40,7 @@ final class ObjectSchemas {
             object.settings().stream()
                     .filter(Attribute::isSecret)
                     .forEach(secret ->
-                            schema.addProperty(secret.name(), ofSetting(secret).writeOnly(true)));
+                            schema.addProperty(secret.name(), settingSchema(secret).writeOnly(true)));
         }
         return schema;
     }
@@ -49,12 +49,12 @@ final class ObjectSchemas {
         Optional<Attribute<?>> setting = object.settings().stream()
                 .filter(declared -> declared.name().equals(attribute))
                 .findFirst();
-        return setting.<Schema<?>>map(ObjectSchemas::ofSetting)
-                .orElseGet(() -> ofType(type).description(FieldTexts.of(schema, attribute)));
+        return setting.<Schema<?>>map(ObjectSchemas::settingSchema)
+                .orElseGet(() -> typeSchema(type).description(AttributeDescriptions.of(schema, attribute)));
     }
 
-    private static Schema<?> ofSetting(Attribute<?> setting) {
-        Schema<?> schema = limited(setting.type());
+    private static Schema<?> settingSchema(Attribute<?> setting) {
+        Schema<?> schema = constrainedSchema(setting.type());
         schema.addExtension("x-default", defaultValue(setting));
         if (!setting.unit().isEmpty()) {
             schema.addExtension("x-unit", setting.unit());
@@ -72,12 +72,12 @@ final class ObjectSchemas {
         return value.equals("") ? "empty" : value.toString();
     }
 
-    private static Schema<?> limited(AttributeType<?> type) {
+    private static Schema<?> constrainedSchema(AttributeType<?> type) {
         if (type instanceof AttributeType.Flag) {
             return new BooleanSchema();
         }
         if (type instanceof AttributeType.Whole whole) {
-            return Fields.whole(whole.min(), whole.max());
+            return Fields.integer(whole.min(), whole.max());
         }
         if (type instanceof AttributeType.Text text) {
             return new StringSchema().maxLength(text.maxCharacters());
@@ -85,18 +85,18 @@ final class ObjectSchemas {
         if (type instanceof AttributeType.Choice<?> choice) {
             return new StringSchema()
                     ._enum(Arrays.stream(choice.type().getEnumConstants())
-                            .map(value -> word(choice, value))
+                            .map(value -> externalName(choice, value))
                             .toList());
         }
         return type.allowed().startsWith("none, ") ? new Schema<>() : new StringSchema();
     }
 
     @SuppressWarnings("unchecked") // the constants belong to the choice's enum type
-    private static <E extends Enum<E>> String word(AttributeType.Choice<E> choice, Enum<?> value) {
+    private static <E extends Enum<E>> String externalName(AttributeType.Choice<E> choice, Enum<?> value) {
         return choice.word().apply((E) value);
     }
 
-    private static Schema<?> ofType(Class<?> type) {
+    private static Schema<?> typeSchema(Class<?> type) {
         if (type == Boolean.class) {
             return new BooleanSchema();
         }

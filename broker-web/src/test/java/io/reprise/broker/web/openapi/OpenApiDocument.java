@@ -24,7 +24,7 @@ import java.util.TreeMap;
 final class OpenApiDocument {
     private final TreeMap<String, PathItem> paths = new TreeMap<>();
     private final Map<String, Schema<?>> schemas = new TreeMap<>();
-    private final Map<String, ApiResponse> refusals = new TreeMap<>();
+    private final Map<String, ApiResponse> errorResponses = new TreeMap<>();
 
     private OpenApiDocument() {
         schemas.putAll(Envelopes.all());
@@ -34,7 +34,7 @@ final class OpenApiDocument {
         schemas.putAll(DefinitionOperations.schemas());
         schemas.putAll(MessagingOperations.schemas());
         schemas.putAll(ReceivingOperations.schemas());
-        StreamOperations.REFUSALS.forEach(this::put);
+        StreamOperations.ERRORS.forEach(this::put);
     }
 
     /** Builds the document from the code's declarations. */
@@ -42,7 +42,7 @@ final class OpenApiDocument {
         OpenApiDocument document = new OpenApiDocument();
         DescribedMethod.all().forEach(document::add);
         StreamOperations.all().forEach((path, operation) -> document.put(path, HttpMethod.GET, operation));
-        return document.assembled();
+        return document.assemble();
     }
 
     /** Returns the document as formatted in {@code docs/openapi.json}. */
@@ -55,12 +55,12 @@ final class OpenApiDocument {
             OperationDocument operation = new OperationDocument(described, variant);
             put(variant.path(), HttpMethod.valueOf(described.method().verb()), operation.build());
             schemas.putAll(operation.envelopes());
-            operation.refusals().forEach(this::put);
+            operation.errorResponses().forEach(this::put);
         }
     }
 
-    private void put(Refusal refusal) {
-        refusals.put(refusal.name(), refusal.response());
+    private void put(DocumentedError errorResponse) {
+        errorResponses.put(errorResponse.name(), errorResponse.response());
     }
 
     private void put(String path, HttpMethod verb, Operation operation) {
@@ -71,9 +71,9 @@ final class OpenApiDocument {
         item.operation(verb, operation);
     }
 
-    private OpenAPI assembled() {
-        Paths inOrder = new Paths();
-        inOrder.putAll(paths);
+    private OpenAPI assemble() {
+        Paths sortedPaths = new Paths();
+        sortedPaths.putAll(paths);
         Components components = new Components()
                 .addSecuritySchemes(
                         "basic",
@@ -81,9 +81,9 @@ final class OpenApiDocument {
                 .addSecuritySchemes(
                         "bearer",
                         new SecurityScheme().type(SecurityScheme.Type.HTTP).scheme("bearer"));
-        Map<String, Schema> named = new TreeMap<>(schemas);
-        components.setSchemas(named);
-        components.setResponses(refusals);
+        Map<String, Schema> sortedSchemas = new TreeMap<>(schemas);
+        components.setSchemas(sortedSchemas);
+        components.setResponses(errorResponses);
         return new OpenAPI()
                 .openapi("3.0.3")
                 .info(new Info()
@@ -95,7 +95,7 @@ final class OpenApiDocument {
                 .servers(List.of(new Server().url("/reprise")))
                 .security(List.of(
                         new SecurityRequirement().addList("basic"), new SecurityRequirement().addList("bearer")))
-                .paths(inOrder)
+                .paths(sortedPaths)
                 .components(components);
     }
 }

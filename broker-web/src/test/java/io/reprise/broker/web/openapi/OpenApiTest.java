@@ -21,42 +21,42 @@ class OpenApiTest {
     private static final Pattern REFERENCE = Pattern.compile("\"#/components/(\\w+)/(\\w+)\"");
 
     @Test
-    void isCheckedInAsTheCodeGivesIt() {
-        CheckedInDocument.named("openapi.json").mustBe(OpenApiDocument.text());
+    void checkedInDocumentMatchesTheGeneratedOne() {
+        CheckedInDocument.named("openapi.json").assertContentEquals(OpenApiDocument.text());
     }
 
     @Test
-    void givesEachOperationANameOfItsOwn() {
+    void operationIdsAreUnique() {
         assertThat(operations().stream().map(Operation::getOperationId)).doesNotHaveDuplicates();
     }
 
     @Test
-    void namesSchemasAndAnswersThatThereAreAndHasNoOthers() {
-        Map<String, TreeSet<String>> named = new TreeMap<>();
+    void everyReferenceResolvesAndEveryComponentIsReferenced() {
+        Map<String, TreeSet<String>> referenced = new TreeMap<>();
         for (Matcher reference = REFERENCE.matcher(OpenApiDocument.text()); reference.find(); ) {
-            named.computeIfAbsent(reference.group(1), none -> new TreeSet<>()).add(reference.group(2));
+            referenced.computeIfAbsent(reference.group(1), none -> new TreeSet<>()).add(reference.group(2));
         }
 
-        Components there = OpenApiDocument.build().getComponents();
-        assertThat(named)
+        Components components = OpenApiDocument.build().getComponents();
+        assertThat(referenced)
                 .isEqualTo(Map.of(
-                        "schemas", there.getSchemas().keySet(),
-                        "responses", there.getResponses().keySet()));
+                        "schemas", components.getSchemas().keySet(),
+                        "responses", components.getResponses().keySet()));
     }
 
     @Test
-    void saysEachRefusalOnce() {
-        Collection<ApiResponse> refusals =
+    void errorResponsesAreDefinedOnlyOnce() {
+        Collection<ApiResponse> errorResponses =
                 OpenApiDocument.build().getComponents().getResponses().values();
 
-        assertThat(refusals).doesNotHaveDuplicates();
+        assertThat(errorResponses).doesNotHaveDuplicates();
         assertThat(operations())
                 .allSatisfy(operation ->
-                        assertThat(operation.getResponses().values()).doesNotContainAnyElementsOf(refusals));
+                        assertThat(operation.getResponses().values()).doesNotContainAnyElementsOf(errorResponses));
     }
 
     @Test
-    void describesEveryParameterAndEveryAnswer() {
+    void everyParameterAndResponseHasADescription() {
         for (Operation operation : operations()) {
             assertThat(operation.getSummary())
                     .as(operation.getOperationId())

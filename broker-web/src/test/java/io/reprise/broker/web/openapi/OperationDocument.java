@@ -30,7 +30,7 @@ final class OperationDocument {
     private final Description description;
     private final DescribedMethod described;
     private final PathVariant variant;
-    private final Words words;
+    private final PathPlaceholders placeholders;
     private final Map<String, Schema<?>> envelopes = new LinkedHashMap<>();
 
     OperationDocument(DescribedMethod described, PathVariant variant) {
@@ -38,7 +38,7 @@ final class OperationDocument {
         this.method = described.method();
         this.description = described.description();
         this.variant = variant;
-        this.words = new Words(variant.choices());
+        this.placeholders = new PathPlaceholders(variant.choices());
     }
 
     /** Returns the envelope schemas that the operation references. */
@@ -47,19 +47,19 @@ final class OperationDocument {
     }
 
     /** Returns the error responses that the operation references. */
-    List<Refusal> refusals() {
-        return Refusal.of(errors(), method.isSemp());
+    List<DocumentedError> errorResponses() {
+        return DocumentedError.of(errors(), method.isSemp());
     }
 
     Operation build() {
         Operation operation = new Operation()
                 .operationId(id())
-                .summary(words.in(description.summary()))
+                .summary(placeholders.expand(description.summary()))
                 .addTagsItem(tag())
                 .parameters(parameters())
                 .requestBody(body())
                 .responses(responses());
-        if (isOpen()) {
+        if (isPublic()) {
             operation.setSecurity(List.of());
         }
         operation.addExtension("x-roles", described.roles());
@@ -70,8 +70,8 @@ final class OperationDocument {
         if (method.isSemp()) {
             return OperationId.of(method.verb(), variant.path());
         }
-        String own = method.method().getName();
-        return description.id().isEmpty() ? own : words.in(description.id());
+        String methodName = method.method().getName();
+        return description.id().isEmpty() ? methodName : placeholders.expand(description.id());
     }
 
     private String tag() {
@@ -86,7 +86,7 @@ final class OperationDocument {
     }
 
     /** {@code web.xml} requires authentication on every other path. */
-    private boolean isOpen() {
+    private boolean isPublic() {
         return variant.path().equals("health/live");
     }
 
@@ -102,13 +102,13 @@ final class OperationDocument {
                     .example(example(segment)));
         }
         parameters.addAll(description.parameters());
-        if (description.answer() instanceof Description.OfList) {
-            parameters.addAll(Parameters.ofLists());
-        } else if (description.answer() instanceof Description.OfObject object && object.selectable()) {
+        if (description.response() instanceof Description.ListResponse) {
+            parameters.addAll(Parameters.forLists());
+        } else if (description.response() instanceof Description.ObjectResponse object && object.selectable()) {
             parameters.add(Parameters.select());
         }
         if (method.isConditional()) {
-            parameters.addAll(Parameters.conditions(method.verb(), isVersioned()));
+            parameters.addAll(Parameters.preconditions(method.verb(), isVersioned()));
         }
         return parameters;
     }
@@ -120,9 +120,9 @@ final class OperationDocument {
 
     /** An object that has statistics in {@code monitor} has no ETag there. */
     private boolean isVersioned() {
-        boolean hasFigures = description.answer() instanceof Description.OfObject object
-                && words.in(object.schema()).startsWith("Monitor");
-        return description.isVersioned() && !hasFigures;
+        boolean hasStatistics = description.response() instanceof Description.ObjectResponse object
+                && placeholders.expand(object.schema()).startsWith("Monitor");
+        return description.isVersioned() && !hasStatistics;
     }
 
     private @Nullable RequestBody body() {
@@ -139,8 +139,8 @@ final class OperationDocument {
             content.addMediaType(
                     body.mediaType(),
                     new MediaType()
-                            .schema(Fields.reference(words.in(body.schema())))
-                            .example(json(words.in(body.example()))));
+                            .schema(Fields.reference(placeholders.expand(body.schema())))
+                            .example(json(placeholders.expand(body.example()))));
         }
         return new RequestBody().required(true).content(content);
     }
@@ -155,19 +155,19 @@ final class OperationDocument {
 
     private ApiResponses responses() {
         ApiResponses responses = new ApiResponses();
-        responses.addApiResponse(String.valueOf(description.status()), answer());
+        responses.addApiResponse(String.valueOf(description.status()), successResponse());
         if (method.isConditional() && method.verb().equals("GET")) {
             responses.addApiResponse("304", new ApiResponse().description("Not modified."));
         }
-        responses.putAll(Responses.refusals(refusals()));
+        responses.putAll(Responses.errorReferences(errorResponses()));
         return responses;
     }
 
-    private ApiResponse answer() {
+    private ApiResponse successResponse() {
         if (description.status() == 204) {
             return new ApiResponse().description("Done.");
         }
-        if (description.answer() instanceof Description.Plain plain) {
+        if (description.response() instanceof Description.PlainResponse plain) {
             return Responses.of(plain.text(), plain.mediaType(), plain.schema());
         }
         ApiResponse response = Responses.of("Done.", JSON, Fields.reference(envelope()));
@@ -179,13 +179,13 @@ final class OperationDocument {
     }
 
     private String envelope() {
-        if (description.answer() instanceof Description.OfObject object) {
-            String schema = words.in(object.schema());
+        if (description.response() instanceof Description.ObjectResponse object) {
+            String schema = placeholders.expand(object.schema());
             envelopes.put(schema + "Response", Envelopes.ofObject(schema));
             return schema + "Response";
         }
-        if (description.answer() instanceof Description.OfList list) {
-            String schema = words.in(list.schema());
+        if (description.response() instanceof Description.ListResponse list) {
+            String schema = placeholders.expand(list.schema());
             envelopes.put(schema + "ListResponse", Envelopes.ofList(schema));
             return schema + "ListResponse";
         }
@@ -195,7 +195,7 @@ final class OperationDocument {
     private Set<ErrorCode> errors() {
         Set<ErrorCode> errors = EnumSet.noneOf(ErrorCode.class);
         errors.addAll(description.errors());
-        if (isOpen()) {
+        if (isPublic()) {
             return errors;
         }
         errors.addAll(List.of(ErrorCode.UNAUTHORIZED, ErrorCode.INTERNAL_ERROR));

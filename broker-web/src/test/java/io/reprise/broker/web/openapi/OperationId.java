@@ -15,17 +15,17 @@ final class OperationId {
 
     static String of(String verb, String path) {
         String[] segments = path.substring(ROOT.length()).split("/");
-        StringBuilder id = new StringBuilder(begin(segments[0], verb));
+        StringBuilder id = new StringBuilder(prefix(segments[0], verb));
         for (int i = 1; i < segments.length; i++) {
             if (!segments[i].startsWith("{")) {
                 boolean last = i == segments.length - 1;
-                id.append(Segment.wordOf(segments[i], last && verb.equals("GET")));
+                id.append(Segment.idPart(segments[i], last && verb.equals("GET")));
             }
         }
         return id.toString();
     }
 
-    private static String begin(String api, String verb) {
+    private static String prefix(String api, String verb) {
         return switch (api) {
             case "action" -> "do";
             case "monitor" -> "monitor";

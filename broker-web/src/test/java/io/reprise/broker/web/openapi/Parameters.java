@@ -32,28 +32,28 @@ final class Parameters {
         return new StringSchema();
     }
 
-    static Schema<?> text(String byDefault) {
+    static Schema<?> text(String defaultValue) {
         StringSchema schema = new StringSchema();
-        schema.setDefault(byDefault);
+        schema.setDefault(defaultValue);
         return schema;
     }
 
-    static Schema<?> words(String byDefault, String... words) {
+    static Schema<?> oneOf(String defaultValue, String... values) {
         StringSchema schema = new StringSchema();
-        schema.setEnum(List.of(words));
-        schema.setDefault(byDefault);
+        schema.setEnum(List.of(values));
+        schema.setDefault(defaultValue);
         return schema;
     }
 
-    static Schema<?> flag(boolean byDefault) {
+    static Schema<?> flag(boolean defaultValue) {
         BooleanSchema schema = new BooleanSchema();
-        schema.setDefault(byDefault);
+        schema.setDefault(defaultValue);
         return schema;
     }
 
-    static Schema<?> whole(long from, long to, long byDefault) {
-        IntegerSchema schema = (IntegerSchema) Fields.whole(from, to);
-        schema.setDefault(byDefault);
+    static Schema<?> integer(long from, long to, long defaultValue) {
+        IntegerSchema schema = (IntegerSchema) Fields.integer(from, to);
+        schema.setDefault(defaultValue);
         return schema;
     }
 
@@ -64,9 +64,9 @@ final class Parameters {
                 "Comma-separated attributes to return. * matches any text, and a leading - excludes.");
     }
 
-    static List<Parameter> ofLists() {
+    static List<Parameter> forLists() {
         return List.of(
-                query("count", whole(1, 100, 10), "Maximum page size."),
+                query("count", integer(1, 100, 10), "Maximum page size."),
                 query("cursor", text(), "The previous page's meta.paging.cursorQuery."),
                 query(
                         "where",
@@ -81,27 +81,27 @@ final class Parameters {
      *
      * @param versioned whether the object has an {@code ETag}
      */
-    static List<Parameter> conditions(String verb, boolean versioned) {
-        String meant = verb.equals("GET") ? "to read" : "to change";
-        String known = verb.equals("GET") ? "a match returns 304" : "a match returns 412";
-        String creates = verb.equals("PUT") ? " Use * to create an object without replacing one." : "";
+    static List<Parameter> preconditions(String verb, boolean versioned) {
+        String purpose = verb.equals("GET") ? "to read" : "to change";
+        String matchResult = verb.equals("GET") ? "a match returns 304" : "a match returns 412";
+        String creationHint = verb.equals("PUT") ? " Use * to create an object without replacing one." : "";
         return List.of(
                 header(
                         "If-Match",
                         text(),
                         versioned
-                                ? "ETags of the version " + meant + ", or * for any. A mismatch returns 412."
+                                ? "ETags of the version " + purpose + ", or * for any. A mismatch returns 412."
                                 : "This object has no ETag, so only * matches. A mismatch returns 412."),
                 header(
                         "If-None-Match",
                         text(),
                         versioned
-                                ? "ETags of versions, or * for any: " + known + "." + creates
-                                : "This object has no ETag. * requires that it does not exist." + creates));
+                                ? "ETags of versions, or * for any: " + matchResult + "." + creationHint
+                                : "This object has no ETag. * requires that it does not exist." + creationHint));
     }
 
     /** Returns the parameters that all subject operations under {@code /rest} share. */
-    static List<Parameter> ofSubjects() {
+    static List<Parameter> forSubjects() {
         return List.of(
                 query("vpn", text("default"), "The VPN."),
                 query("token", text(), "A bearer token, for clients that cannot set headers."));

@@ -1,6 +1,6 @@
 package io.reprise.broker.web.openapi;
 
-import static io.reprise.broker.web.openapi.Fields.whole;
+import static io.reprise.broker.web.openapi.Fields.integer;
 
 import io.reprise.broker.model.endpoint.EndpointAttribute;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -25,10 +25,10 @@ final class ReceivingOperations {
         return List.of(
                 Description.of("ConsumerResource.create", "Creates a consumer on the {endpoint}.")
                         .id("create{Endpoint}Consumer")
-                        .takes("ConsumerOptions", "{'prefetch':5,'idleTimeout':'PT30S'}")
+                        .accepts("ConsumerOptions", "{'prefetch':5,'idleTimeout':'PT30S'}")
                         .status(201)
                         .plain(JSON, Fields.reference("HttpConsumer"), "Made.", "")
-                        .refuses(
+                        .failsWith(
                                 ErrorCode.INVALID_PARAMETER,
                                 ErrorCode.PARSE_ERROR,
                                 ErrorCode.INVALID_SELECTOR,
@@ -42,12 +42,12 @@ final class ReceivingOperations {
                                 "Deletes a consumer and returns its unsettled messages to the endpoint.")
                         .id("delete{Endpoint}Consumer")
                         .status(204)
-                        .refuses(ErrorCode.INVALID_PARAMETER),
+                        .failsWith(ErrorCode.INVALID_PARAMETER),
                 Description.of("ConsumerResource.receive", "Waits for messages. Returns an empty list on timeout.")
                         .id("receiveFrom{Endpoint}")
-                        .takes("ReceiveOrder", "{'max':10,'wait':'PT20S'}")
+                        .accepts("ReceiveOrder", "{'max':10,'wait':'PT20S'}")
                         .plain(JSON, Fields.reference("ReceivedMessages"), "The messages.", "")
-                        .refuses(
+                        .failsWith(
                                 ErrorCode.INVALID_PARAMETER,
                                 ErrorCode.PARSE_ERROR,
                                 ErrorCode.NOT_ALLOWED,
@@ -57,14 +57,14 @@ final class ReceivingOperations {
                 Description.of("ConsumerResource.unsettled", "Lists a consumer's unsettled messages.")
                         .id("get{Endpoint}ConsumerMessages")
                         .plain(JSON, Fields.reference("ReceivedMessages"), "The messages.", "")
-                        .refuses(ErrorCode.INVALID_PARAMETER),
+                        .failsWith(ErrorCode.INVALID_PARAMETER),
                 Description.of(
                                 "ConsumerResource.settle",
                                 "Accepts, releases, fails or rejects messages by their tokens.")
                         .id("settle{Endpoint}Messages")
-                        .takes("SettleOrder", "{'accept':['1','2'],'reject':['3']}")
+                        .accepts("SettleOrder", "{'accept':['1','2'],'reject':['3']}")
                         .plain(JSON, Fields.reference("Settlements"), "The result for each token.", "")
-                        .refuses(
+                        .failsWith(
                                 ErrorCode.INVALID_PARAMETER,
                                 ErrorCode.MISSING_PARAMETER,
                                 ErrorCode.PARSE_ERROR,
@@ -142,7 +142,7 @@ final class ReceivingOperations {
                 EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL,
                 EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL,
                 EndpointAttributes.REDELIVERY_DELAY_MULTIPLIER)) {
-            options.add(name(attribute), whole(0, 10_800_000), attribute.text());
+            options.add(name(attribute), integer(0, 10_800_000), attribute.text());
         }
         return options.schema();
     }

@@ -48,8 +48,8 @@ record ResourceMethod(Class<?> resource, Method method, String verb, String path
 
     private static String fullPath(Class<?> resource, Method method) {
         String root = resource.getAnnotation(Path.class).value();
-        Path own = method.getAnnotation(Path.class);
-        return own == null ? root : root + "/" + own.value();
+        Path methodPath = method.getAnnotation(Path.class);
+        return methodPath == null ? root : root + "/" + methodPath.value();
     }
 
     /** Returns {@code Class.method}, which identifies the method in error messages and in the lists of descriptions. */

@@ -18,9 +18,9 @@ final class Responses {
     }
 
     /** Returns references to the given error responses, by status. */
-    static ApiResponses refusals(List<Refusal> refusals) {
+    static ApiResponses errorReferences(List<DocumentedError> errors) {
         ApiResponses responses = new ApiResponses();
-        refusals.forEach(refusal -> responses.addApiResponse(String.valueOf(refusal.status()), refusal.reference()));
+        errors.forEach(error -> responses.addApiResponse(String.valueOf(error.status()), error.reference()));
         return responses;
     }
 }

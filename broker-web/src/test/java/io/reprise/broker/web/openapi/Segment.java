@@ -104,15 +104,15 @@ enum Segment {
     REST_TOPIC("TOPIC", "", "topic", "string", "The topic. Levels may be separated by / or %2F.", "orders/eu/42");
 
     private final String segment;
-    private final String word;
+    private final String singular;
     private final String parameter;
     private final String type;
     private final String text;
     private final String example;
 
-    Segment(String segment, String word, String parameter, String type, String text, String example) {
+    Segment(String segment, String singular, String parameter, String type, String text, String example) {
         this.segment = segment;
-        this.word = word;
+        this.singular = singular;
         this.parameter = parameter;
         this.type = type;
         this.text = text;
@@ -122,7 +122,7 @@ enum Segment {
     /** Returns the collection named by {@code segment}, which describes the path variable that follows it. */
     static Segment after(String segment, String variable) {
         return Arrays.stream(values())
-                .filter(known -> known.segment.equals(segment))
+                .filter(candidate -> candidate.segment.equals(segment))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("the variable {" + variable + "} after " + segment
                         + " is not known: add the collection to Segment, with the description of its parameter"));
@@ -132,11 +132,11 @@ enum Segment {
      * Returns the segment's part of an operation id: a collection's singular or plural name, or else the capitalised
      * segment.
      */
-    static String wordOf(String segment, boolean plural) {
+    static String idPart(String segment, boolean plural) {
         return Arrays.stream(values())
-                .filter(known -> known.segment.equals(segment) && !known.word.isEmpty())
+                .filter(candidate -> candidate.segment.equals(segment) && !candidate.singular.isEmpty())
                 .findFirst()
-                .map(known -> known.word + (plural ? "s" : ""))
+                .map(candidate -> candidate.singular + (plural ? "s" : ""))
                 .orElseGet(() -> capitalised(segment));
     }
 

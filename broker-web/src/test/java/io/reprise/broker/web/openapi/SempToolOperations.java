@@ -24,16 +24,16 @@ final class SempToolOperations {
                 Description.of("ClientProfiles.read", "The default client profile.")
                         .object("MsgVpnClientProfile"),
                 Description.of("ClientProfiles.change", UNCHANGED)
-                        .takes("MsgVpnClientProfile", "{}")
+                        .accepts("MsgVpnClientProfile", "{}")
                         .object("MsgVpnClientProfile")
-                        .refuses(ErrorCode.NOT_SUPPORTED),
+                        .failsWith(ErrorCode.NOT_SUPPORTED),
                 Description.of("ClientProfiles.replace", UNCHANGED)
-                        .takes("MsgVpnClientProfile", "{}")
+                        .accepts("MsgVpnClientProfile", "{}")
                         .object("MsgVpnClientProfile")
-                        .refuses(ErrorCode.NOT_SUPPORTED),
+                        .failsWith(ErrorCode.NOT_SUPPORTED),
                 Description.of("ClearStats.ofVpn", "Resets the VPN's traffic counters.")
-                        .takes("Nothing", "{}"),
+                        .accepts("Nothing", "{}"),
                 Description.of("ClearStats.ofEndpoint", "Resets the {endpoint}'s traffic counters.")
-                        .takes("Nothing", "{}"));
+                        .accepts("Nothing", "{}"));
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
  */
 final class StreamOperations {
     /** The error responses of every stream. */
-    static final List<Refusal> REFUSALS = Refusal.of(
+    static final List<DocumentedError> ERRORS = DocumentedError.of(
             List.of(
                     ErrorCode.INVALID_PARAMETER,
                     ErrorCode.INVALID_TOPIC,
@@ -44,14 +44,14 @@ final class StreamOperations {
         parameters.add(Parameters.subject()
                 .description("A subject or filter (* matches one level, a final > all further levels). "
                         + "Repeatable up to 100 times."));
-        parameters.addAll(Parameters.ofSubjects());
+        parameters.addAll(Parameters.forSubjects());
         parameters.add(Parameters.query(
                 "history",
-                Parameters.whole(0, Integer.MAX_VALUE, 0),
+                Parameters.integer(0, Integer.MAX_VALUE, 0),
                 "Number of recent messages of each subject to send first."));
         parameters.add(Parameters.query(
                 "conflate",
-                Parameters.whole(0, 3_600_000, 0),
+                Parameters.integer(0, 3_600_000, 0),
                 "Conflation interval in milliseconds. Only each subject's newest message per interval is sent."));
         parameters.add(Parameters.header(
                 "Last-Event-ID", Parameters.text(), "The position to recover from. Missed messages are sent first."));
@@ -73,7 +73,7 @@ final class StreamOperations {
                 "openWebSocket",
                 "A WebSocket that subscribes to subjects and publishes on them, in JSON frames.",
                 "The frames are in docs/live-http.md: subscribe, unsubscribe, publish; status, message.",
-                Parameters.ofSubjects());
+                Parameters.forSubjects());
         operation.getResponses().addApiResponse("101", new ApiResponse().description("The WebSocket is open."));
         operation
                 .getResponses()
@@ -93,7 +93,7 @@ final class StreamOperations {
                 .description(description)
                 .addTagsItem("subjects")
                 .parameters(parameters)
-                .responses(Responses.refusals(REFUSALS));
+                .responses(Responses.errorReferences(ERRORS));
         operation.addExtension("x-roles", List.of(Roles.ADMIN, Roles.CLIENT));
         operation.addExtension("x-streams", true);
         return operation;

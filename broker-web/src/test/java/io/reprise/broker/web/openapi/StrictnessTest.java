@@ -2,7 +2,7 @@ package io.reprise.broker.web.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.swagger.v3.oas.models.media.Schema;
 import java.util.List;
@@ -21,21 +21,21 @@ class StrictnessTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
-    private final Stage stage = new Stage(server);
+    private final ExampleFixture fixture = new ExampleFixture(server);
 
     @BeforeEach
-    void createWhatTheExamplesName() {
-        stage.create();
+    void createExampleObjects() {
+        fixture.create();
     }
 
     @Test
-    void takesTheDocumentedParametersAndNoOthers() {
+    void acceptsOnlyTheDocumentedParameters() {
         List<ExampleRequest> strict = ExampleRequest.all().stream()
                 .filter(request -> !request.operation().getTags().equals(List.of("server")))
                 .toList();
 
         assertThat(strict).allSatisfy(request -> {
-            Answer answer = server.as("admin").json(request.verb(), request.pathWith("unheardOf=1"), request.body());
+            TestResponse answer = server.as("admin").json(request.verb(), request.pathWith("unheardOf=1"), request.body());
 
             Set<String> documented = new TreeSet<>(request.parameters("query"));
             String allowed = documented.isEmpty() ? "none" : String.join(", ", documented);
@@ -47,11 +47,11 @@ class StrictnessTest {
     }
 
     @Test
-    void takesTheDocumentedAttributesAndNoOthers() {
+    void acceptsOnlyTheDocumentedAttributes() {
         for (ExampleRequest request : ExampleRequest.all()) {
-            request.takes().ifPresent(schema -> {
-                stage.create();
-                Answer answer = server.as("admin").json(request.verb(), request.path(), "{'unheardOf':1}");
+            request.requestSchema().ifPresent(schema -> {
+                fixture.create();
+                TestResponse answer = server.as("admin").json(request.verb(), request.path(), "{'unheardOf':1}");
 
                 assertThat(answer.status()).as(request.id() + answer.text()).isEqualTo(400);
                 assertThat(answer.text()).as(request.id()).contains("unheardOf");

@@ -18,22 +18,22 @@ final class Certificates {
 
     private static final String AUTHORITY = "authority";
 
-    private final Path keys;
-    private final Path trusted;
+    private final Path keyStore;
+    private final Path trustStore;
 
     /** Creates a certificate authority and a trust store that contains it. */
     Certificates(Path folder) {
-        keys = folder.resolve("keys.p12");
-        trusted = folder.resolve("trusted.p12");
-        make(AUTHORITY, "-ext", "BC=ca:true");
+        keyStore = folder.resolve("keys.p12");
+        trustStore = folder.resolve("trusted.p12");
+        generateKeyPair(AUTHORITY, "-ext", "BC=ca:true");
         Path file = folder.resolve("authority.cer");
-        keytool(keys, List.of("-exportcert", "-alias", AUTHORITY, "-file", file.toString()));
-        keytool(trusted, List.of("-importcert", "-noprompt", "-alias", AUTHORITY, "-file", file.toString()));
+        keytool(keyStore, List.of("-exportcert", "-alias", AUTHORITY, "-file", file.toString()));
+        keytool(trustStore, List.of("-importcert", "-noprompt", "-alias", AUTHORITY, "-file", file.toString()));
     }
 
     /** Returns the path of the trust store. */
-    Path trusted() {
-        return trusted;
+    Path trustStore() {
+        return trustStore;
     }
 
     String password() {
@@ -46,34 +46,34 @@ final class Certificates {
      * @param names the subject alternative names, e.g. {@code dns:hooks.example}
      * @param extraOptions further {@code keytool} options, e.g. the validity
      */
-    void issue(String alias, String names, String... more) {
+    void issue(String alias, String names, String... extraOptions) {
         List<String> options = new ArrayList<>(List.of("-ext", "SAN=" + names, "-signer", AUTHORITY));
-        options.addAll(List.of(more));
-        make(alias, options.toArray(new String[0]));
+        options.addAll(List.of(extraOptions));
+        generateKeyPair(alias, options.toArray(new String[0]));
     }
 
     /** Creates a self-signed certificate. */
-    void makeStranger(String alias, String names) {
-        make(alias, "-ext", "SAN=" + names);
+    void selfSign(String alias, String names) {
+        generateKeyPair(alias, "-ext", "SAN=" + names);
     }
 
-    private void make(String alias, String... more) {
+    private void generateKeyPair(String alias, String... extraOptions) {
         List<String> options =
                 new ArrayList<>(List.of("-genkeypair", "-alias", alias, "-keyalg", "EC", "-dname", "CN=" + alias));
-        options.addAll(List.of(more));
-        keytool(keys, options);
+        options.addAll(List.of(extraOptions));
+        keytool(keyStore, options);
     }
 
     /** Returns a TLS context for a server that presents the given certificate. */
-    SSLContext server(String alias) {
-        try (InputStream in = Files.newInputStream(keys)) {
-            KeyStore all = KeyStore.getInstance("PKCS12");
-            all.load(in, PASSWORD.toCharArray());
-            KeyStore one = KeyStore.getInstance("PKCS12");
-            one.load(null, null);
-            one.setEntry(alias, all.getEntry(alias, protection()), protection());
+    SSLContext serverContext(String alias) {
+        try (InputStream in = Files.newInputStream(keyStore)) {
+            KeyStore allKeys = KeyStore.getInstance("PKCS12");
+            allKeys.load(in, PASSWORD.toCharArray());
+            KeyStore serverKey = KeyStore.getInstance("PKCS12");
+            serverKey.load(null, null);
+            serverKey.setEntry(alias, allKeys.getEntry(alias, protection()), protection());
             KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            managers.init(one, PASSWORD.toCharArray());
+            managers.init(serverKey, PASSWORD.toCharArray());
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(managers.getKeyManagers(), null, null);
             return context;
@@ -100,9 +100,9 @@ final class Certificates {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.waitFor() != 0) {
-                throw new IllegalStateException(said);
+                throw new IllegalStateException(output);
             }
         } catch (IOException failure) {
             throw new IllegalStateException(command.toString(), failure);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.net.http.HttpRequest;
 import java.nio.charset.Charset;
@@ -30,7 +30,7 @@ class CharsetTest {
     void keepsTheBytesAndStoresReadableText(String type, Charset charset, String text) {
         byte[] sent = text.getBytes(charset);
 
-        Answer answer = server.as("client")
+        TestResponse answer = server.as("client")
                 .call(
                         "POST",
                         "rest/v1/default/QUEUE/q",

@@ -8,7 +8,7 @@ import io.reprise.broker.web.TestEngine;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class ClusterPushTest extends PushStage {
+class ClusterPushTest extends PushFixture {
     private static final InMemoryCluster CLUSTER = InMemoryCluster.start(2);
 
     ClusterPushTest() {
@@ -24,7 +24,7 @@ class ClusterPushTest extends PushStage {
 
         CLUSTER.node(0).stop();
         CLUSTER.awaitReady();
-        retryUntil(() -> figures(POINT).ackedMsgs() == 1);
+        retryUntil(() -> statistics(POINT).ackedMsgs() == 1);
 
         assertThat(hook.requests()).extracting(WebHook.Request::body).containsExactly("an order");
         CLUSTER.node(0).restart();

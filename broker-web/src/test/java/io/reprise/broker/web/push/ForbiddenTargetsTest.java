@@ -16,13 +16,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the administrator's list of allowed targets cannot be bypassed. */
-class ForbiddenTargetsTest extends PushStage {
-    private final ProxySelector proxies = ProxySelector.getDefault();
+class ForbiddenTargetsTest extends PushFixture {
+    private final ProxySelector originalSelector = ProxySelector.getDefault();
     private final WebHook proxy = new WebHook();
 
     @AfterEach
     void restore() {
-        ProxySelector.setDefault(proxies);
+        ProxySelector.setDefault(originalSelector);
         List.of("http.proxyHost", "http.proxyPort", "https.proxyHost", "https.proxyPort")
                 .forEach(System::clearProperty);
         proxy.close();
@@ -45,25 +45,25 @@ class ForbiddenTargetsTest extends PushStage {
                 "::ffff:127.0.0.1",
                 "::ffff:7f00:1",
             })
-    void noSpellingOfThisMachineIsPostedTo(String host) {
+    void loopbackIsRefusedInEveryNotation(String host) {
         queue.put(text("an order"));
         configure(hook.port(), Map.of("remoteHost", host));
 
         start("0.0.0.0/0,[::/0]" + (host.matches("[a-zA-Z0-9.]*[a-zA-Z][a-zA-Z0-9.]*") ? "," + host : ""), name ->
                 new InetAddress[] {InetAddress.getLoopbackAddress()});
 
-        assertThat(figures(CONSUMER).refusedAttempts()).isPositive();
+        assertThat(statistics(CONSUMER).refusedAttempts()).isPositive();
         assertThat(hook.requests()).isEmpty();
         assertThat(settled()).isEmpty();
     }
 
     @Test
-    void ofSeveralAddressesOnlyThoseAreTriedThatAreAllowed() {
+    void onlyTheAllowedAddressesOfAHostAreTried() {
         queue.put(text("an order"));
         queue.put(text("another"));
         configure(hook.port(), Map.of("remoteHost", "hooks.example"));
 
-        try (WebHook forbidden = hook.twinAt("127.0.0.2")) {
+        try (WebHook forbidden = hook.onSamePortAt("127.0.0.2")) {
             start("127.0.0.1", host -> new InetAddress[] {
                 InetAddress.getByName("127.0.0.2"),
                 InetAddress.getByName("127.0.0.1"),
@@ -73,13 +73,13 @@ class ForbiddenTargetsTest extends PushStage {
             eventually(() -> settled().size() == 2);
             assertThat(settled()).containsExactly("accepted 1", "accepted 2");
             assertThat(forbidden.requests()).isEmpty();
-            assertThat(figures(CONSUMER).unreachedMsgs()).isZero();
+            assertThat(statistics(CONSUMER).unreachedMsgs()).isZero();
         }
     }
 
     @ParameterizedTest
     @CsvSource({"//OTHER/x", "/@OTHER/", "/a?url=http://OTHER/", "/../../x"})
-    void aPathIsNoOtherTarget(String template) {
+    void requestPathCannotChangeTheTargetHost(String template) {
         String path = template.replace("OTHER", "127.0.0.1:" + proxy.port());
         queue.put(text("an order"));
         configure(hook.port(), Map.of());
@@ -94,7 +94,7 @@ class ForbiddenTargetsTest extends PushStage {
     }
 
     @Test
-    void noProxyIsAskedWhateverTheServersJavaSays() {
+    void jvmProxySettingsAreIgnored() {
         System.setProperty("http.proxyHost", "127.0.0.1");
         System.setProperty("http.proxyPort", String.valueOf(proxy.port()));
         ProxySelector.setDefault(new ProxySelector() {

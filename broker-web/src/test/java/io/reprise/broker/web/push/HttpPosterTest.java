@@ -17,17 +17,17 @@ class HttpPosterTest {
     private static final int POSTS = 1_000;
 
     @Test
-    void aRequestThatIsBrokenOffKeepsNoConnection() throws IOException {
+    void abortedRequestClosesItsConnection() throws IOException {
         Semaphore received = new Semaphore(0);
-        RawTarget.Manner silence = (nth, out) -> {
+        RawTarget.Responder neverRespond = (nth, out) -> {
             received.release();
             return true;
         };
-        try (RawTarget silent = new RawTarget(silence);
+        try (RawTarget silent = new RawTarget(neverRespond);
                 HttpPoster poster = new HttpPoster(Thread::new)) {
             for (int nth = 1; nth <= POSTS; nth++) {
                 CompletableFuture<PostOutcome> outcome = new CompletableFuture<>();
-                Runnable breaker = poster.post(
+                Runnable abort = poster.post(
                         new PostRequest(
                                 false,
                                 "localhost",
@@ -39,11 +39,11 @@ class HttpPosterTest {
                         outcome::complete);
                 received.acquireUninterruptibly();
 
-                breaker.run();
+                abort.run();
 
                 assertThat(outcome.join()).isInstanceOf(PostOutcome.Failed.class);
             }
-            PushStage.eventually(() -> silent.openConnections() == 0);
+            PushFixture.eventually(() -> silent.openConnections() == 0);
             assertThat(silent.connections()).isEqualTo(POSTS);
         }
     }

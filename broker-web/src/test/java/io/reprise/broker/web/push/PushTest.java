@@ -31,16 +31,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests REST delivery points against various targets, with an in-memory endpoint. */
-class PushTest extends PushStage {
+class PushTest extends PushFixture {
     @Test
-    void postsInOrderWithOneConnectionAndAcknowledgesWhatIsAnswered2xx() {
+    void oneConnectionPostsInOrderAndAcknowledgesOn2xx() {
         IntStream.rangeClosed(1, 20).forEach(n -> queue.put(text("order " + n)));
         configure(hook.port(), Map.of());
-        hook.answer(202);
+        hook.respondWith(202);
 
         start("127.0.0.1");
 
-        eventually(() -> figures(BINDING).ackedMsgs() == 20);
+        eventually(() -> statistics(BINDING).ackedMsgs() == 20);
         assertThat(settled())
                 .isEqualTo(IntStream.rangeClosed(1, 20)
                         .mapToObj(n -> "accepted " + n)
@@ -48,10 +48,10 @@ class PushTest extends PushStage {
         assertThat(hook.requests().stream().map(WebHook.Request::body))
                 .isEqualTo(
                         IntStream.rangeClosed(1, 20).mapToObj(n -> "order " + n).toList());
-        assertThat(hook.most()).isEqualTo(1);
-        assertThat(figures(CONSUMER)).isEqualTo(new PushStatistics(true, "", 0, 0, 20, 20, 0, 0, 0));
-        assertThat(figures(POINT).ackedMsgs()).isEqualTo(20);
-        assertThat(figures(BINDING).up()).isTrue();
+        assertThat(hook.maxConcurrent()).isEqualTo(1);
+        assertThat(statistics(CONSUMER)).isEqualTo(new PushStatistics(true, "", 0, 0, 20, 20, 0, 0, 0));
+        assertThat(statistics(POINT).ackedMsgs()).isEqualTo(20);
+        assertThat(statistics(BINDING).up()).isTrue();
     }
 
     @Test
@@ -70,7 +70,7 @@ class PushTest extends PushStage {
     }
 
     @Test
-    void saysWhatTheMessageSaysAndWhoSends() {
+    void requestCarriesMessageHeadersAndCredentials() {
         queue.put(text("an order"));
         configure(
                 hook.port(),
@@ -98,18 +98,18 @@ class PushTest extends PushStage {
     }
 
     @Test
-    void aRequestThatIsShedIsRepeatedUncounted() {
+    void requestAbortedUnderMemoryPressureIsRepeatedUncounted() {
         queue.put(text("an order"));
         configure(hook.port(), Map.of());
         hook.hold();
         start("127.0.0.1");
-        eventually(() -> hook.most() == 1);
+        eventually(() -> hook.maxConcurrent() == 1);
 
         MemoryShortage.shed(broker, MemoryUse.UNSETTLED);
 
-        eventually(() -> hook.most() == 2);
-        hook.open();
-        eventually(() -> figures(BINDING).ackedMsgs() == 1);
+        eventually(() -> hook.maxConcurrent() == 2);
+        hook.resume();
+        eventually(() -> statistics(BINDING).ackedMsgs() == 1);
         assertThat(hook.requests())
                 .extracting(request -> request.header("Reprise-delivery-count"))
                 .containsOnly("1");
@@ -117,40 +117,40 @@ class PushTest extends PushStage {
     }
 
     @Test
-    void postsAsManyAtATimeAsItHasConnections() {
+    void concurrentPostsAreLimitedToTheConnectionCount() {
         IntStream.rangeClosed(1, 9).forEach(n -> queue.put(text("order " + n)));
         configure(hook.port(), Map.of("outgoingConnectionCount", 3L));
         hook.hold();
 
         start("127.0.0.1");
-        eventually(() -> hook.most() == 3);
-        hook.open();
+        eventually(() -> hook.maxConcurrent() == 3);
+        hook.resume();
 
         eventually(() -> settled().size() == 9);
-        assertThat(hook.most()).isEqualTo(3);
+        assertThat(hook.maxConcurrent()).isEqualTo(3);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {302, 307, 400, 404, 500, 503})
-    void anythingElseIsAFailedAttemptAndRedirectsAreNotFollowed(int status) {
+    void non2xxStatusIsAFailedAttemptAndRedirectsAreNotFollowed(int status) {
         queue.put(text("an order"));
         configure(hook.port(), Map.of());
-        hook.answer(status);
+        hook.respondWith(status);
         start("127.0.0.1");
         eventually(() -> queue.events().contains("failed 1"));
 
-        hook.answer(200);
+        hook.respondWith(200);
 
         eventually(() -> queue.events().contains("accepted 1"));
         assertThat(hook.requests()).extracting(WebHook.Request::path).containsOnly("/in?a=1");
         assertThat(hook.requests().get(1).header("Reprise-delivery-count")).isEqualTo("2");
-        assertThat(figures(CONSUMER).lastFailureReason()).startsWith("answered " + status);
-        assertThat(figures(CONSUMER).failedMsgs()).isEqualTo(hook.requests().size() - 1L);
-        assertThat(alarmHolds()).isFalse();
+        assertThat(statistics(CONSUMER).lastFailureReason()).startsWith("answered " + status);
+        assertThat(statistics(CONSUMER).failedMsgs()).isEqualTo(hook.requests().size() - 1L);
+        assertThat(isAlarmActive()).isFalse();
     }
 
     @Test
-    void noAnswerInTimeIsAFailedAttempt() {
+    void responseTimeoutIsAFailedAttempt() {
         queue.put(text("an order"));
         configure(hook.port(), Map.of("maxPostWaitTime", 1L));
         hook.hold();
@@ -158,64 +158,64 @@ class PushTest extends PushStage {
         start("127.0.0.1");
         eventually(() -> hook.requests().size() == 1);
 
-        passSeconds(1);
+        advanceSeconds(1);
 
         eventually(() -> queue.events().contains("failed 1"));
-        assertThat(figures(CONSUMER).lastFailureReason()).isEqualTo("the response timed out");
+        assertThat(statistics(CONSUMER).lastFailureReason()).isEqualTo("the response timed out");
     }
 
     @Test
     void aResetOfTheConnectionAfterTheRequestIsAFailedAttempt() throws IOException {
-        try (RudeTarget rude = new RudeTarget(true)) {
+        try (ResettingTarget resetting = new ResettingTarget(true)) {
             queue.put(text("an order"));
-            configure(rude.port(), Map.of());
+            configure(resetting.port(), Map.of());
 
             start("127.0.0.1");
 
             eventually(() -> queue.events().contains("failed 1"));
-            assertThat(figures(CONSUMER).lastFailureReason()).startsWith("no answer: ");
+            assertThat(statistics(CONSUMER).lastFailureReason()).startsWith("no answer: ");
             pushing.stop();
         }
     }
 
     @Test
     void aResetOfTheConnectionBeforeTheRequestCountsOnlyIfTheRequestWasBegun() throws IOException {
-        try (RudeTarget rude = new RudeTarget(false)) {
+        try (ResettingTarget resetting = new ResettingTarget(false)) {
             queue.put(text("an order"));
-            configure(rude.port(), Map.of());
+            configure(resetting.port(), Map.of());
 
             start("127.0.0.1");
 
             eventually(() -> !settled().isEmpty());
             pushing.stop();
-            PushStatistics figures = figures(CONSUMER);
+            PushStatistics stats = statistics(CONSUMER);
             boolean begun = settled().get(0).equals("failed 1");
-            assertThat(begun ? figures.failedMsgs() : figures.unreachedMsgs()).isPositive();
-            assertThat(figures.lastFailureReason()).matches("no (answer|connection): .*");
-            eventually(() -> rude.connections() > 0);
+            assertThat(begun ? stats.failedMsgs() : stats.unreachedMsgs()).isPositive();
+            assertThat(stats.lastFailureReason()).matches("no (answer|connection): .*");
+            eventually(() -> resetting.connections() > 0);
         }
     }
 
     @Test
-    void whatCanNotBeReachedBurnsNoAttempt() throws IOException {
+    void unreachableTargetDoesNotCountAsAnAttempt() throws IOException {
         try (ClosedPort closed = new ClosedPort()) {
             queue.put(text("one"));
             queue.put(text("two"));
             configure(closed.port(), Map.of("outgoingConnectionCount", 2L));
             start("127.0.0.1");
 
-            retryUntil(() -> figures(CONSUMER).unreachedMsgs() >= 4);
-            assertThat(alarmHolds()).isTrue();
-            assertThat(figures(POINT).up()).isFalse();
+            retryUntil(() -> statistics(CONSUMER).unreachedMsgs() >= 4);
+            assertThat(isAlarmActive()).isTrue();
+            assertThat(statistics(POINT).up()).isFalse();
             assertThat(queue.events()).doesNotContain("failed 1", "failed 2");
 
-            try (WebHook late = closed.open()) {
+            try (WebHook recovered = closed.open()) {
                 retryUntil(() -> queue.events().containsAll(List.of("accepted 1", "accepted 2")));
-                assertThat(late.requests())
+                assertThat(recovered.requests())
                         .extracting(request -> request.header("Reprise-delivery-count"))
                         .containsOnly("1");
-                assertThat(figures(CONSUMER).failedMsgs()).isZero();
-                eventually(() -> !alarmHolds() && figures(POINT).up());
+                assertThat(statistics(CONSUMER).failedMsgs()).isZero();
+                eventually(() -> !isAlarmActive() && statistics(POINT).up());
             }
         }
     }
@@ -228,30 +228,30 @@ class PushTest extends PushStage {
 
         start(allowed);
 
-        retryUntil(() -> figures(CONSUMER).refusedAttempts() >= 2);
+        retryUntil(() -> statistics(CONSUMER).refusedAttempts() >= 2);
         assertThat(hook.requests()).isEmpty();
         assertThat(settled()).isEmpty();
-        assertThat(alarmHolds()).isTrue();
-        assertThat(figures(CONSUMER).lastFailureReason())
+        assertThat(isAlarmActive()).isTrue();
+        assertThat(statistics(CONSUMER).lastFailureReason())
                 .isEqualTo("not allowed by the server's reprise.web.push.allowedTargets: 127.0.0.1 port " + hook.port()
                         + " at [127.0.0.1]");
     }
 
     @Test
-    void aNameThatLeadsElsewhereAfterwardsIsRefused() throws IOException {
-        List<InetAddress> answers = new CopyOnWriteArrayList<>(List.of(InetAddress.getByName("127.0.0.1")));
+    void hostThatLaterResolvesToAForbiddenAddressIsRefused() throws IOException {
+        List<InetAddress> addresses = new CopyOnWriteArrayList<>(List.of(InetAddress.getByName("127.0.0.1")));
         configure(hook.port(), Map.of("remoteHost", "rebound.example"));
-        start("127.0.0.1,rebound.example", host -> answers.toArray(InetAddress[]::new));
+        start("127.0.0.1,rebound.example", host -> addresses.toArray(InetAddress[]::new));
         queue.put(text("one"));
-        eventually(() -> figures(BINDING).ackedMsgs() == 1);
+        eventually(() -> statistics(BINDING).ackedMsgs() == 1);
         executor.awaitIdle();
         assertThat(hook.requests().get(0).header("Host")).isEqualTo("rebound.example:" + hook.port());
 
-        try (WebHook forbidden = hook.twinAt("127.0.0.2")) {
-            answers.set(0, InetAddress.getByName("127.0.0.2"));
+        try (WebHook forbidden = hook.onSamePortAt("127.0.0.2")) {
+            addresses.set(0, InetAddress.getByName("127.0.0.2"));
             queue.put(text("two"));
 
-            eventually(() -> figures(CONSUMER).refusedAttempts() >= 1);
+            eventually(() -> statistics(CONSUMER).refusedAttempts() >= 1);
             assertThat(hook.requests()).as("though a connection is open").hasSize(1);
             assertThat(forbidden.requests()).isEmpty();
             assertThat(settled()).containsExactly("accepted 1");
@@ -267,7 +267,7 @@ class PushTest extends PushStage {
     /** The acknowledgement is not confirmed, so the target gets the message again with a higher delivery count. */
     @ParameterizedTest
     @MethodSource("noAcknowledgements")
-    void whatIsTakenAndNotAcknowledgedIsAFailedAttempt(CommitOutcome outcome) {
+    void failedAcknowledgementAfter2xxIsAFailedAttempt(CommitOutcome outcome) {
         engine.failCommits(outcome);
         queue.put(text("an order"));
         configure(hook.port(), Map.of());
@@ -278,11 +278,11 @@ class PushTest extends PushStage {
 
         eventually(() -> queue.events().contains("accepted 1"));
         assertThat(hook.requests().get(1).header("Reprise-delivery-count")).isEqualTo("2");
-        assertThat(figures(CONSUMER).lastFailureReason()).startsWith("accepted by the target, but not acknowledged: ");
+        assertThat(statistics(CONSUMER).lastFailureReason()).startsWith("accepted by the target, but not acknowledged: ");
     }
 
     @Test
-    void aChangeIsFollowedAndWhatIsBeingPostedIsSettledFirst() {
+    void configurationChangeAppliesAfterInFlightPostsAreSettled() {
         queue.put(text("one"));
         configure(hook.port(), Map.of());
         hook.hold();
@@ -290,10 +290,10 @@ class PushTest extends PushStage {
         eventually(() -> hook.requests().size() == 1);
 
         change(BINDING, Map.of("postRequestTarget", "/other"));
-        eventually(() -> !figures(BINDING).up());
+        eventually(() -> !statistics(BINDING).up());
         queue.put(text("two"));
         assertThat(queue.binds()).hasSize(1);
-        hook.open();
+        hook.resume();
 
         retryUntil(() -> settled().size() == 2);
         assertThat(settled()).containsExactly("accepted 1", "accepted 2");
@@ -301,7 +301,7 @@ class PushTest extends PushStage {
     }
 
     @Test
-    void switchedOffItSettlesWhatIsBeingPostedAndTakesNoMore() {
+    void disabledDeliveryPointSettlesInFlightPostsAndStops() {
         queue.put(text("one"));
         queue.put(text("two"));
         configure(hook.port(), Map.of());
@@ -310,21 +310,21 @@ class PushTest extends PushStage {
         eventually(() -> hook.requests().size() == 1);
 
         change(POINT, Map.of("enabled", false));
-        eventually(() -> !figures(BINDING).up());
-        hook.open();
+        eventually(() -> !statistics(BINDING).up());
+        hook.resume();
 
         eventually(() -> queue.events().contains("closed"));
         assertThat(queue.events()).containsExactly("accepted 1", "closed");
         queue.awaitBacklog(Map.of(2L, 0));
         assertThat(hook.requests()).hasSize(1);
-        eventually(() -> !figures(POINT).up());
+        eventually(() -> !statistics(POINT).up());
     }
 
     @Test
-    void deletedItEnds() {
+    void deletedDeliveryPointClosesItsFlow() {
         configure(hook.port(), Map.of());
         start("127.0.0.1");
-        eventually(() -> figures(POINT).up());
+        eventually(() -> statistics(POINT).up());
 
         engine.vpn().objects().delete(POINT, -1);
         tick();
@@ -341,9 +341,9 @@ class PushTest extends PushStage {
         queue.endFlows();
 
         // The binding notices without a tick, and does not spin while it waits for one.
-        eventually(() -> !figures(BINDING).up());
+        eventually(() -> !statistics(BINDING).up());
         executor.awaitIdle();
-        assertThat(figures(BINDING).lastFailureReason()).contains("deleted");
+        assertThat(statistics(BINDING).lastFailureReason()).contains("deleted");
         tick();
         assertThat(queue.binds()).hasSize(2);
         queue.put(text("an order"));
@@ -351,7 +351,7 @@ class PushTest extends PushStage {
     }
 
     @Test
-    void doesNotBindAgainBeforeWhatIsBeingPostedIsSettled() {
+    void doesNotRebindBeforeInFlightPostsAreSettled() {
         queue.put(text("one"));
         configure(hook.port(), Map.of());
         hook.hold();
@@ -360,18 +360,18 @@ class PushTest extends PushStage {
 
         queue.endFlows();
         tick();
-        assertThat(figures(BINDING).up()).isFalse();
-        passSeconds(2);
+        assertThat(statistics(BINDING).up()).isFalse();
+        advanceSeconds(2);
         assertThat(queue.binds()).hasSize(1);
         assertThat(settled()).isEmpty();
-        hook.open();
+        hook.resume();
 
         retryUntil(() -> queue.binds().size() == 2);
         assertThat(settled()).containsExactly("accepted 1");
     }
 
     @Test
-    void whatTheLogCanNotSayIsPresentedIsNotPosted() {
+    void messageIsNotPostedIfItsDeliveryCannotBeRecorded() {
         engine.spy().refuse(ConsumerSession.class, "present", ErrorCode.DATABASE_UNAVAILABLE);
         queue.put(text("one"));
         configure(hook.port(), Map.of());
@@ -387,7 +387,7 @@ class PushTest extends PushStage {
     }
 
     @Test
-    void theEndOfTheApplicationEndsEverything() {
+    void stoppingTheApplicationEndsFlowsThreadsAndTimers() {
         queue.put(text("one"));
         configure(hook.port(), Map.of());
         hook.hold();

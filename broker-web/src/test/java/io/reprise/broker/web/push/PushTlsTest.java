@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that messages are posted to an HTTPS target only if its certificate is valid. */
-class PushTlsTest extends PushStage {
+class PushTlsTest extends PushFixture {
     private static final String STORE = "javax.net.ssl.trustStore";
     private static final String PASSWORD = "javax.net.ssl.trustStorePassword";
     private static final int TLS_HANDSHAKE = 22;
@@ -34,36 +34,36 @@ class PushTlsTest extends PushStage {
         certificates.issue("named", "dns:hooks.example");
         certificates.issue("addressed", "ip:127.0.0.1");
         certificates.issue("over", "dns:hooks.example", "-startdate", "-10d", "-validity", "5");
-        certificates.makeStranger("stranger", "dns:hooks.example,ip:127.0.0.1");
-        System.setProperty(STORE, certificates.trusted().toString());
+        certificates.selfSign("stranger", "dns:hooks.example,ip:127.0.0.1");
+        System.setProperty(STORE, certificates.trustStore().toString());
         System.setProperty(PASSWORD, certificates.password());
     }
 
     @AfterAll
-    static void trustAsBefore() {
+    static void restoreTrustStore() {
         System.clearProperty(STORE);
         System.clearProperty(PASSWORD);
     }
 
     @ParameterizedTest
     @CsvSource({"named, hooks.example", "addressed, 127.0.0.1"})
-    void postsToATargetWhoseCertificateIsOfItsNameAndTrusted(String certificate, String host) {
-        try (WebHook target = new WebHook(certificates.server(certificate))) {
+    void postsToATargetWithATrustedMatchingCertificate(String certificate, String host) {
+        try (WebHook target = new WebHook(certificates.serverContext(certificate))) {
             queue.put(text("an order"));
             queue.put(text("another"));
             configure(target.port(), Map.of("remoteHost", host, "tlsEnabled", true));
 
-            start("127.0.0.1", PushTlsTest::resolved);
+            start("127.0.0.1", PushTlsTest::resolveToLoopback);
 
             eventually(() -> settled().size() == 2);
             assertThat(settled()).containsExactly("accepted 1", "accepted 2");
             assertThat(target.requests().get(0).header("Host")).startsWith(host + ":");
-            assertThat(figures(CONSUMER).failedMsgs() + figures(CONSUMER).unreachedMsgs())
+            assertThat(statistics(CONSUMER).failedMsgs() + statistics(CONSUMER).unreachedMsgs())
                     .isZero();
         }
     }
 
-    private static InetAddress[] resolved(String host) throws UnknownHostException {
+    private static InetAddress[] resolveToLoopback(String host) throws UnknownHostException {
         return new InetAddress[] {InetAddress.getByName("127.0.0.1")};
     }
 
@@ -77,19 +77,19 @@ class PushTlsTest extends PushStage {
         "addressed, hooks.example",
         "over,      hooks.example", // expired
     })
-    void givesNotAByteToATargetWhoseCertificateIsNot(String certificate, String host) {
-        try (WebHook target = new WebHook(certificates.server(certificate))) {
+    void sendsNothingToATargetWithAnInvalidCertificate(String certificate, String host) {
+        try (WebHook target = new WebHook(certificates.serverContext(certificate))) {
             queue.put(text("an order"));
             configure(target.port(), Map.of("remoteHost", host, "tlsEnabled", true));
 
-            start("127.0.0.1", PushTlsTest::resolved);
+            start("127.0.0.1", PushTlsTest::resolveToLoopback);
 
-            retryUntil(() -> figures(CONSUMER).unreachedMsgs() >= 2);
+            retryUntil(() -> statistics(CONSUMER).unreachedMsgs() >= 2);
             assertThat(target.requests()).isEmpty();
             assertThat(settled()).as("uncounted").containsOnly("returned 1");
-            assertThat(figures(CONSUMER).failedMsgs()).isZero();
-            assertThat(figures(CONSUMER).lastFailureReason()).startsWith("no connection: ");
-            assertThat(alarmHolds()).isTrue();
+            assertThat(statistics(CONSUMER).failedMsgs()).isZero();
+            assertThat(statistics(CONSUMER).lastFailureReason()).startsWith("no connection: ");
+            assertThat(isAlarmActive()).isTrue();
         }
     }
 
@@ -105,21 +105,21 @@ class PushTlsTest extends PushStage {
                 refusing.getOutputStream().write("HTTP/1.1 400 Bad\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             }
             eventually(() -> settled().size() == 1);
-            passSeconds(1);
+            advanceSeconds(1);
             try (Socket silent = plain.accept()) {
                 assertThat(silent.getInputStream().read()).isEqualTo(TLS_HANDSHAKE);
-                passSeconds(1);
+                advanceSeconds(1);
                 eventually(() -> settled().size() == 2);
             }
 
-            assertThat(figures(CONSUMER).unreachedMsgs()).isEqualTo(2);
+            assertThat(statistics(CONSUMER).unreachedMsgs()).isEqualTo(2);
             assertThat(settled()).containsOnly("returned 1");
         }
     }
 
     @Test
-    void isPlainHttpToATargetThatIsHttpsAFailedAttempt() {
-        try (WebHook target = new WebHook(certificates.server("addressed"))) {
+    void plainHttpToAnHttpsTargetIsAFailedAttempt() {
+        try (WebHook target = new WebHook(certificates.serverContext("addressed"))) {
             queue.put(text("an order"));
             configure(target.port(), Map.of());
 

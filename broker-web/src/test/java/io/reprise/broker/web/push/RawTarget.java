@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class RawTarget implements AutoCloseable {
     /** Writes the target's responses. */
     @FunctionalInterface
-    interface Manner {
+    interface Responder {
         /**
          * Responds to one request.
          *
@@ -26,22 +26,22 @@ final class RawTarget implements AutoCloseable {
          * @return whether to keep the connection open
          * @throws IOException if the client has disconnected
          */
-        boolean answer(int nth, OutputStream out) throws IOException;
+        boolean respond(int nth, OutputStream out) throws IOException;
     }
 
     private final ServerSocket server;
-    private final Manner manner;
+    private final Responder responder;
     private final AtomicInteger connections = new AtomicInteger();
     private final AtomicInteger open = new AtomicInteger();
     private final List<String> requests = new ArrayList<>();
 
-    RawTarget(Manner manner) throws IOException {
-        this.manner = manner;
+    RawTarget(Responder responder) throws IOException {
+        this.responder = responder;
         this.server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        daemon(this::accept);
+        startDaemon(this::accept);
     }
 
-    private static void daemon(Runnable task) {
+    private static void startDaemon(Runnable task) {
         Thread thread = new Thread(task, "raw-target");
         thread.setDaemon(true);
         thread.start();
@@ -73,7 +73,7 @@ final class RawTarget implements AutoCloseable {
                 Socket socket = server.accept();
                 connections.incrementAndGet();
                 open.incrementAndGet();
-                daemon(() -> serve(socket));
+                startDaemon(() -> serve(socket));
             } catch (IOException closed) {
                 continue;
             }
@@ -83,12 +83,12 @@ final class RawTarget implements AutoCloseable {
     private void serve(Socket socket) {
         try (socket) {
             InputStream in = new BufferedInputStream(socket.getInputStream());
-            boolean kept = true;
-            while (kept) {
-                kept = manner.answer(read(in), socket.getOutputStream());
+            boolean keepAlive = true;
+            while (keepAlive) {
+                keepAlive = responder.respond(read(in), socket.getOutputStream());
                 socket.getOutputStream().flush();
             }
-        } catch (IOException gone) {
+        } catch (IOException disconnected) {
             // the client may disconnect at any time
         } finally {
             open.decrementAndGet();
@@ -99,8 +99,8 @@ final class RawTarget implements AutoCloseable {
     private int read(InputStream in) throws IOException {
         String count = "";
         int length = 0;
-        line(in);
-        for (String header = line(in); !header.isEmpty(); header = line(in)) {
+        readLine(in);
+        for (String header = readLine(in); !header.isEmpty(); header = readLine(in)) {
             String name = header.substring(0, header.indexOf(':')).toLowerCase(Locale.ROOT);
             String value = header.substring(header.indexOf(':') + 1).strip();
             if (name.equals("content-length")) {
@@ -119,7 +119,7 @@ final class RawTarget implements AutoCloseable {
         }
     }
 
-    private static String line(InputStream in) throws IOException {
+    private static String readLine(InputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0) {

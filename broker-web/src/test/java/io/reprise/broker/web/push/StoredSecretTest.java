@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class StoredSecretTest extends PushStage {
+class StoredSecretTest extends PushFixture {
     private final String alias = "http://127.0.0.1:" + hook.port() + "/key";
 
     @Test
@@ -16,7 +16,7 @@ class StoredSecretTest extends PushStage {
         eventually(() -> settled().size() == 1);
 
         secrets.put(alias, "second");
-        passSeconds(60);
+        advanceSeconds(60);
         queue.put(text("another"));
 
         eventually(() -> settled().size() == 2);
@@ -64,9 +64,9 @@ class StoredSecretTest extends PushStage {
     }
 
     private void assertNothingIsPosted(String reason) {
-        eventually(() -> figures(CONSUMER).lastFailureReason().contains(reason));
-        assertThat(figures(CONSUMER).lastFailureReason()).doesNotContain("private");
-        assertThat(alarmHolds()).isTrue();
+        eventually(() -> statistics(CONSUMER).lastFailureReason().contains(reason));
+        assertThat(statistics(CONSUMER).lastFailureReason()).doesNotContain("private");
+        assertThat(isAlarmActive()).isTrue();
         assertThat(hook.requests()).isEmpty();
     }
 }

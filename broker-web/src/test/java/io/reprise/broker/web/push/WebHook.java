@@ -23,9 +23,9 @@ final class WebHook implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Request> requests = new ArrayList<>();
     private volatile int status = 200;
-    private volatile CountDownLatch open = new CountDownLatch(0);
-    private int now;
-    private int most;
+    private volatile CountDownLatch gate = new CountDownLatch(0);
+    private int concurrent;
+    private int maxConcurrent;
 
     /** A recorded request. */
     record Request(String method, String path, Map<String, List<String>> headers, String body) {
@@ -39,36 +39,36 @@ final class WebHook implements AutoCloseable {
     }
 
     WebHook(int port) {
-        this(() -> HttpServer.create(at(port), 50));
+        this(() -> HttpServer.create(loopback(port), 50));
     }
 
     /** Creates an HTTPS target. */
     WebHook(SSLContext tls) {
         this(() -> {
-            HttpsServer made = HttpsServer.create(at(0), 50);
-            made.setHttpsConfigurator(new HttpsConfigurator(tls));
-            return made;
+            HttpsServer https = HttpsServer.create(loopback(0), 50);
+            https.setHttpsConfigurator(new HttpsConfigurator(tls));
+            return https;
         });
     }
 
     /** Starts a second target on the same port of another loopback address. */
-    WebHook twinAt(String address) {
+    WebHook onSamePortAt(String address) {
         return new WebHook(() -> HttpServer.create(new InetSocketAddress(address, port()), 50));
     }
 
-    private interface Maker {
-        HttpServer make() throws IOException;
+    private interface ServerFactory {
+        HttpServer create() throws IOException;
     }
 
-    private static InetSocketAddress at(int port) {
+    private static InetSocketAddress loopback(int port) {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
-    private WebHook(Maker maker) {
+    private WebHook(ServerFactory factory) {
         try {
-            server = maker.make();
-        } catch (IOException taken) {
-            throw new UncheckedIOException(taken);
+            server = factory.create();
+        } catch (IOException bindFailure) {
+            throw new UncheckedIOException(bindFailure);
         }
         server.createContext("/", this::handle);
         server.setExecutor(threads);
@@ -83,15 +83,15 @@ final class WebHook implements AutoCloseable {
                     exchange.getRequestURI().toString(),
                     Map.copyOf(exchange.getRequestHeaders()),
                     body));
-            most = Math.max(most, ++now);
+            maxConcurrent = Math.max(maxConcurrent, ++concurrent);
         }
         try {
-            open.await();
+            gate.await();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
         synchronized (this) {
-            now--;
+            concurrent--;
         }
         exchange.getResponseHeaders().add("Location", "http://localhost:" + port() + "/elsewhere");
         exchange.sendResponseHeaders(status, -1);
@@ -103,17 +103,17 @@ final class WebHook implements AutoCloseable {
     }
 
     /** Sets the status of subsequent responses. */
-    void answer(int with) {
-        status = with;
+    void respondWith(int newStatus) {
+        status = newStatus;
     }
 
     /** Holds back all responses until {@link #resume} is called. */
     void hold() {
-        open = new CountDownLatch(1);
+        gate = new CountDownLatch(1);
     }
 
-    void open() {
-        open.countDown();
+    void resume() {
+        gate.countDown();
     }
 
     synchronized List<Request> requests() {
@@ -121,13 +121,13 @@ final class WebHook implements AutoCloseable {
     }
 
     /** Returns the highest number of concurrent requests so far. */
-    synchronized int most() {
-        return most;
+    synchronized int maxConcurrent() {
+        return maxConcurrent;
     }
 
     @Override
     public void close() {
-        open();
+        resume();
         server.stop(0);
         threads.shutdownNow();
     }

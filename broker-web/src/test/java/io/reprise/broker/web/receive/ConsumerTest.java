@@ -14,7 +14,7 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.spi.memory.MemoryUse;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.MemoryShortage;
 import io.reprise.broker.web.settings.AllowedTargets;
@@ -40,21 +40,21 @@ class ConsumerTest {
     final HttpServer server = new HttpServer(new WebSettings(10, 4, 3, 100, 10, AllowedTargets.NONE)).withQueue();
 
     @Test
-    void bindsToAQueueWithItsSettingsIfNothingElseIsSaid() {
+    void consumerWithoutOptionsInheritsTheQueueSettings() {
         server.engine().createEndpoint(EndpointKind.QUEUE, "a/b");
-        Answer made = server.as("client").post("rest/v1/default/QUEUE/a%2Fb/consumers", "");
+        TestResponse created = server.as("client").post("rest/v1/default/QUEUE/a%2Fb/consumers", "");
 
-        assertThat(made.status()).as(made.text()).isEqualTo(201);
-        assertThat(made.json().getBoolean("active")).isTrue();
-        assertThat(made.json().getString("idleTimeout")).isEqualTo("PT1M");
-        assertThat(made.header("Location"))
-                .endsWith("/QUEUE/a%2Fb/consumers/" + made.json().getString("consumerId"));
+        assertThat(created.status()).as(created.text()).isEqualTo(201);
+        assertThat(created.json().getBoolean("active")).isTrue();
+        assertThat(created.json().getString("idleTimeout")).isEqualTo("PT1M");
+        assertThat(created.header("Location"))
+                .endsWith("/QUEUE/a%2Fb/consumers/" + created.json().getString("consumerId"));
         assertThat(server.queue().binds())
                 .containsExactly(new BindRequest(EndpointKind.QUEUE, "a/b", "client@127.0.0.1"));
     }
 
     @Test
-    void aConsumerThatIsShedEndsAndItsMessagesReturnUncounted() {
+    void memoryPressureEndsAConsumerAndReturnsItsMessagesUncounted() {
         ReceivingClient.put(server, "a");
         ReceivingClient client = ReceivingClient.of(server, "client", "{}");
         assertThat(ReceivingClient.messages(client.receive("{}"))).hasSize(1);
@@ -66,15 +66,15 @@ class ConsumerTest {
     }
 
     @Test
-    void takesOptionsNamedLikeTheEndpointsAttributes() {
+    void acceptsOptionsNamedLikeEndpointAttributes() {
         server.engine().createEndpoint(EndpointKind.TOPIC_ENDPOINT, "t");
-        Answer made = server.as("client").json("POST", "rest/v1/default/TOPIC_ENDPOINT/t/consumers", """
+        TestResponse created = server.as("client").json("POST", "rest/v1/default/TOPIC_ENDPOINT/t/consumers", """
                         {'clientName':'billing','selector':'colour IS NULL','prefetch':'none','maxRedelivery':4,
                          'redeliveryDelayEnabled':true,'redeliveryDelayInitialInterval':100,
                          'redeliveryDelayMaxInterval':2000,'redeliveryDelayMultiplier':150,'idleTimeout':'PT30S'}
                         """);
 
-        assertThat(made.status()).as(made.text()).isEqualTo(201);
+        assertThat(created.status()).as(created.text()).isEqualTo(201);
         assertThat(server.queue().binds())
                 .containsExactly(new BindRequest(
                         EndpointKind.TOPIC_ENDPOINT,
@@ -98,8 +98,8 @@ class ConsumerTest {
             {'selector':''}               | selector: ''
             {'ackMode':'auto'}            | ackMode: auto
             """)
-    void refusesOptionsThatAreNone(String options, String detail) {
-        Answer answer = server.as("client").json("POST", CONSUMERS, options);
+    void rejectsInvalidOptions(String options, String detail) {
+        TestResponse answer = server.as("client").json("POST", CONSUMERS, options);
 
         assertProblem(answer, 400, "invalid-parameter");
         assertThat(answer.json().getString("detail")).contains(detail);
@@ -117,23 +117,23 @@ class ConsumerTest {
                 "VPN_STARTING",
                 "INVALID_SELECTOR"
             })
-    void passesOnWhyItCanNotBind(ErrorCode code) {
+    void bindFailureIsReturnedToTheClient(ErrorCode code) {
         server.spy().refuse(RedeliverySpi.class, "bindFlow", code);
 
-        Answer answer = server.as("client").json("POST", CONSUMERS, "{}");
+        TestResponse answer = server.as("client").json("POST", CONSUMERS, "{}");
 
         assertProblem(answer, code.httpStatus(), code.slug());
         assertThat(answer.header("Retry-After")).isEqualTo(code.httpStatus() == 503 ? "1" : "");
     }
 
     @Test
-    void refusesMoreThanAUserAndMoreThanTheServerMayHave() {
+    void enforcesTheConsumerLimitsPerUserAndPerServer() {
         List<ReceivingClient> clients = List.of(client(), client(), client());
-        Answer fourthOfUser = server.as("client").json("POST", CONSUMERS, "{}");
+        TestResponse fourthOfUser = server.as("client").json("POST", CONSUMERS, "{}");
         ReceivingClient.of(server, "admin", "{}");
-        Answer fifth = server.as("admin").json("POST", CONSUMERS, "{}");
+        TestResponse fifth = server.as("admin").json("POST", CONSUMERS, "{}");
         clients.get(0).delete();
-        Answer again = server.as("client").json("POST", CONSUMERS, "{}");
+        TestResponse again = server.as("client").json("POST", CONSUMERS, "{}");
 
         assertProblem(fourthOfUser, 503, "too-many-consumers");
         assertThat(fourthOfUser.json().getString("detail")).contains("reprise.web.maxConsumersPerUser");
@@ -143,14 +143,14 @@ class ConsumerTest {
     }
 
     @Test
-    void belongsToWhoMadeItAndToItsEndpoint() {
+    void consumerIsNotFoundByAnotherUserOrUnderAnotherEndpoint() {
         ReceivingClient client = client();
         put(server, "a");
-        ReceivingClient stolen = new ReceivingClient(server, "admin", client.path());
-        ReceivingClient elsewhere =
+        ReceivingClient otherUser = new ReceivingClient(server, "admin", client.path());
+        ReceivingClient otherEndpoint =
                 new ReceivingClient(server, "client", client.path().replace("/q/", "/other/"));
 
-        for (ReceivingClient wrong : List.of(stolen, elsewhere)) {
+        for (ReceivingClient wrong : List.of(otherUser, otherEndpoint)) {
             assertProblem(wrong.receive("{}"), 404, "not-found");
             assertProblem(wrong.unsettled(), 404, "not-found");
             assertProblem(wrong.settle("{'accept':['1']}"), 404, "not-found");
@@ -161,19 +161,19 @@ class ConsumerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"monitor", "operator", "guest"})
-    void isForClientsAndAdministrators(String user) {
+    void requiresTheClientOrAdminRole(String user) {
         assertThat(server.as(user).json("POST", CONSUMERS, "{}").status()).isEqualTo(403);
         assertThat(server.as(user).json("POST", CONSUMERS + "/x/messages", "{}").status())
                 .isEqualTo(403);
     }
 
     @Test
-    void endsWhenItWasNotCalledForItsIdleTimeoutAndCountsWhatItsClientHad() {
+    void idleTimeoutEndsTheConsumerAndCountsItsUnsettledDeliveries() {
         ReceivingClient client = client();
         put(server, "a", "b");
         client.receive("{}");
 
-        server.pass(Duration.ofSeconds(60));
+        server.advanceClock(Duration.ofSeconds(60));
         server.awaitIdle();
         assertThat(server.queue().events()).containsExactly("closed");
         server.queue().awaitBacklog(Map.of(1L, 1, 2L, 0));
@@ -182,17 +182,17 @@ class ConsumerTest {
     }
 
     @Test
-    void livesAsLongAsItIsCalledOrWaits() {
+    void requestsAndWaitingReceivesPreventTheIdleTimeout() {
         ReceivingClient client = client();
         put(server, "a");
         client.receive("{}");
-        server.pass(Duration.ofSeconds(59));
+        server.advanceClock(Duration.ofSeconds(59));
         client.unsettled();
-        server.pass(Duration.ofSeconds(59));
+        server.advanceClock(Duration.ofSeconds(59));
         client.settle("{'accept':['1']}");
-        server.pass(Duration.ofSeconds(59));
-        CompletableFuture<Answer> waiting = client.waitFor("{'wait':'PT5M'}");
-        server.pass(Duration.ofSeconds(299));
+        server.advanceClock(Duration.ofSeconds(59));
+        CompletableFuture<TestResponse> waiting = client.startWaitingReceive("{'wait':'PT5M'}");
+        server.advanceClock(Duration.ofSeconds(299));
 
         put(server, "b");
 
@@ -200,11 +200,11 @@ class ConsumerTest {
     }
 
     @Test
-    void endsAtItsDeletionWhateverWaits() {
+    void deleteEndsTheConsumerAndItsWaitingReceive() {
         ReceivingClient client = client();
-        CompletableFuture<Answer> waiting = client.waitFor("{}");
+        CompletableFuture<TestResponse> waiting = client.startWaitingReceive("{}");
 
-        Answer deleted = client.delete();
+        TestResponse deleted = client.delete();
 
         assertThat(deleted.status()).isEqualTo(204);
         assertProblem(waiting.join(), 404, "not-found");
@@ -213,7 +213,7 @@ class ConsumerTest {
     }
 
     @Test
-    void endsWithTheApplication() throws ServletException {
+    void undeploymentEndsTheConsumer() throws ServletException {
         ReceivingClient client = client();
         put(server, "a");
         client.receive("{}");
@@ -225,13 +225,13 @@ class ConsumerTest {
     }
 
     @Test
-    void anIdIsNotToBeGuessed() {
-        String one = client().path();
-        String two = client().path();
+    void consumerIdsAreLongAndDistinct() {
+        String first = client().path();
+        String second = client().path();
 
-        assertThat(one.substring(one.lastIndexOf('/') + 1))
+        assertThat(first.substring(first.lastIndexOf('/') + 1))
                 .hasSize(24)
-                .isNotEqualTo(two.substring(two.lastIndexOf('/') + 1));
+                .isNotEqualTo(second.substring(second.lastIndexOf('/') + 1));
     }
 
     @Test

@@ -60,15 +60,15 @@ class HttpConsumersTest {
                         Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client")));
     }
 
-    private Receive receive(Consumer<List<Held>> onAnswer) {
-        return new Receive() {
+    private PendingReceive receive(Consumer<List<UnsettledMessage>> onAnswer) {
+        return new PendingReceive() {
             @Override
             public boolean waits() {
                 return true;
             }
 
             @Override
-            public int max() {
+            public int maxMessages() {
                 return 1;
             }
 
@@ -78,19 +78,19 @@ class HttpConsumersTest {
             }
 
             @Override
-            public void answer(List<Held> messages) {
+            public void respond(List<UnsettledMessage> messages) {
                 onAnswer.accept(messages);
             }
 
             @Override
-            public void refuse(BrokerException refusal) {
+            public void fail(BrokerException refusal) {
                 refusals.add(refusal);
             }
         };
     }
 
     @Test
-    void aReceiveWhoseAnswerCanNotBeMadeIsRefusedAndItsMessageReturnsUncounted() {
+    void failureToBuildTheResponseFailsTheReceiveAndReturnsTheMessageUncounted() {
         queue.put(Message.to(TopicName.of("t")).text("a").build());
 
         open().receive(receive(messages -> {
@@ -102,14 +102,14 @@ class HttpConsumersTest {
     }
 
     @Test
-    void aReceiveWithoutRoomWaitsWithoutSpinningUntilAMessageReturns() {
+    void receiveAtTheUnsettledLimitWaitsWithoutSpinningUntilAMessageReturns() {
         Deque<Runnable> tasks = new ConcurrentLinkedDeque<>();
         executor = tasks::add;
         queue.put(Message.to(TopicName.of("t")).text("a").build());
         queue.put(Message.to(TopicName.of("t")).text("b").build());
         HttpConsumer consumer = open();
-        List<Held> answered = new ArrayList<>();
-        List<Held> earlier = new ArrayList<>();
+        List<UnsettledMessage> answered = new ArrayList<>();
+        List<UnsettledMessage> earlier = new ArrayList<>();
         // An earlier receive takes the only slot after this one was admitted.
         engine.spy().intercept(ConsumerSession.class, "present", call -> {
             engine.spy().restore(ConsumerSession.class, "present");
@@ -125,7 +125,7 @@ class HttpConsumersTest {
         assertThat(tasks).isEmpty();
         assertThat(answered).isEmpty();
 
-        consumer.notReached(earlier);
+        consumer.releaseUndelivered(earlier);
         // If the presentation was already marked in the log, the release takes a commit.
         await().until(() -> engine.vpn()
                         .messages(EndpointKind.QUEUE, "q")
@@ -139,7 +139,7 @@ class HttpConsumersTest {
     }
 
     @Test
-    void aSearchIsOverdueOnceTheWaitingTimeHasPassed() {
+    void receiveIsOverdueOnceItsDeadlineHasPassed() {
         executor = task -> {};
         HttpConsumer consumer = open();
         consumer.receive(receive(messages -> {}));
@@ -151,7 +151,7 @@ class HttpConsumersTest {
     }
 
     @Test
-    void timeGoesOnForAllWhenOneCanNotBeLookedAfter() {
+    void executorFailureInOneTickDoesNotPreventLaterTimeouts() {
         open();
         now = now.plusSeconds(2);
         executor = task -> {
@@ -168,7 +168,7 @@ class HttpConsumersTest {
     }
 
     @Test
-    void makesNoMoreOnceTheApplicationStopsAndEndsThoseThatThereAre() {
+    void stopEndsAllConsumersAndRejectsNewOnes() {
         open();
 
         consumers.stop();
@@ -182,7 +182,7 @@ class HttpConsumersTest {
 
     /** The application stops during the bind, so no later step would close the flow. */
     @Test
-    void givesUpWhatWasBoundWhileTheApplicationStopped() {
+    void flowBoundDuringStopIsClosed() {
         ConsumerKey key = consumers.newKey("default", EndpointKind.QUEUE, "q", "client");
 
         assertThatExceptionOfType(BrokerException.class)

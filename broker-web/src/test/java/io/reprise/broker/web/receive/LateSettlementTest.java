@@ -6,7 +6,7 @@ import static io.reprise.broker.web.receive.ReceivingClient.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.spi.VpnSpi;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import jakarta.servlet.ServletException;
 import java.time.Duration;
@@ -28,16 +28,16 @@ class LateSettlementTest {
     final HttpServer server = new HttpServer().withQueue();
 
     private ReceivingClient client = new ReceivingClient(server, "", "");
-    private final CountDownLatch commitsGo = new CountDownLatch(1);
-    private CompletableFuture<Answer> settling = new CompletableFuture<>();
+    private final CountDownLatch commitGate = new CountDownLatch(1);
+    private CompletableFuture<TestResponse> settling = new CompletableFuture<>();
 
     @BeforeEach
-    void beginToSettle() {
+    void startSettlement() {
         client = ReceivingClient.of(server, "client", "{}");
         put(server, "a", "b");
         client.receive("{'max':2}");
         server.spy().intercept(VpnSpi.class, "commit", call -> {
-            commitsGo.await();
+            commitGate.await();
             return call.proceed();
         });
         settling = CompletableFuture.supplyAsync(() -> client.settle("{'accept':['1']}"));
@@ -45,8 +45,8 @@ class LateSettlementTest {
     }
 
     @Test
-    void isDoneBeforeTheConsumerThatIsDeletedGivesItsMessagesBack() {
-        Answer deleted = client.delete();
+    void settlementCompletesBeforeADeletedConsumerReturnsItsMessages() {
+        TestResponse deleted = client.delete();
 
         assertThat(deleted.status()).isEqualTo(204);
         assertAcceptedAndTheOtherReturned();
@@ -54,20 +54,20 @@ class LateSettlementTest {
     }
 
     @Test
-    void isACallSoThatTheConsumerDoesNotTimeOutBeforeItIsDone() {
-        server.pass(Duration.ofMinutes(10));
+    void settlementInProgressPreventsTheIdleTimeout() {
+        server.advanceClock(Duration.ofMinutes(10));
         assertThat(server.queue().events()).isEmpty();
-        commitsGo.countDown();
+        commitGate.countDown();
         settling.join();
         assertThat(client.unsettled().status()).as("it is still there").isEqualTo(200);
 
-        server.pass(Duration.ofMinutes(1));
+        server.advanceClock(Duration.ofMinutes(1));
 
         assertAcceptedAndTheOtherReturned();
     }
 
     @Test
-    void isDoneBeforeTheApplicationThatStopsGivesMessagesBack() throws ServletException {
+    void settlementCompletesBeforeUndeploymentReturnsMessages() throws ServletException {
         CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> {
             try {
                 server.undeploy();
@@ -81,8 +81,8 @@ class LateSettlementTest {
     }
 
     private void assertAcceptedAndTheOtherReturned() {
-        commitsGo.countDown();
-        Answer answer = settling.join();
+        commitGate.countDown();
+        TestResponse answer = settling.join();
         await().until(() -> server.queue().events().contains("closed"));
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);

@@ -3,7 +3,7 @@ package io.reprise.broker.web.receive;
 import static io.reprise.broker.web.Waiting.await;
 import static io.reprise.broker.web.receive.ReceivingClient.assertProblem;
 import static io.reprise.broker.web.receive.ReceivingClient.messages;
-import static io.reprise.broker.web.receive.ReceivingClient.only;
+import static io.reprise.broker.web.receive.ReceivingClient.singleMessage;
 import static io.reprise.broker.web.receive.ReceivingClient.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +18,7 @@ import io.reprise.broker.model.message.TypedValues;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.settings.AllowedTargets;
 import io.reprise.broker.web.settings.WebSettings;
@@ -50,49 +50,49 @@ class ReceiveTest {
     final HttpServer server = new HttpServer(new WebSettings(10, 10, 10, 4, 1, AllowedTargets.NONE)).withQueue();
 
     @Test
-    void givesWhatIsThereInOrderUpToItsMaximum() {
+    void returnsAvailableMessagesInOrderUpToMax() {
         ReceivingClient client = client();
         put(server, "a", "b", "c");
 
-        Answer two = client.receive("{'max':2}");
-        Answer rest = client.receive("{'max':10}");
+        TestResponse firstTwo = client.receive("{'max':2}");
+        TestResponse remaining = client.receive("{'max':10}");
 
-        assertThat(messages(two)).containsExactly("1=a", "2=b");
-        assertThat(messages(rest)).containsExactly("3=c");
-        assertThat(two.header("Cache-Control")).isEqualTo("no-store");
+        assertThat(messages(firstTwo)).containsExactly("1=a", "2=b");
+        assertThat(messages(remaining)).containsExactly("3=c");
+        assertThat(firstTwo.header("Cache-Control")).isEqualTo("no-store");
     }
 
     @Test
-    void givesOneIfNothingIsSaid() {
+    void returnsOneMessageByDefault() {
         ReceivingClient client = client();
         put(server, "a", "b");
 
-        Answer one = server.as("client").post(client.path() + "/messages", "");
+        TestResponse response = server.as("client").post(client.path() + "/messages", "");
 
-        assertThat(messages(one)).containsExactly("1=a");
+        assertThat(messages(response)).containsExactly("1=a");
     }
 
     @Test
-    void answersAtOnceWithoutMessagesIfItDoesNotWait() {
+    void zeroWaitOnAnEmptyQueueReturnsAnEmptyListImmediately() {
         assertThat(messages(client().receive("{'wait':'PT0S'}"))).isEmpty();
     }
 
     @Test
-    void waitsAsLongAsItSaysAndIsAnsweredWithoutMessages() {
+    void returnsAnEmptyListWhenTheWaitExpires() {
         ReceivingClient client = client();
-        CompletableFuture<Answer> answer = client.waitFor("{'wait':'PT30S'}");
+        CompletableFuture<TestResponse> answer = client.startWaitingReceive("{'wait':'PT30S'}");
 
-        server.pass(Duration.ofSeconds(29));
-        boolean early = answer.isDone();
-        server.pass(Duration.ofSeconds(1));
+        server.advanceClock(Duration.ofSeconds(29));
+        boolean doneEarly = answer.isDone();
+        server.advanceClock(Duration.ofSeconds(1));
 
-        assertThat(early).isFalse();
+        assertThat(doneEarly).isFalse();
         assertThat(messages(answer.join())).isEmpty();
     }
 
     @Test
-    void isAnsweredWhenAMessageArrivesDuringTheWait() {
-        CompletableFuture<Answer> answer = client().waitFor("{}");
+    void returnsAMessageThatArrivesDuringTheWait() {
+        CompletableFuture<TestResponse> answer = client().startWaitingReceive("{}");
 
         put(server, "late");
 
@@ -100,21 +100,21 @@ class ReceiveTest {
     }
 
     @Test
-    void aNewReceiveTakesThePlaceOfOneThatWaits() {
+    void newReceiveReplacesAWaitingReceive() {
         ReceivingClient client = client();
-        CompletableFuture<Answer> first = client.waitFor("{}");
-        CompletableFuture<Answer> second = client.receiveBeside("{}");
-        Answer overtaken = first.join();
+        CompletableFuture<TestResponse> first = client.startWaitingReceive("{}");
+        CompletableFuture<TestResponse> second = client.receiveAsync("{}");
+        TestResponse replaced = first.join();
         await().until(() -> server.queue().waiting() == 1);
 
         put(server, "a");
 
-        assertThat(messages(overtaken)).isEmpty();
+        assertThat(messages(replaced)).isEmpty();
         assertThat(messages(second.join())).containsExactly("1=a");
     }
 
     @Test
-    void tellsEverythingThatIsKnownOfAMessage() {
+    void responseContainsEveryMessageField() {
         MessageBuilder message = Message.to(TopicName.of("a/b"))
                 .deliveryMode(DeliveryMode.NON_PERSISTENT)
                 .priority(7)
@@ -132,7 +132,7 @@ class ReceiveTest {
         message.property("real", 1.5f).property("text", "x").property("nan", Double.NaN);
         server.queue().put(message.build());
 
-        JsonObject json = only(client().receive("{}"));
+        JsonObject json = singleMessage(client().receive("{}"));
 
         assertThat(json).isEqualTo(parsed(server.engine().withIds("""
                 {"token":"1","msgId":1,"replicationGroupMsgId":"RMID(1)","expirationTimeMillis":1700000060123,
@@ -169,20 +169,20 @@ class ReceiveTest {
     private JsonObject body(BodyKind kind, byte[] bytes) {
         ReceivingClient client = client();
         server.queue().put(Message.to(TopicName.of("t")).body(kind, bytes).build());
-        JsonObject json = only(client.receive("{}"));
+        JsonObject json = singleMessage(client.receive("{}"));
         client.settle("{'accept':['1']}");
         client.delete();
-        var only = Json.createObjectBuilder();
+        var bodyFields = Json.createObjectBuilder();
         for (String name : List.of("bodyKind", "body", "encoding")) {
             if (json.containsKey(name)) {
-                only.add(name, json.get(name));
+                bodyFields.add(name, json.get(name));
             }
         }
-        return only.build();
+        return bodyFields.build();
     }
 
     @Test
-    void givesAnEventInStructuredModeInsteadOfABody() {
+    void cloudEventIsReturnedInStructuredModeInsteadOfABody() {
         MessageBuilder event =
                 Message.to(TopicName.of("t")).contentType("application/json").text("{\"a\": [1, 2]}");
         event.property("cloudEvents_specversion", "1.0").property("cloudEvents_id", "e-1");
@@ -191,7 +191,7 @@ class ReceiveTest {
                 .property("mine", 1);
         server.queue().put(event.build());
 
-        JsonObject json = only(client().receive("{}"));
+        JsonObject json = singleMessage(client().receive("{}"));
 
         assertThat(json.getJsonObject("cloudEvent")).isEqualTo(parsed("""
                 {"specversion":"1.0","id":"e-1","source":"/s","type":"t","datacontenttype":"application/json",
@@ -202,16 +202,16 @@ class ReceiveTest {
     }
 
     @Test
-    void givesNoMoreThanMayBeUnsettledAndThenRefusesUntilSomeAreSettled() {
+    void unsettledMessageLimitRejectsReceivesUntilSomeAreSettled() {
         ReceivingClient client = client();
         put(server, "a", "b", "c", "d", "e");
 
-        Answer four = client.receive("{'max':10}");
-        Answer refused = client.receive("{}");
+        TestResponse firstFour = client.receive("{'max':10}");
+        TestResponse refused = client.receive("{}");
         client.settle("{'accept':['1']}");
-        Answer next = client.receive("{'max':10}");
+        TestResponse next = client.receive("{'max':10}");
 
-        assertThat(messages(four)).containsExactly("1=a", "2=b", "3=c", "4=d");
+        assertThat(messages(firstFour)).containsExactly("1=a", "2=b", "3=c", "4=d");
         assertProblem(refused, 409, "not-allowed");
         assertThat(refused.json().getString("detail"))
                 .contains("4 unsettled messages")
@@ -220,21 +220,21 @@ class ReceiveTest {
     }
 
     @Test
-    void givesNoMoreThanMayBeUnsettledInBytesButOneMessageWhateverItsSize() {
+    void unsettledByteLimitStillAllowsOneOversizedMessage() {
         ReceivingClient client = client();
         put(server, "x".repeat(1_500_000), "b");
 
-        Answer one = client.receive("{'max':10}");
-        Answer refused = client.receive("{}");
+        TestResponse response = client.receive("{'max':10}");
+        TestResponse refused = client.receive("{}");
 
-        assertThat(one.json().getJsonArray("messages")).hasSize(1);
+        assertThat(response.json().getJsonArray("messages")).hasSize(1);
         assertProblem(refused, 409, "not-allowed");
     }
 
     @Test
-    void tellsThatTheBrokerEndedItsConsumerDuringTheWaitAndAfter() {
+    void deletedQueueFailsWaitingAndLaterReceivesWith410() {
         ReceivingClient client = client();
-        CompletableFuture<Answer> waiting = client.waitFor("{}");
+        CompletableFuture<TestResponse> waiting = client.startWaitingReceive("{}");
 
         server.vpn().deleteEndpoint(EndpointKind.QUEUE, "q");
 
@@ -244,26 +244,26 @@ class ReceiveTest {
     }
 
     @Test
-    void passesOnWhyTheMessagesCanNotBeRead() {
+    void readFailureIsReturnedToTheClient() {
         ReceivingClient client = client();
         put(server, "a");
         server.spy().refuse(ConsumerSession.class, "takeNow", ErrorCode.DATABASE_UNAVAILABLE);
 
-        Answer answer = client.receive("{}");
+        TestResponse answer = client.receive("{}");
 
         assertProblem(answer, 503, "database-unavailable");
         assertThat(answer.header("Retry-After")).isEqualTo("1");
     }
 
     @Test
-    void showsAgainWhatItsClientHasNotSettledForAnAnswerThatWasLost() {
+    void unsettledMessagesCanBeListedAgainWithoutCounting() {
         ReceivingClient client = client();
         put(server, "a", "b");
         client.receive("{'max':2}");
         client.settle("{'accept':['1']}");
 
         assertThat(messages(client.unsettled())).containsExactly("2=b");
-        assertThat(only(client.unsettled()).getInt("deliveryCount")).isEqualTo(1);
+        assertThat(singleMessage(client.unsettled()).getInt("deliveryCount")).isEqualTo(1);
     }
 
     @Test
@@ -278,12 +278,12 @@ class ReceiveTest {
 
         await().until(() -> server.queue().events().contains("returned 1"));
         assertThat(messages(client.unsettled())).isEmpty();
-        assertThat(only(client.receive("{}")).getInt("deliveryCount")).isEqualTo(1);
+        assertThat(singleMessage(client.receive("{}")).getInt("deliveryCount")).isEqualTo(1);
     }
 
     /** The test's executor has two threads. */
     @Test
-    void whoDoesNotReadAnAnswerHoldsNoThread() throws IOException {
+    void clientThatDoesNotReadItsResponseBlocksNoThread() throws IOException {
         List<Socket> silent = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             put(server, "x".repeat(20_000_000));
@@ -306,7 +306,7 @@ class ReceiveTest {
     void aPromotedDirectMessageIsNonPersistent() {
         server.as("client").post("rest/v1/default/TOPIC/a", "x", "Solace-Delivery-Mode", "Direct");
 
-        assertThat(only(client().receive("{}")).getString("deliveryMode")).isEqualTo("Non-Persistent");
+        assertThat(singleMessage(client().receive("{}")).getString("deliveryMode")).isEqualTo("Non-Persistent");
     }
 
     /** Requests one message without reading the response. */
@@ -331,11 +331,11 @@ class ReceiveTest {
             {'wait':'soon'}    | wait: 'soon'
             {'colour':'red'}   | colour: red; allowed: the attributes max, wait
             """)
-    void refusesWhatItDoesNotKnowAndTakesNothing(String order, String detail) {
+    void invalidRequestIsRejectedAndConsumesNothing(String request, String detail) {
         ReceivingClient client = client();
         put(server, "a");
 
-        Answer answer = client.receive(order);
+        TestResponse answer = client.receive(request);
 
         assertProblem(answer, 400, "invalid-parameter");
         assertThat(answer.json().getString("detail")).contains(detail);

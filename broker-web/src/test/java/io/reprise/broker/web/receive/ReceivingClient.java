@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import jakarta.json.JsonObject;
 import java.util.List;
@@ -18,9 +18,9 @@ record ReceivingClient(HttpServer server, String user, String path) {
 
     /** Creates a consumer. The options are JSON, written with ' in place of each double quote. */
     static ReceivingClient of(HttpServer server, String user, String options) {
-        Answer made = server.as(user).json("POST", CONSUMERS, options);
-        assertThat(made.status()).as(made.text()).isEqualTo(201);
-        return new ReceivingClient(server, user, CONSUMERS + "/" + made.json().getString("consumerId"));
+        TestResponse created = server.as(user).json("POST", CONSUMERS, options);
+        assertThat(created.status()).as(created.text()).isEqualTo(201);
+        return new ReceivingClient(server, user, CONSUMERS + "/" + created.json().getString("consumerId"));
     }
 
     static void put(HttpServer server, String... texts) {
@@ -29,48 +29,48 @@ record ReceivingClient(HttpServer server, String user, String path) {
         }
     }
 
-    Answer receive(String order) {
-        return server.as(user).json("POST", path + "/messages", order);
+    TestResponse receive(String request) {
+        return server.as(user).json("POST", path + "/messages", request);
     }
 
     /** Starts a receive and returns once it is waiting on the server. The future fails if no response arrives. */
-    CompletableFuture<Answer> waitFor(String order) {
-        CompletableFuture<Answer> answer = receiveBeside(order);
+    CompletableFuture<TestResponse> startWaitingReceive(String request) {
+        CompletableFuture<TestResponse> answer = receiveAsync(request);
         await().until(() -> server.queue().waiting() == 1);
         return answer;
     }
 
     /** Starts a receive on another thread. */
-    CompletableFuture<Answer> receiveBeside(String order) {
-        return CompletableFuture.supplyAsync(() -> receive(order)).orTimeout(30, TimeUnit.SECONDS);
+    CompletableFuture<TestResponse> receiveAsync(String request) {
+        return CompletableFuture.supplyAsync(() -> receive(request)).orTimeout(30, TimeUnit.SECONDS);
     }
 
-    Answer unsettled() {
+    TestResponse unsettled() {
         return server.as(user).get(path + "/messages");
     }
 
-    Answer settle(String order) {
-        return server.as(user).json("POST", path + "/settlements", order);
+    TestResponse settle(String request) {
+        return server.as(user).json("POST", path + "/settlements", request);
     }
 
-    Answer delete() {
+    TestResponse delete() {
         return server.as(user).delete(path);
     }
 
     /** Returns the token and body of each message, e.g. {@code 1=a}. */
-    static List<String> messages(Answer answer) {
+    static List<String> messages(TestResponse answer) {
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return answer.json().getJsonArray("messages").getValuesAs(JsonObject.class).stream()
                 .map(message -> message.getString("token") + "=" + message.getString("body"))
                 .toList();
     }
 
-    static JsonObject only(Answer answer) {
+    static JsonObject singleMessage(TestResponse answer) {
         assertThat(answer.json().getJsonArray("messages")).as(answer.text()).hasSize(1);
         return answer.json().getJsonArray("messages").getJsonObject(0);
     }
 
-    static void assertProblem(Answer answer, int status, String code) {
+    static void assertProblem(TestResponse answer, int status, String code) {
         assertThat(answer.status()).as(answer.text()).isEqualTo(status);
         assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
         assertThat(answer.json().getString("code")).isEqualTo(code);

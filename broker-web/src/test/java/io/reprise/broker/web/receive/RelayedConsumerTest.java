@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
 import java.util.List;
@@ -28,7 +28,7 @@ class RelayedConsumerTest {
     void everyCallReachesAConsumerThroughTheOtherNode() {
         String path = ReceivingClient.of(other, "client", "{}").path();
         ReceivingClient relayed = new ReceivingClient(owner, "client", path);
-        CompletableFuture<Answer> waiting = relayed.receiveBeside("{}");
+        CompletableFuture<TestResponse> waiting = relayed.receiveAsync("{}");
         ReceivingClient.put(owner, "a");
 
         assertThat(messages(waiting.join())).containsExactly("1=a");
@@ -51,7 +51,7 @@ class RelayedConsumerTest {
     void aWaitingReceiveEndsWhenTheConsumersNodeDies() {
         ReceivingClient direct = ReceivingClient.of(owner, "client", "{}");
         ReceivingClient relayed = new ReceivingClient(other, "client", direct.path());
-        CompletableFuture<Answer> waiting = relayed.receiveBeside("{}");
+        CompletableFuture<TestResponse> waiting = relayed.receiveAsync("{}");
         await().until(() -> owner.queue().waiting() == 1);
 
         cluster.node(0).kill();

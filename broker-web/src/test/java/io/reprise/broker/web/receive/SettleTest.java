@@ -2,7 +2,7 @@ package io.reprise.broker.web.receive;
 
 import static io.reprise.broker.web.receive.ReceivingClient.assertProblem;
 import static io.reprise.broker.web.receive.ReceivingClient.messages;
-import static io.reprise.broker.web.receive.ReceivingClient.only;
+import static io.reprise.broker.web.receive.ReceivingClient.singleMessage;
 import static io.reprise.broker.web.receive.ReceivingClient.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.VpnSpi;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ class SettleTest {
         put(server, "d");
         client.receive("{}");
 
-        Answer answer = client.settle("{'reject':['3'],'accept':['1'],'fail':['4'],'release':['2']}");
+        TestResponse answer = client.settle("{'reject':['3'],'accept':['1'],'fail':['4'],'release':['2']}");
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().getJsonObject("settlements").toString())
@@ -54,7 +54,7 @@ class SettleTest {
     }
 
     @Test
-    void whatIsRejectedAndHasNowhereToGoHasFailed() {
+    void rejectBecomesFailIfTheDeadMessageQueueIsClosed() {
         server.engine().changeEndpoint(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE", Map.of("ingressEnabled", false));
 
         assertThat(outcome(client.settle("{'reject':['1']}"), "1")).isEqualTo("failed");
@@ -62,18 +62,18 @@ class SettleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"fail", "reject"})
-    void anAttemptThatCouldNotBeCountedIsReleased(String how) {
-        refuseSettling(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));
+    void anAttemptThatCouldNotBeCountedIsReleased(String settlement) {
+        stubFailAndReject(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));
 
-        assertThat(outcome(client.settle("{'" + how + "':['1']}"), "1")).isEqualTo("released");
+        assertThat(outcome(client.settle("{'" + settlement + "':['1']}"), "1")).isEqualTo("released");
     }
 
     @Test
-    void doesNotWaitForEachOfManyThatCanNotBeCounted() {
-        refuseSettling(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));
-        Answer answer = client.settle("{'fail':['1','2'],'reject':['3']}");
+    void batchStopsAtTheFirstAttemptThatCannotBeCounted() {
+        stubFailAndReject(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));
+        TestResponse answer = client.settle("{'fail':['1','2'],'reject':['3']}");
         server.spy().restore(VpnSpi.class, "fail", "reject");
-        Answer again = client.settle("{'fail':['1','2','3']}");
+        TestResponse again = client.settle("{'fail':['1','2','3']}");
 
         assertProblem(answer, 504, "outcome-unknown");
         assertThat(again.json().getJsonObject("settlements").toString())
@@ -81,10 +81,10 @@ class SettleTest {
     }
 
     @Test
-    void tellsThatItIsNotKnownWhetherAnAttemptWasCounted() {
-        refuseSettling(new CommitOutcome.Unknown("lost the database"));
+    void failWithUnknownOutcomeReturns504() {
+        stubFailAndReject(new CommitOutcome.Unknown("lost the database"));
 
-        Answer answer = client.settle("{'fail':['1']}");
+        TestResponse answer = client.settle("{'fail':['1']}");
 
         assertProblem(answer, 504, "outcome-unknown");
         assertThat(answer.json().getString("detail")).contains("lost the database");
@@ -92,10 +92,10 @@ class SettleTest {
     }
 
     @Test
-    void aReleasedMessageComesAgainUncountedAndAFailedOneCounted() {
+    void releasedMessageIsRedeliveredUncountedAndFailedMessageCounted() {
         client.settle("{'fail':['3'],'release':['2']}");
 
-        Answer again = client.receive("{'max':3}");
+        TestResponse again = client.receive("{'max':3}");
 
         assertThat(messages(again)).containsExactly("4=b", "5=c");
         assertThat(again.json().getJsonArray("messages").getJsonObject(0).getInt("deliveryCount"))
@@ -105,12 +105,12 @@ class SettleTest {
     }
 
     @Test
-    void answersASecondSettlementAsTheFirstUntilTheNextReceive() {
+    void repeatedSettlementReturnsTheFirstOutcomeUntilTheNextReceive() {
         client.settle("{'accept':['1']}");
 
-        Answer again = client.settle("{'release':['1']}");
+        TestResponse again = client.settle("{'release':['1']}");
         client.receive("{'wait':'PT0S'}");
-        Answer later = client.settle("{'accept':['1']}");
+        TestResponse later = client.settle("{'accept':['1']}");
 
         assertThat(outcome(again, "1")).isEqualTo("accepted");
         assertThat(outcome(later, "1")).isEqualTo("gone");
@@ -118,7 +118,7 @@ class SettleTest {
     }
 
     @Test
-    void tellsThatATokenIsNoneOfItsConsumer() {
+    void unknownOrForeignTokenIsReportedAsGone() {
         ReceivingClient other = ReceivingClient.of(server, "client", "{}");
 
         assertThat(outcome(other.settle("{'accept':['1']}"), "1")).isEqualTo("gone");
@@ -127,10 +127,10 @@ class SettleTest {
     }
 
     @Test
-    void ofTwoThatRaceForATokenOneHasIt() {
+    void concurrentSettlementsOfATokenHaveOneWinner() {
         for (int round = 1; round <= 3; round++) {
             String token = Integer.toString(round);
-            List<Answer> answers = IntStream.range(0, 8)
+            List<TestResponse> answers = IntStream.range(0, 8)
                     .mapToObj(i -> CompletableFuture.supplyAsync(() -> client.settle(
                             i % 2 == 0 ? "{'accept':['" + token + "']}" : "{'reject':['" + token + "']}")))
                     .toList()
@@ -149,11 +149,11 @@ class SettleTest {
     }
 
     @Test
-    void doesNothingAtAllIfTheAcknowledgementIsRefused() {
+    void rejectedAcknowledgementSettlesNothingInTheRequest() {
         server.engine().failCommits(new CommitOutcome.Rejected(ErrorCode.BACK_PRESSURE, "busy"));
-        Answer refused = client.settle("{'accept':['1'],'release':['2'],'reject':['3']}");
+        TestResponse refused = client.settle("{'accept':['1'],'release':['2'],'reject':['3']}");
         server.engine().restoreCommits();
-        Answer again = client.settle("{'accept':['1'],'release':['2'],'reject':['3']}");
+        TestResponse again = client.settle("{'accept':['1'],'release':['2'],'reject':['3']}");
 
         assertProblem(refused, 503, "back-pressure");
         assertThat(refused.header("Retry-After")).isEqualTo("1");
@@ -162,10 +162,10 @@ class SettleTest {
     }
 
     @Test
-    void tellsThatItIsNotKnownWhetherTheAcknowledgementWasStored() {
+    void acceptWithUnknownOutcomeReturns504() {
         server.engine().failCommits(new CommitOutcome.Unknown("lost the database"));
-        Answer unknown = client.settle("{'accept':['1'],'reject':['3']}");
-        Answer again = client.settle("{'accept':['1'],'reject':['3']}");
+        TestResponse unknown = client.settle("{'accept':['1'],'reject':['3']}");
+        TestResponse again = client.settle("{'accept':['1'],'reject':['3']}");
 
         assertProblem(unknown, 504, "outcome-unknown");
         assertThat(outcome(again, "1")).isEqualTo("unknown");
@@ -173,7 +173,7 @@ class SettleTest {
     }
 
     @Test
-    void settlesWhatItHasAfterTheBrokerEndedIt() {
+    void messagesCanBeSettledAfterTheBrokerEndsTheConsumer() {
         server.vpn().deleteEndpoint(EndpointKind.QUEUE, "q");
 
         assertThat(outcome(client.settle("{'accept':['2']}"), "2")).isEqualTo("accepted");
@@ -188,8 +188,8 @@ class SettleTest {
             {'accept':['1','1']}              | invalid-parameter | '1' twice
             {'accept':['1'],'keep':['2']}     | invalid-parameter | keep
             """)
-    void refusesAnOrderThatIsNoneAndSettlesNothing(String order, String code, String detail) {
-        Answer answer = client.settle(order);
+    void invalidRequestIsRejectedAndSettlesNothing(String request, String code, String detail) {
+        TestResponse answer = client.settle(request);
 
         assertProblem(answer, 400, code);
         assertThat(answer.json().getString("detail")).contains(detail);
@@ -197,18 +197,18 @@ class SettleTest {
     }
 
     @Test
-    void namesTheDeliveryByItsTokenOnly() {
+    void redeliveryGetsANewToken() {
         client.settle("{'fail':['1','2','3']}");
 
-        assertThat(only(client.receive("{}")).getString("token")).isEqualTo("4");
+        assertThat(singleMessage(client.receive("{}")).getString("token")).isEqualTo("4");
     }
 
-    private void refuseSettling(CommitOutcome outcome) {
+    private void stubFailAndReject(CommitOutcome outcome) {
         server.spy().intercept(VpnSpi.class, "fail", call -> PendingOutcome.of(outcome));
         server.spy().intercept(VpnSpi.class, "reject", call -> PendingOutcome.of(outcome));
     }
 
-    private static String outcome(Answer answer, String token) {
+    private static String outcome(TestResponse answer, String token) {
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return answer.json().getJsonObject("settlements").getString(token);
     }

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 
 class HeaderTextTest {
     @Test
-    void readsTheUtf8ThatTheServerShowsAsLatin1() {
+    void decodesUtf8ThatTheServerReadAsLatin1() {
         String asLatin1 = new String("Grüße €".getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
 
         assertThat(HeaderText.decode("h", asLatin1, new Problems())).contains("Grüße €");
     }
 
     @Test
-    void refusesBytesThatAreNoUtf8() {
+    void rejectsInvalidUtf8() {
         Problems problems = new Problems();
 
         assertThat(HeaderText.decode("h", "Grü", problems)).isEmpty();

@@ -9,7 +9,7 @@ import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
 import java.io.IOException;
@@ -98,7 +98,7 @@ class OrdinaryInputTest {
         assertThat(admin().get(LOGGED).column("topic")).containsExactly("a");
     }
 
-    private Answer trim(String time) {
+    private TestResponse trim(String time) {
         return admin().json("PUT", TRIM, "{'olderThanTime':'" + time + "'}");
     }
 
@@ -151,7 +151,7 @@ class OrdinaryInputTest {
     void publishesTextToAQueue(String path) {
         server.engine().createEndpoint(EndpointKind.QUEUE, "Q/tutorial");
 
-        Answer answer =
+        TestResponse answer =
                 admin().post(SEND + path, "x", "Content-Type", "text", "Solace-Reply-To-Destination", "/Queue/q");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
@@ -171,7 +171,7 @@ class OrdinaryInputTest {
 
     @Test
     void explainsAMissingJsonType() {
-        Answer answer = admin().post(QUEUES, "{}", "Content-Type", "application/x-www-form-urlencoded");
+        TestResponse answer = admin().post(QUEUES, "{}", "Content-Type", "application/x-www-form-urlencoded");
 
         assertThat(answer.sempDescription()).contains("Content-Type: application/json");
     }

@@ -3,7 +3,7 @@ package io.reprise.broker.web.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,9 +20,9 @@ class RequestTargetTest {
     void aSemicolonIsPartOfAName() {
         server.engine().createEndpoint(EndpointKind.QUEUE, "q", "t", "t;v=2");
 
-        Answer read = server.as("admin").get(QUEUE + "/subscriptions/t;v=2?select=subscriptionTopic");
-        Answer deleted = server.as("admin").delete(QUEUE + "/subscriptions/t;v=2");
-        Answer otherQueue = server.as("admin").delete(QUEUE + ";old");
+        TestResponse read = server.as("admin").get(QUEUE + "/subscriptions/t;v=2?select=subscriptionTopic");
+        TestResponse deleted = server.as("admin").delete(QUEUE + "/subscriptions/t;v=2");
+        TestResponse otherQueue = server.as("admin").delete(QUEUE + ";old");
 
         assertThat(read.data()).as(read.text()).hasToString("{\"subscriptionTopic\":\"t;v=2\"}");
         assertThat(deleted.status()).isEqualTo(200);
@@ -41,7 +41,7 @@ class RequestTargetTest {
         "PUT, SEMP/v2/config/msgVpns/default/queues/B%E4r"
     })
     void refusesInvalidUtf8(String method, String path) {
-        Answer answer = server.as("admin").json(method, path, "{}");
+        TestResponse answer = server.as("admin").json(method, path, "{}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(400);
         assertThat(answer.text()).contains(path.contains("?") ? "invalid UTF-8" : "malformed request");

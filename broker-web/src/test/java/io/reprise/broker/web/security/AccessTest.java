@@ -2,7 +2,7 @@ package io.reprise.broker.web.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.application.RepriseApplication;
 import io.reprise.broker.web.broker.JndiBrokerSource;
@@ -45,46 +45,46 @@ class AccessTest {
         "GET, no/such/path",
         "GET, error-page"
     })
-    void asksForAPasswordEverywhereButForLiveness(String method, String path) {
-        Answer none = server.as("").call("", method, path, BodyPublishers.noBody());
-        Answer wrong = server.as("").call("admin:guess", method, path, BodyPublishers.noBody());
+    void everyPathExceptLivenessRequiresAuthentication(String method, String path) {
+        TestResponse anonymous = server.as("").call("", method, path, BodyPublishers.noBody());
+        TestResponse wrongPassword = server.as("").call("admin:guess", method, path, BodyPublishers.noBody());
 
-        for (Answer answer : List.of(none, wrong)) {
+        for (TestResponse answer : List.of(anonymous, wrongPassword)) {
             assertThat(answer.status()).isEqualTo(401);
             assertThat(answer.header("WWW-Authenticate")).startsWith("Basic realm=\"Reprise\"");
-            assertRefusal(answer, path, "72 UNAUTHORIZED", "unauthorized");
+            assertErrorBody(answer, path, "72 UNAUTHORIZED", "unauthorized");
         }
     }
 
     @Test
-    void hasAnErrorPageThatIsNoPage() {
-        Answer answer = server.as("admin").get("error-page");
+    void errorPageCannotBeRequestedDirectly() {
+        TestResponse answer = server.as("admin").get("error-page");
 
         assertThat(answer.status()).isEqualTo(404);
         assertThat(answer.json().getString("code")).isEqualTo("not-found");
     }
 
     @Test
-    void leavesNoResourceMethodWithoutRoles() {
+    void everyResourceMethodDeclaresItsRoles() {
         new RepriseApplication(new JndiBrokerSource(), InstantSource.system())
                 .getSingletons().stream()
                         .map(Object::getClass)
                         .filter(resource -> resource.isAnnotationPresent(Path.class))
                         .flatMap(resource -> Arrays.stream(resource.getDeclaredMethods()))
-                        .filter(AccessTest::answersHttp)
+                        .filter(AccessTest::isResourceMethod)
                         .forEach(method -> assertThat(method.isAnnotationPresent(RolesAllowed.class)
                                         || method.isAnnotationPresent(PermitAll.class))
                                 .as(method.toString())
                                 .isTrue());
     }
 
-    private static boolean answersHttp(Method method) {
+    private static boolean isResourceMethod(Method method) {
         return Arrays.stream(method.getAnnotations())
                 .map(Annotation::annotationType)
                 .anyMatch(type -> type.isAnnotationPresent(HttpMethod.class));
     }
 
-    private static void assertRefusal(Answer answer, String path, String sempError, String slug) {
+    private static void assertErrorBody(TestResponse answer, String path, String sempError, String slug) {
         if (path.startsWith("SEMP")) {
             assertThat(answer.header("Content-Type")).startsWith("application/json");
             assertThat(answer.sempError()).isEqualTo(sempError);

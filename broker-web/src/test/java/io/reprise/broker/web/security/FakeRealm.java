@@ -31,11 +31,11 @@ final class FakeRealm implements SecurityRealm {
     }
 
     /** Makes every later lookup throw the supplied exception. A supplier that returns null ends the fault. */
-    void failsBy(Supplier<? extends Exception> newFault) {
+    void failWith(Supplier<? extends Exception> newFault) {
         fault = newFault;
     }
 
-    private void look() throws RealmUnavailableException {
+    private void throwIfFaulty() throws RealmUnavailableException {
         Exception thrown = fault.get();
         if (thrown instanceof RealmUnavailableException unavailable) {
             throw unavailable;
@@ -47,9 +47,9 @@ final class FakeRealm implements SecurityRealm {
 
     @Override
     public RealmIdentity getRealmIdentity(Principal principal) throws RealmUnavailableException {
-        look();
+        throwIfFaulty();
         User user = users.get(principal.getName());
-        return user == null ? RealmIdentity.NON_EXISTENT : new Known(principal.getName(), user);
+        return user == null ? RealmIdentity.NON_EXISTENT : new ExistingIdentity(principal.getName(), user);
     }
 
     @Override
@@ -63,7 +63,7 @@ final class FakeRealm implements SecurityRealm {
         return SupportLevel.SUPPORTED;
     }
 
-    private record Known(String name, User user) implements RealmIdentity {
+    private record ExistingIdentity(String name, User user) implements RealmIdentity {
         @Override
         public Principal getRealmIdentityPrincipal() {
             return new NamePrincipal(name);

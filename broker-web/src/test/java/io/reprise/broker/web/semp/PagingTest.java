@@ -6,7 +6,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.testing.Seeds;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,7 +27,7 @@ class PagingTest {
 
     @Test
     void answersAnEmptyCollectionWithAnEmptyList() {
-        Answer answer = server.as("monitor").get(QUEUES.replace("queues", "topicEndpoints"));
+        TestResponse answer = server.as("monitor").get(QUEUES.replace("queues", "topicEndpoints"));
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().getJsonArray("data")).isEmpty();
@@ -37,12 +37,12 @@ class PagingTest {
     }
 
     @Test
-    void givesTenAtATimeAndALinkToTheRest() {
+    void defaultPageHasTenRowsAndLinksToTheNextPage() {
         createQueues(25);
 
-        Answer first = server.as("monitor").get(QUEUES);
-        Answer second = server.as("monitor").get(QUEUES + "?" + first.nextPage());
-        Answer third = server.as("monitor").get(QUEUES + "?" + second.nextPage());
+        TestResponse first = server.as("monitor").get(QUEUES);
+        TestResponse second = server.as("monitor").get(QUEUES + "?" + first.nextPage());
+        TestResponse third = server.as("monitor").get(QUEUES + "?" + second.nextPage());
 
         assertThat(first.column("queueName"))
                 .hasSize(10)
@@ -64,7 +64,7 @@ class PagingTest {
     }
 
     @Test
-    void neverShowsARowTwiceNorMissesAnUntouchedOneWhileOthersComeAndGo() {
+    void pagingDuringChangesRepeatsNoRowAndMissesNoUnchangedRow() {
         Random random = new Random(Seeds.seed());
         createQueues(60);
         TreeSet<String> untouched = new TreeSet<>();
@@ -75,11 +75,11 @@ class PagingTest {
 
         String next = "count=7";
         while (!next.isEmpty()) {
-            Answer page = server.as("monitor").get(QUEUES + "?" + next);
+            TestResponse page = server.as("monitor").get(QUEUES + "?" + next);
             seen.addAll(page.column("queueName"));
             next = page.nextPage();
             for (int i = 1; i < 60; i += 2) {
-                changeSomehow(name(i), random);
+                randomlyCreateOrDelete(name(i), random);
             }
         }
 
@@ -88,26 +88,26 @@ class PagingTest {
 
     /** The cost of a page depends on the page size, not on the size of the collection. */
     @Test
-    void readsNoMoreForAPageOfAThousandQueuesThanForAPageOfEleven() {
+    void readsPerPageDoNotGrowWithTheNumberOfQueues() {
         createQueues(11);
-        int ofEleven = looksFor("SEMP/v2/monitor/msgVpns/default/queues");
+        int readsWithEleven = countReadsFor("SEMP/v2/monitor/msgVpns/default/queues");
         for (int i = 0; i < 1_000; i++) {
             create("r%05d".formatted(i), Map.of());
         }
 
-        int ofAThousand = looksFor("SEMP/v2/monitor/msgVpns/default/queues");
+        int readsWithThousand = countReadsFor("SEMP/v2/monitor/msgVpns/default/queues");
         String second = server.as("monitor").get(QUEUES + "?count=100").nextPage();
-        int ofAPageInTheMiddle =
-                looksFor("SEMP/v2/monitor/msgVpns/default/queues?" + second.replace("count=100", "count=10"));
+        int readsForMiddlePage =
+                countReadsFor("SEMP/v2/monitor/msgVpns/default/queues?" + second.replace("count=100", "count=10"));
 
-        assertThat(ofEleven).isEqualTo(22);
-        assertThat(ofAThousand).isEqualTo(ofEleven);
-        assertThat(ofAPageInTheMiddle).isEqualTo(ofEleven);
+        assertThat(readsWithEleven).isEqualTo(22);
+        assertThat(readsWithThousand).isEqualTo(readsWithEleven);
+        assertThat(readsForMiddlePage).isEqualTo(readsWithEleven);
     }
 
-    private int looksFor(String list) {
+    private int countReadsFor(String list) {
         int before = endpointReads();
-        Answer answer = server.as("monitor").get(list);
+        TestResponse answer = server.as("monitor").get(list);
         assertThat(answer.column("queueName")).hasSize(10);
         return endpointReads() - before;
     }
@@ -120,12 +120,12 @@ class PagingTest {
     }
 
     @Test
-    void goesOnWhereThePageEndedThoughItsLastRowIsGone() {
+    void cursorStaysValidAfterItsRowIsDeleted() {
         createQueues(25);
-        Answer first = server.as("monitor").get(QUEUES);
+        TestResponse first = server.as("monitor").get(QUEUES);
         server.vpn().deleteEndpoint(EndpointKind.QUEUE, "q08");
 
-        Answer second = server.as("monitor").get(QUEUES + "?" + first.nextPage());
+        TestResponse second = server.as("monitor").get(QUEUES + "?" + first.nextPage());
 
         assertThat(second.column("queueName")).startsWith("q09");
     }
@@ -145,12 +145,12 @@ class PagingTest {
             prefetch==0,queueName==q00              | q00
             prefetch==none                          |
             """)
-    void filtersByAllComparisonsOfWhere(String where, String names) {
+    void whereSupportsEveryComparisonOperator(String where, String names) {
         for (int i = 0; i <= 12; i++) {
             create(name(i), Map.of("maxBindCount", i));
         }
 
-        Answer answer = server.as("monitor").get(QUEUES + "?count=100&where=" + encoded(where));
+        TestResponse answer = server.as("monitor").get(QUEUES + "?count=100&where=" + encoded(where));
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         List<String> expected = names == null ? List.of() : Arrays.asList(names.split(","));
@@ -159,14 +159,14 @@ class PagingTest {
     }
 
     @Test
-    void pagesThroughWhatAFilterLeavesOfALargeCollection() {
+    void pagesThroughAFilteredLargeCollection() {
         for (int i = 0; i < 500; i++) {
             create("%s%03d".formatted(i % 2 == 0 ? "even" : "odd", i), Map.of());
         }
 
-        Answer first = server.as("monitor").get(QUEUES + "?count=100&select=queueName&where=queueName==odd*");
-        Answer second = server.as("monitor").get(QUEUES + "?" + first.nextPage());
-        Answer third = server.as("monitor").get(QUEUES + "?" + second.nextPage());
+        TestResponse first = server.as("monitor").get(QUEUES + "?count=100&select=queueName&where=queueName==odd*");
+        TestResponse second = server.as("monitor").get(QUEUES + "?" + first.nextPage());
+        TestResponse third = server.as("monitor").get(QUEUES + "?" + second.nextPage());
 
         assertThat(first.meta().getInt("count")).isEqualTo(250);
         assertThat(second.column("queueName")).hasSize(100).startsWith("odd201");
@@ -181,21 +181,21 @@ class PagingTest {
             max*Size,msgVpnName | msgVpnName,maxMsgSize
             re*,-red*,-reject*  | respectTtlEnabled,respectDmqEligibleEnabled,respectMsgPriorityEnabled
             """)
-    void showsTheAttributesOfSelect(String select, String names) {
+    void selectReturnsOnlyTheNamedAttributes(String select, String names) {
         createQueues(1);
 
-        Answer list = server.as("monitor").get(QUEUES + "?select=" + encoded(select));
-        Answer object = server.as("monitor").get(QUEUES + "/q00?select=" + encoded(select));
+        TestResponse list = server.as("monitor").get(QUEUES + "?select=" + encoded(select));
+        TestResponse object = server.as("monitor").get(QUEUES + "/q00?select=" + encoded(select));
 
         assertThat(list.json().getJsonArray("data").getJsonObject(0)).containsOnlyKeys(names.split(","));
         assertThat(object.data()).containsOnlyKeys(names.split(","));
     }
 
     @Test
-    void leavesOutWhatSelectExcludes() {
+    void selectOmitsExcludedAttributes() {
         createQueues(1);
 
-        Answer answer = server.as("monitor").get(QUEUES + "/q00?select=-owner,-max*");
+        TestResponse answer = server.as("monitor").get(QUEUES + "/q00?select=-owner,-max*");
 
         assertThat(answer.data()).containsKey("queueName").doesNotContainKeys("owner", "maxBindCount");
     }
@@ -217,8 +217,8 @@ class PagingTest {
             where=egressEnabled%3Etrue      | attribute egressEnabled: >
             select=colour                   | parameter select: unknown attribute 'colour'
             """)
-    void refusesABadParameterByName(String query, String text) {
-        Answer answer = server.as("monitor").get(QUEUES + "?" + query);
+    void invalidParameterIsRejectedAndNamed(String query, String text) {
+        TestResponse answer = server.as("monitor").get(QUEUES + "?" + query);
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo("11 INVALID_PARAMETER");
@@ -230,14 +230,14 @@ class PagingTest {
         create("a,b", Map.of());
         create("axb", Map.of());
 
-        Answer comma = server.as("monitor").get(QUEUES + "?where=" + encoded("queueName==a\\,b"));
-        Answer star = server.as("monitor").get(QUEUES + "?where=" + encoded("queueName==a\\*b"));
+        TestResponse comma = server.as("monitor").get(QUEUES + "?where=" + encoded("queueName==a\\,b"));
+        TestResponse star = server.as("monitor").get(QUEUES + "?where=" + encoded("queueName==a\\*b"));
 
         assertThat(comma.column("queueName")).containsExactly("a,b");
         assertThat(star.column("queueName")).isEmpty();
     }
 
-    private void changeSomehow(String name, Random random) {
+    private void randomlyCreateOrDelete(String name, Random random) {
         switch (random.nextInt(3)) {
             case 0 ->
                 server.vpn()

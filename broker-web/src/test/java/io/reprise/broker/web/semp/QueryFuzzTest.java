@@ -28,7 +28,7 @@ class QueryFuzzTest {
         Fuzzer.text(
                 List.of("name,c*t", "*,-up"),
                 text -> checked(problems -> Select.read(text, COLUMNS, problems)),
-                select -> assertThat(select.of(ROW).keySet()).isEqualTo(select.names()));
+                select -> assertThat(select.applyTo(ROW).keySet()).isEqualTo(select.names()));
     }
 
     private static <T> T checked(Function<Problems, T> parser) {

@@ -7,7 +7,7 @@ import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
 import jakarta.json.JsonObject;
@@ -31,13 +31,13 @@ class SempClientsTest {
         return server.as("admin").atServerRoot();
     }
 
-    private Answer ok(String method, String path, String json) {
-        Answer answer = tool().json(method, path, json);
+    private TestResponse ok(String method, String path, String json) {
+        TestResponse answer = tool().json(method, path, json);
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return answer;
     }
 
-    private Answer get(String path) {
+    private TestResponse get(String path) {
         return ok("GET", path, "");
     }
 
@@ -55,9 +55,9 @@ class SempClientsTest {
     @Test
     void kedaReadsTheStateDepthSizeAndRate() {
         fill("a/b", 120);
-        server.pass(Duration.ofSeconds(5));
+        server.advanceClock(Duration.ofSeconds(5));
 
-        Answer queue = get(MONITOR + "/queues/a%2Fb?select=msgs,msgSpoolUsage,averageRxMsgRate");
+        TestResponse queue = get(MONITOR + "/queues/a%2Fb?select=msgs,msgSpoolUsage,averageRxMsgRate");
 
         assertThat(get(MONITOR + "?select=state").data()).hasToString("{\"state\":\"up\"}");
         assertThat(queue.json().get("collections")).hasToString("{\"msgs\":{\"count\":120}}");
@@ -83,7 +83,7 @@ class SempClientsTest {
                 + "disabledDiscardedMsgCount,lowPriorityMsgCongestionDiscardedMsgCount,"
                 + "maxTtlExpired*MsgCount,maxRedeliveryExceeded*MsgCount";
 
-        Answer first = get(MONITOR + "/queues?count=1&where=queueName==q*&select=" + select);
+        TestResponse first = get(MONITOR + "/queues?count=1&where=queueName==q*&select=" + select);
         String next = first.meta().getJsonObject("paging").getString("nextPageUri");
 
         assertThat(first.json().getJsonArray("data").getJsonObject(0))
@@ -100,7 +100,7 @@ class SempClientsTest {
     void ansibleListsObjectsWithTheirCollections() {
         fill("q", 2);
 
-        Answer list = get(MONITOR + "/queues?count=1000&where=msgs.count%3E0&select=queueName,msgs.count");
+        TestResponse list = get(MONITOR + "/queues?count=1000&where=msgs.count%3E0&select=queueName,msgs.count");
 
         assertThat(list.column("queueName")).containsExactly("q");
         assertThat(list.json().get("collections")).hasToString("[{\"msgs\":{\"count\":2}}]");
@@ -157,7 +157,7 @@ class SempClientsTest {
                 vpn + "/clientProfiles/default",
                 "{'allowGuaranteedMsgSendEnabled':true,'allowGuaranteedMsgReceiveEnabled':true,"
                         + "'allowGuaranteedEndpointCreateEnabled':true}");
-        Answer user = ok("PATCH", vpn + "/clientUsernames/default", "{'enabled':true,'password':''}");
+        TestResponse user = ok("PATCH", vpn + "/clientUsernames/default", "{'enabled':true,'password':''}");
         ok("POST", vpn + "/queues", "{'queueName':'q','permission':'delete','accessType':'non-exclusive'}");
         ok("DELETE", vpn + "/queues/q", "");
         ok("DELETE", vpn, "");
@@ -166,7 +166,7 @@ class SempClientsTest {
     }
 
     @Test
-    void refusesWhatItWouldNotEnforce() {
+    void rejectsSettingsThatTheBrokerWouldNotEnforce() {
         assertThat(get(CONFIG + "/clientProfiles").column("clientProfileName")).containsExactly("default");
         assertThat(List.of(
                         tool().json(
@@ -178,7 +178,7 @@ class SempClientsTest {
                         tool().json("PATCH", CONFIG, "{'maxConnectionCount':100}"),
                         tool().json("PATCH", CONFIG, "{'authenticationBasicType':'internal'}"),
                         tool().get(CONFIG + "/bridges")))
-                .map(Answer::sempError)
+                .map(TestResponse::sempError)
                 .containsOnly("14 NOT_SUPPORTED");
     }
 

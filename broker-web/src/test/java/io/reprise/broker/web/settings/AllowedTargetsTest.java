@@ -38,7 +38,7 @@ class AllowedTargetsTest {
         "[::127.0.0.1], a.example, ::127.0.0.1, 80, true",
         "127.0.0.1, a.example, ::ffff:127.0.0.1, 80, true",
     })
-    void looksAtTheAddressThatIsConnectedTo(String list, String host, String address, int port, boolean allowed)
+    void decidesByTheResolvedAddress(String list, String host, String address, int port, boolean allowed)
             throws UnknownHostException {
         assertThat(AllowedTargets.parse(list).allows(host, InetAddress.getByName(address), port))
                 .isEqualTo(allowed);
@@ -76,7 +76,7 @@ class AllowedTargetsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http://a", "a b", "a:0", "a:70000", "a:9-8", "10.0.0.0/33", "[::1", "10.0.0.256", "a:x"})
-    void refusesAListThatIsNone(String list) {
+    void rejectsAMalformedList(String list) {
         assertThatThrownBy(() -> WebSettings.read(Map.of(AllowedTargets.NAME, list)))
                 .isInstanceOf(BrokerException.class)
                 .hasMessageContaining(AllowedTargets.NAME + ": '" + list + "'");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class WebSettingsTest {
     @Test
-    void hasDefaultsAndTakesWhatIsSet() {
+    void configuredValueOverridesTheDefault() {
         assertThat(WebSettings.read(Map.of("reprise.engine.cacheSize", "1")).maxConnections())
                 .isEqualTo(10_000);
         assertThat(WebSettings.read(Map.of("reprise.web.maxConnections", " 7 ")).maxConnections())
@@ -34,7 +34,7 @@ class WebSettingsTest {
     }
 
     @Test
-    void refusesANameThatIsNone() {
+    void rejectsAnUnknownProperty() {
         assertThatThrownBy(() -> WebSettings.read(Map.of("reprise.web.maxConections", "7")))
                 .isInstanceOf(BrokerException.class)
                 .hasMessageContaining("reprise.web.maxConections");
@@ -42,7 +42,7 @@ class WebSettingsTest {
 
     @ParameterizedTest
     @MethodSource("settings")
-    void isInADocument(Attribute<?> setting) throws IOException {
+    void everyNumericSettingIsDocumented(Attribute<?> setting) throws IOException {
         String documents = Files.readString(Path.of("../docs/live-http.md"))
                 + Files.readString(Path.of("../docs/http-messaging.md"));
 

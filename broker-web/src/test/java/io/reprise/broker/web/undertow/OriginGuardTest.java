@@ -3,7 +3,7 @@ package io.reprise.broker.web.undertow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.settings.AllowedOrigins;
@@ -70,7 +70,7 @@ class OriginGuardTest {
                         "Connection: Upgrade",
                         "Sec-WebSocket-Version: 13",
                         "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==");
-        Answer semp = server.as("admin").delete("SEMP/v2/config/msgVpns/other", "Origin", SHOP);
+        TestResponse semp = server.as("admin").delete("SEMP/v2/config/msgVpns/other", "Origin", SHOP);
 
         assertThat(upgrade).startsWith("HTTP/1.1 403").contains(PROPERTY);
         assertThat(semp.sempError()).isEqualTo("72 UNAUTHORIZED");
@@ -87,7 +87,7 @@ class OriginGuardTest {
         }
         HttpCalls client = server.as("client");
 
-        Answer preflight = client.call(
+        TestResponse preflight = client.call(
                 "",
                 "OPTIONS",
                 TOPIC,
@@ -98,13 +98,13 @@ class OriginGuardTest {
                 "POST",
                 "Access-Control-Request-Headers",
                 "authorization,solace-priority");
-        Answer anonymous = client.call("", "POST", TOPIC, HttpRequest.BodyPublishers.noBody(), "Origin", SHOP);
-        Answer published = client.post(TOPIC, "x", "Origin", SHOP);
-        Answer unlisted = client.post(TOPIC, "x", "Origin", "http://shop.example");
+        TestResponse anonymous = client.call("", "POST", TOPIC, HttpRequest.BodyPublishers.noBody(), "Origin", SHOP);
+        TestResponse published = client.post(TOPIC, "x", "Origin", SHOP);
+        TestResponse unlisted = client.post(TOPIC, "x", "Origin", "http://shop.example");
         server.undeploy();
 
         assertThat(List.of(preflight, anonymous, published, unlisted))
-                .map(Answer::status)
+                .map(TestResponse::status)
                 .containsExactly(204, 401, 200, 403);
         assertThat(List.of(preflight, anonymous, published, unlisted))
                 .map(answer -> answer.header("Access-Control-Allow-Origin"))

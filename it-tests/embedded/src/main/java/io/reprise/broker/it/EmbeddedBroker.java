@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  * Stored data survives a restart on the same database. Only one broker can use a database at a time. Thread-safe.
  */
 public final class EmbeddedBroker implements AutoCloseable {
-    private static final Duration DRAIN = Duration.ofSeconds(5);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
     private final EmbeddedThreads threads;
     private final BrokerSpi broker;
@@ -82,7 +82,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         Configuration configuration = Configuration.read(System.getProperties());
         EmbeddedBroker embedded = open(jdbcUrl, user, password, configuration);
         try {
-            embedded.broker.shared(Credentials.class, Credentials::new).checkedBy(embedded::authenticate);
+            embedded.broker.shared(Credentials.class, Credentials::new).setCheck(embedded::authenticate);
             embedded.applyDefinitions(configuration);
             if (!WireSettings.read(System.getProperties()).listeners().isEmpty()) {
                 embedded.listeners();
@@ -165,7 +165,7 @@ public final class EmbeddedBroker implements AutoCloseable {
      * @throws BrokerException INVALID_PARAMETER if the name is invalid
      */
     public Queue createQueue(String name) {
-        return provide(name, EndpointSettings.clientCreated(EndpointKind.QUEUE));
+        return getOrCreateQueue(name, EndpointSettings.clientCreated(EndpointKind.QUEUE));
     }
 
     /**
@@ -175,10 +175,10 @@ public final class EmbeddedBroker implements AutoCloseable {
      * @throws BrokerException INVALID_PARAMETER if the name is invalid
      */
     public Queue createStandardQueue(String name) {
-        return provide(name, EndpointSettings.standard(EndpointKind.QUEUE));
+        return getOrCreateQueue(name, EndpointSettings.standard(EndpointKind.QUEUE));
     }
 
-    private Queue provide(String name, EndpointSettings settings) {
+    private Queue getOrCreateQueue(String name, EndpointSettings settings) {
         EndpointName queue = EndpointName.ofNew(name);
         if (administration().endpoint(EndpointKind.QUEUE, queue.text()).isEmpty()) {
             create(queue, settings);
@@ -231,16 +231,16 @@ public final class EmbeddedBroker implements AutoCloseable {
      * @param protocol {@code amqp} or {@code mqtt}
      */
     public synchronized URI listen(String protocol) {
-        Protocol wanted = Arrays.stream(Protocol.values())
+        Protocol requested = Arrays.stream(Protocol.values())
                 .filter(known -> known.slug().equalsIgnoreCase(protocol))
                 .findFirst()
                 .orElseThrow(
                         () -> BrokerException.refused(ErrorCode.INVALID_PARAMETER, "protocol", protocol, "amqp, mqtt"));
         broker.requireStarted(Broker.DEFAULT_VPN);
-        if (listeners().listener(wanted).isEmpty()) {
-            listeners().listen(new ListenerView(wanted, false, "127.0.0.1", 0));
+        if (listeners().listener(requested).isEmpty()) {
+            listeners().listen(new ListenerView(requested, false, "127.0.0.1", 0));
         }
-        return listeners().listener(wanted).orElseThrow().uri();
+        return listeners().listener(requested).orElseThrow().uri();
     }
 
     private synchronized WireServer listeners() {
@@ -248,7 +248,7 @@ public final class EmbeddedBroker implements AutoCloseable {
             listeners = WireProtocols.start(
                     broker,
                     WireSettings.read(System.getProperties()),
-                    WireHost.plain(EmbeddedThreads.named("reprise-wire")));
+                    WireHost.plain(EmbeddedThreads.daemonFactory("reprise-wire")));
         }
         return listeners;
     }
@@ -271,7 +271,7 @@ public final class EmbeddedBroker implements AutoCloseable {
                 listeners.close();
             }
         }
-        broker.close(DRAIN);
+        broker.close(DRAIN_TIMEOUT);
         threads.close();
     }
 }

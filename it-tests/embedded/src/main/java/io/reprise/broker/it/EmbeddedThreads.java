@@ -14,11 +14,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param pools the engine's thread pools
  * @param clientCallbacks runs the callbacks of clients
  */
-record EmbeddedThreads(ThreadPools pools, ExecutorService wakeUps) implements AutoCloseable {
+record EmbeddedThreads(ThreadPools pools, ExecutorService clientCallbacks) implements AutoCloseable {
 
     static EmbeddedThreads start() {
         return new EmbeddedThreads(
-                new ThreadPools(named("reprise")), Executors.newCachedThreadPool(named("reprise-wake-up")));
+                new ThreadPools(daemonFactory("reprise")), Executors.newCachedThreadPool(daemonFactory("reprise-wake-up")));
     }
 
     EngineThreads forEngine() {
@@ -26,16 +26,16 @@ record EmbeddedThreads(ThreadPools pools, ExecutorService wakeUps) implements Au
     }
 
     Executor forClients() {
-        return wakeUps;
+        return clientCallbacks;
     }
 
     @Override
     public void close() {
         pools.close();
-        wakeUps.shutdown();
+        clientCallbacks.shutdown();
     }
 
-    static ThreadFactory named(String name) {
+    static ThreadFactory daemonFactory(String name) {
         AtomicInteger count = new AtomicInteger();
         return work -> {
             Thread thread = new Thread(work, name + "-" + count.incrementAndGet());

@@ -1,9 +1,9 @@
 package io.reprise.broker.it.access;
 
-import static io.reprise.broker.it.access.ProtocolWays.AMQP;
-import static io.reprise.broker.it.access.ProtocolWays.HTTP;
-import static io.reprise.broker.it.access.ProtocolWays.IN_SERVER;
-import static io.reprise.broker.it.access.ProtocolWays.MQTT;
+import static io.reprise.broker.it.access.AccessProtocol.AMQP;
+import static io.reprise.broker.it.access.AccessProtocol.HTTP;
+import static io.reprise.broker.it.access.AccessProtocol.IN_SERVER;
+import static io.reprise.broker.it.access.AccessProtocol.MQTT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.fixture.Api;
@@ -45,17 +45,17 @@ class AccessMatrixIT {
     private static final RepriseClient admin = SharedBroker.client();
 
     private static final List<Row> TABLE = List.of(
-            new Row(Way.PUBLISH, Right.PUBLISH, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
-            new Row(Way.SEND_TO_QUEUE, Right.PUBLISH, List.of(IN_SERVER, AMQP, HTTP)),
-            new Row(Way.CONSUME, Right.PERMISSION, List.of(IN_SERVER, AMQP, HTTP)),
-            new Row(Way.BROWSE, Right.PERMISSION, List.of(IN_SERVER, AMQP)),
-            new Row(Way.DEAD_LETTERS, Right.PERMISSION, List.of(IN_SERVER, AMQP, HTTP)),
-            new Row(Way.REPLAY_QUEUE, Right.PERMISSION, List.of(IN_SERVER, AMQP, HTTP)),
-            new Row(Way.SUBSCRIBE, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
-            new Row(Way.SNAPSHOT, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
-            new Row(Way.HISTORY, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, HTTP)),
-            new Row(Way.RESUME_SUBSCRIPTION, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
-            new Row(Way.REPLAY_SUBSCRIPTION, Right.SUBSCRIBE, List.of(MQTT, HTTP)));
+            new Row(AccessOperation.PUBLISH, Right.PUBLISH, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
+            new Row(AccessOperation.SEND_TO_QUEUE, Right.PUBLISH, List.of(IN_SERVER, AMQP, HTTP)),
+            new Row(AccessOperation.CONSUME, Right.PERMISSION, List.of(IN_SERVER, AMQP, HTTP)),
+            new Row(AccessOperation.BROWSE, Right.PERMISSION, List.of(IN_SERVER, AMQP)),
+            new Row(AccessOperation.DEAD_LETTERS, Right.PERMISSION, List.of(IN_SERVER, AMQP, HTTP)),
+            new Row(AccessOperation.REPLAY_QUEUE, Right.PERMISSION, List.of(IN_SERVER, AMQP, HTTP)),
+            new Row(AccessOperation.SUBSCRIBE, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
+            new Row(AccessOperation.SNAPSHOT, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
+            new Row(AccessOperation.HISTORY, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, HTTP)),
+            new Row(AccessOperation.RESUME_SUBSCRIPTION, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
+            new Row(AccessOperation.REPLAY_SUBSCRIPTION, Right.SUBSCRIBE, List.of(MQTT, HTTP)));
 
     enum Right {
         CONNECT,
@@ -65,13 +65,13 @@ class AccessMatrixIT {
     }
 
     /** An operation, the right that it needs in addition to {@link Right#CONNECT}, and the protocols that offer it. */
-    private record Row(Way way, Right needs, List<ProtocolWays> protocols) {}
+    private record Row(AccessOperation operation, Right requiredRight, List<AccessProtocol> protocols) {}
 
-    private record Cell(Row row, ProtocolWays protocol, String name) {}
+    private record Cell(Row row, AccessProtocol protocol, String name) {}
 
     @Deployment(testable = false)
     static WebArchive application() {
-        return ShrinkWrap.create(WebArchive.class, "ways.war").addClasses(JmsWays.class, Way.class);
+        return ShrinkWrap.create(WebArchive.class, "ways.war").addClasses(JmsAccessProbe.class, AccessOperation.class);
     }
 
     @BeforeAll
@@ -100,24 +100,24 @@ class AccessMatrixIT {
 
     @ParameterizedTest
     @EnumSource
-    void revokingARightDeniesExactlyTheWaysThatNeedIt(Right right) throws Exception {
+    void revokingARightDeniesExactlyTheOperationsThatNeedIt(Right right) throws Exception {
         List<Cell> before = prepare("before." + right);
         List<Cell> after = prepare("after." + right);
         assertResults(before, row -> false);
 
         revoke(right, after);
 
-        assertResults(after, row -> right == Right.CONNECT || right == row.needs());
+        assertResults(after, row -> right == Right.CONNECT || right == row.requiredRight());
     }
 
     /** MQTT cannot name these topics, and the HTTP paths for subjects reject them as invalid for every user. */
     @ParameterizedTest
     @ValueSource(strings = {"#P2P/>", "#P2P/QUE/orders", "#P2P/*/ord*"})
     void noProfileAllowsReservedTopics(String filter) throws Exception {
-        for (Way way : List.of(Way.SUBSCRIBE, Way.SNAPSHOT, Way.HISTORY)) {
-            assertThat(List.of(IN_SERVER.attempt(way, filter), AMQP.attempt(way, filter)))
-                    .as(way.name())
-                    .containsOnly(Way.DENIED);
+        for (AccessOperation operation : List.of(AccessOperation.SUBSCRIBE, AccessOperation.SNAPSHOT, AccessOperation.HISTORY)) {
+            assertThat(List.of(IN_SERVER.attempt(operation, filter), AMQP.attempt(operation, filter)))
+                    .as(operation.name())
+                    .containsOnly(AccessOperation.DENIED);
         }
     }
 
@@ -133,8 +133,8 @@ class AccessMatrixIT {
         Map<String, String> actual = new TreeMap<>();
         Map<String, String> expected = new TreeMap<>();
         for (Cell cell : cells) {
-            actual.put(cell.name(), cell.protocol().attempt(cell.row().way(), cell.name()));
-            expected.put(cell.name(), denied.test(cell.row()) ? Way.DENIED : Way.REACHED);
+            actual.put(cell.name(), cell.protocol().attempt(cell.row().operation(), cell.name()));
+            expected.put(cell.name(), denied.test(cell.row()) ? AccessOperation.DENIED : AccessOperation.REACHED);
         }
         assertThat(actual.entrySet()).containsExactlyInAnyOrderElementsOf(expected.entrySet());
     }
@@ -146,7 +146,7 @@ class AccessMatrixIT {
             case SUBSCRIBE -> disallow("subscribeTopicDefaultAction");
             case PERMISSION ->
                 cells.stream()
-                        .filter(cell -> cell.row().needs() == Right.PERMISSION)
+                        .filter(cell -> cell.row().requiredRight() == Right.PERMISSION)
                         .forEach(cell -> admin.changeQueue(cell.name(), Map.of("permission", "no-access")));
         }
     }
@@ -158,9 +158,9 @@ class AccessMatrixIT {
     private static List<Cell> prepare(String prefix) {
         List<Cell> cells = new ArrayList<>();
         for (Row row : TABLE) {
-            for (ProtocolWays protocol : row.protocols()) {
-                String name = prefix + "." + row.way() + "." + protocol;
-                prepare(row.way(), protocol, name);
+            for (AccessProtocol protocol : row.protocols()) {
+                String name = prefix + "." + row.operation() + "." + protocol;
+                prepare(row.operation(), protocol, name);
                 cells.add(new Cell(row, protocol, name));
             }
         }
@@ -168,33 +168,33 @@ class AccessMatrixIT {
     }
 
     /** Stores one message where only this operation finds it. */
-    private static void prepare(Way way, ProtocolWays protocol, String name) {
-        switch (way) {
+    private static void prepare(AccessOperation operation, AccessProtocol protocol, String name) {
+        switch (operation) {
             case PUBLISH, SUBSCRIBE -> {}
             case SEND_TO_QUEUE, CONSUME, BROWSE -> {
                 createQueue(name);
-                admin.sendToQueue(name, Way.REACHED);
+                admin.sendToQueue(name, AccessOperation.REACHED);
             }
             case DEAD_LETTERS -> {
                 createQueue(name);
                 admin.createQueue(name + ".source", Map.of("deadMsgQueue", name));
-                admin.sendToQueue(name + ".source", Way.REACHED);
+                admin.sendToQueue(name + ".source", AccessOperation.REACHED);
                 Api.as("admin")
                         .json("PUT", "SEMP/v2/action/msgVpns/default/queues/" + name + ".source/deadLetterMsgs", "{}");
             }
             case REPLAY_QUEUE -> {
-                admin.publish(name, Way.REACHED);
+                admin.publish(name, AccessOperation.REACHED);
                 createQueue(name);
                 admin.subscribe(name, name);
             }
-            case SNAPSHOT -> Api.as("admin").post("rest/produce?subject=" + name, Way.REACHED);
-            case HISTORY -> admin.publish(name, Way.REACHED);
+            case SNAPSHOT -> Api.as("admin").post("rest/produce?subject=" + name, AccessOperation.REACHED);
+            case HISTORY -> admin.publish(name, AccessOperation.REACHED);
             case RESUME_SUBSCRIPTION -> {
                 createSubscription(protocol, name);
-                admin.publish(name, Way.REACHED);
+                admin.publish(name, AccessOperation.REACHED);
             }
             case REPLAY_SUBSCRIPTION -> {
-                admin.publish(name, Way.REACHED);
+                admin.publish(name, AccessOperation.REACHED);
                 createSubscription(protocol, name);
             }
         }
@@ -204,7 +204,7 @@ class AccessMatrixIT {
         admin.createQueue(name, Map.of("permission", "consume", "accessType", "exclusive"));
     }
 
-    private static void createSubscription(ProtocolWays protocol, String name) {
+    private static void createSubscription(AccessProtocol protocol, String name) {
         if (protocol == MQTT) {
             try (HiveClient client = HiveClient.connect(name)) {
                 client.subscribe(name);

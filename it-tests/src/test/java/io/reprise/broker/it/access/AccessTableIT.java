@@ -3,12 +3,12 @@ package io.reprise.broker.it.access;
 import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiDocument;
 import io.reprise.broker.it.fixture.ApiOperation;
 import io.reprise.broker.it.fixture.BrokerState;
-import io.reprise.broker.it.fixture.ExampleStage;
+import io.reprise.broker.it.fixture.OpenApiExampleFixture;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -37,7 +37,7 @@ class AccessTableIT extends ManagementSuite {
     private static final Pattern ROW = Pattern.compile("\\| `(\\w+)` \\| `.*` \\| (.*) \\|");
     private static final Map<String, String> TABLE = new HashMap<>();
 
-    /** Whether the previous operation left the objects of {@link ExampleStage} as they were created. */
+    /** Whether the previous operation left the objects of {@link OpenApiExampleFixture} as they were created. */
     private static boolean unchangedStage;
 
     static Stream<ApiOperation> operations() throws IOException {
@@ -49,46 +49,46 @@ class AccessTableIT extends ManagementSuite {
 
     @AfterAll
     static void clear() {
-        ExampleStage.clear();
+        OpenApiExampleFixture.clear();
     }
 
     @ParameterizedTest
     @MethodSource("operations")
-    void opensItselfToWhomTheTableNamesAndToNobodyElse(ApiOperation operation) {
-        String who = Objects.requireNonNull(TABLE.get(operation.id()), operation.id());
+    void operationAllowsExactlyTheRolesInTheAccessTable(ApiOperation operation) {
+        String allowedRoles = Objects.requireNonNull(TABLE.get(operation.id()), operation.id());
         boolean reuse = unchangedStage && onlyReads(operation);
         unchangedStage = false;
-        Map<String, String> values = reuse ? ExampleStage.valuesFor(operation) : ExampleStage.setFor(operation);
+        Map<String, String> values = reuse ? OpenApiExampleFixture.valuesFor(operation) : OpenApiExampleFixture.prepareFor(operation);
         String before = BrokerState.read();
 
         for (String user : USERS) {
-            if (!isAllowed(who, user)) {
+            if (!isAllowed(allowedRoles, user)) {
                 assertRefused(operation, 403, send(as(user), operation, values));
             }
         }
-        if (!who.equals("everybody")) {
-            assertRefused(operation, 401, send(Api.with(""), operation, values));
+        if (!allowedRoles.equals("everybody")) {
+            assertRefused(operation, 401, send(Api.withCredentials(""), operation, values));
         }
 
         assertThat(BrokerState.read()).isEqualTo(before);
-        boolean untouched = true;
+        boolean readOnly = true;
         for (String user : USERS) {
-            if (isAllowed(who, user)) {
-                Map<String, String> own = new HashMap<>(untouched ? values : ExampleStage.setFor(operation));
-                own.putAll(ExampleStage.consumerFor(operation, user));
-                int status = send(as(user), operation, own).status();
-                boolean unknown = operation.isStream() || !ExampleStage.makesAllFor(operation);
-                assertThat(unknown ? status != 401 && status != 403 && status < 500 : status / 100 == 2)
+            if (isAllowed(allowedRoles, user)) {
+                Map<String, String> userValues = new HashMap<>(readOnly ? values : OpenApiExampleFixture.prepareFor(operation));
+                userValues.putAll(OpenApiExampleFixture.consumerFor(operation, user));
+                int status = send(as(user), operation, userValues).status();
+                boolean mayFail = operation.isStream() || !OpenApiExampleFixture.providesAllFor(operation);
+                assertThat(mayFail ? status != 401 && status != 403 && status < 500 : status / 100 == 2)
                         .as(user + ": " + status)
                         .isTrue();
-                untouched = operation.verb().equals("GET");
+                readOnly = operation.verb().equals("GET");
             }
         }
         unchangedStage = onlyReads(operation);
     }
 
     @Test
-    void servesTheDocumentThatIsCheckedIn() throws IOException {
+    void servedOpenApiDocumentEqualsCheckedInFile() throws IOException {
         assertThat(as("guest").get("openapi.json").text()).isEqualTo(Files.readString(ApiDocument.FILE));
     }
 
@@ -99,29 +99,29 @@ class AccessTableIT extends ManagementSuite {
                 && !operation.template().contains("{flowId}");
     }
 
-    private static boolean isAllowed(String who, String user) {
-        return who.startsWith("every") || List.of(who.split(", ")).contains(user);
+    private static boolean isAllowed(String allowedRoles, String user) {
+        return allowedRoles.startsWith("every") || List.of(allowedRoles.split(", ")).contains(user);
     }
 
     /**
      * Sends the example request. A stream never ends, so its request gets an unknown parameter, which is rejected after
      * authorization.
      */
-    private static Answer send(Api api, ApiOperation operation, Map<String, String> values) {
+    private static ApiResponse send(Api api, ApiOperation operation, Map<String, String> values) {
         String path = operation.path(values);
         return api.call(
                 operation.verb(),
-                operation.isStream() ? ApiOperation.with(path, "unheardOf=1") : path,
+                operation.isStream() ? ApiOperation.withParameter(path, "unheardOf=1") : path,
                 BodyPublishers.ofString(operation.body(values)),
                 operation.headers());
     }
 
-    private static void assertRefused(ApiOperation operation, int status, Answer answer) {
-        assertThat(answer.status()).as(answer.text()).isEqualTo(status);
+    private static void assertRefused(ApiOperation operation, int status, ApiResponse response) {
+        assertThat(response.status()).as(response.text()).isEqualTo(status);
         if (operation.isSemp()) {
-            assertThat(answer.sempError()).isEqualTo(status + " 72 UNAUTHORIZED");
+            assertThat(response.sempError()).isEqualTo(status + " 72 UNAUTHORIZED");
         } else {
-            assertThat(answer.json().getString("code")).isEqualTo(status == 401 ? "unauthorized" : "access-denied");
+            assertThat(response.json().getString("code")).isEqualTo(status == 401 ? "unauthorized" : "access-denied");
         }
     }
 }

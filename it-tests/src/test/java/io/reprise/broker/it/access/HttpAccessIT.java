@@ -3,7 +3,7 @@ package io.reprise.broker.it.access;
 import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import java.util.List;
@@ -39,55 +39,55 @@ class HttpAccessIT extends ManagementSuite {
         "TRACE, metrics",
         "PROPFIND, metrics"
     })
-    void asksForAPasswordEverywhereButForLiveness(String method, String path) {
+    void everyPathExceptLivenessRequiresAuthentication(String method, String path) {
         for (String credentials : List.of("", "nobody:guess")) {
-            Answer answer = Api.with(credentials).json(method, path, "");
+            ApiResponse response = Api.withCredentials(credentials).json(method, path, "");
 
-            assertThat(answer.status()).as(credentials + answer.text()).isIn(401, 405);
-            assertThat(answer.text()).doesNotContain("Exception", "org.", "UT0");
-            if (answer.status() == 401) {
-                assertThat(answer.header("WWW-Authenticate")).isEqualTo("Basic realm=\"Reprise\"");
-                assertRefusal(answer, path, "401 72 UNAUTHORIZED", "401 unauthorized");
+            assertThat(response.status()).as(credentials + response.text()).isIn(401, 405);
+            assertThat(response.text()).doesNotContain("Exception", "org.", "UT0");
+            if (response.status() == 401) {
+                assertThat(response.header("WWW-Authenticate")).isEqualTo("Basic realm=\"Reprise\"");
+                assertError(response, path, "401 72 UNAUTHORIZED", "401 unauthorized");
             }
         }
     }
 
     /** Tries only once, because the server locks a user out for some minutes after ten wrong passwords. */
     @Test
-    void asksForTheRightPassword() {
-        Answer answer = Api.with("operator:guess").get("metrics");
+    void wrongPasswordIsRejected() {
+        ApiResponse response = Api.withCredentials("operator:guess").get("metrics");
 
-        assertRefusal(answer, "metrics", "", "401 unauthorized");
+        assertError(response, "metrics", "", "401 unauthorized");
         assertThat(as("operator").get("metrics").status()).isEqualTo(200);
     }
 
     @Test
-    void livesWithoutAPassword() {
-        assertThat(Api.with("").get("health/live").text()).isEqualTo("{\"status\":\"UP\",\"checks\":[]}");
+    void livenessNeedsNoAuthentication() {
+        assertThat(Api.withCredentials("").get("health/live").text()).isEqualTo("{\"status\":\"UP\",\"checks\":[]}");
     }
 
     @Test
-    void isReadyWithAdapterDatabaseAndCommitter() {
-        Answer answer = as("monitor").get("health");
+    void healthReportsAdapterDatabaseAndCommitterAsUp() {
+        ApiResponse response = as("monitor").get("health");
 
-        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(answer.text())
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
+        assertThat(response.text())
                 .contains("{\"name\":\"adapter\",\"status\":\"UP\"")
                 .contains("{\"name\":\"database\",\"status\":\"UP\"")
                 .contains("{\"name\":\"committer.default\",\"status\":\"UP\"");
     }
 
     @Test
-    void showsWhatWasPublishedInFiguresAndMetrics() {
+    void publishedMessageAppearsInStatisticsAndMetrics() {
         Api.createQueue("counted");
-        int before = published();
+        int before = publishedCount();
 
         as("client").post("rest/v1/default/QUEUE/counted", "x");
 
-        assertThat(published()).isEqualTo(before + 1);
+        assertThat(publishedCount()).isEqualTo(before + 1);
         assertThat(as("monitor").get("SEMP/v2/monitor/msgVpns/default").data().getString("state"))
                 .isEqualTo("ACTIVE");
-        Answer metrics = as("monitor").get("metrics");
+        ApiResponse metrics = as("monitor").get("metrics");
         assertThat(metrics.header("Content-Type")).isEqualTo("text/plain;version=0.0.4;charset=utf-8");
         assertThat(metrics.text())
                 .contains("reprise_endpoint_messages{endpoint=\"counted\",kind=\"queue\",vpn=\"default\"} 1.0");
@@ -95,26 +95,26 @@ class HttpAccessIT extends ManagementSuite {
 
     @ParameterizedTest
     @ValueSource(strings = {"no/such", "SEMP/v2/config/msgVpns/default/fridges", "SEMP/v3/config", "error-page"})
-    void answersAPathThatIsNotThereInItsOwnShape(String path) {
-        Answer answer = as("admin").get(path);
+    void unknownPathGets404InTheErrorFormatOfItsApi(String path) {
+        ApiResponse response = as("admin").get(path);
 
-        assertThat(answer.status()).isEqualTo(404);
-        assertRefusal(answer, path, "404 6 NOT_FOUND", "404 not-found");
-        assertThat(answer.text()).doesNotContain("RESTEASY", "Exception");
+        assertThat(response.status()).isEqualTo(404);
+        assertError(response, path, "404 6 NOT_FOUND", "404 not-found");
+        assertThat(response.text()).doesNotContain("RESTEASY", "Exception");
     }
 
     @ParameterizedTest
     @CsvSource({"PUT,  SEMP/v2/action/msgVpns/default/queues/q/pause, action pause"})
-    void refusesByNameWhatIsNotBuilt(String method, String path, String name) {
-        Answer answer = as("admin").json(method, path, "{}");
+    void unsupportedActionIsRejectedByName(String method, String path, String name) {
+        ApiResponse response = as("admin").json(method, path, "{}");
 
-        assertThat(answer.sempError()).isEqualTo("400 14 NOT_SUPPORTED");
-        assertThat(answer.sempText()).contains(name);
+        assertThat(response.sempError()).isEqualTo("400 14 NOT_SUPPORTED");
+        assertThat(response.sempText()).contains(name);
     }
 
     /** There is no replay log, so an authorized caller gets {@code NOT_ALLOWED}. */
     @Test
-    void letsAClientStartTheReplayOfWhatItMayConsumeFrom() {
+    void clientMayStartReplayOnlyOnQueueItMayConsumeFrom() {
         Api.createQueue("mine", "'owner':'client'");
         Api.createQueue("theirs", "'owner':'somebody'");
 
@@ -124,21 +124,21 @@ class HttpAccessIT extends ManagementSuite {
         assertThat(startReplay("monitor", "mine").sempError()).isEqualTo("403 72 UNAUTHORIZED");
     }
 
-    private static Answer startReplay(String user, String queue) {
+    private static ApiResponse startReplay(String user, String queue) {
         return as(user).json("PUT", "SEMP/v2/action/msgVpns/default/queues/" + queue + "/startReplay", "{}");
     }
 
-    private static int published() {
+    private static int publishedCount() {
         return as("monitor").get("SEMP/v2/monitor/msgVpns/default").data().getInt("publishedMsgs");
     }
 
-    private static void assertRefusal(Answer answer, String path, String sempError, String problem) {
+    private static void assertError(ApiResponse response, String path, String sempError, String problem) {
         if (path.startsWith("SEMP")) {
-            assertThat(answer.header("Content-Type")).startsWith("application/json");
-            assertThat(answer.sempError()).isEqualTo(sempError);
+            assertThat(response.header("Content-Type")).startsWith("application/json");
+            assertThat(response.sempError()).isEqualTo(sempError);
         } else {
-            assertThat(answer.header("Content-Type")).startsWith("application/problem+json");
-            assertThat(answer.problem()).isEqualTo(problem);
+            assertThat(response.header("Content-Type")).startsWith("application/problem+json");
+            assertThat(response.problem()).isEqualTo(problem);
         }
     }
 }

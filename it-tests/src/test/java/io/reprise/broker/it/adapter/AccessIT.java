@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.reprise.broker.it.adapter.probe.AccessServlet;
 import io.reprise.broker.it.adapter.probe.GuardedBean;
-import io.reprise.broker.it.adapter.probe.StrangerBean;
+import io.reprise.broker.it.adapter.probe.WrongPasswordBean;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SharedBroker;
 import io.reprise.broker.it.suite.SuiteUsers;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @RunAsClient
 @ServerSetup(SharedBroker.class)
 class AccessIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String AS_SHOPPER = "&user=" + GuardedBean.USER + "&password=" + GuardedBean.PASSWORD;
 
     private static final RepriseClient admin = SharedBroker.client();
@@ -55,7 +55,7 @@ class AccessIT {
                 "POST",
                 "clientUsernames",
                 Map.of("clientUsername", GuardedBean.USER, "aclProfileName", "it", "enabled", true));
-        beans.deploy(GuardedBean.class, StrangerBean.class);
+        beans.deploy(GuardedBean.class, WrongPasswordBean.class);
     }
 
     @AfterAll
@@ -63,88 +63,88 @@ class AccessIT {
         beans.undeploy();
     }
 
-    private String does(String what) {
-        return application.get("access?do=" + what);
+    private String runCommand(String command) {
+        return application.get("access?do=" + command);
     }
 
     @Test
-    void aBeanConsumesAsItsUserWhatIsItsUsersOwn() {
+    void beanConsumesFromAQueueThatItsUserOwns() {
         admin.sendToQueue("it.guarded", "for the owner");
 
-        assertThat(beans.awaitSeen("GuardedBean", 1)).hasSize(1);
+        assertThat(beans.awaitRecorded("GuardedBean", 1)).hasSize(1);
     }
 
     @Test
-    void aBeanWithAWrongPasswordGivesUpAndSaysSo() {
+    void beanWithAWrongPasswordStopsRetryingAndLogsTheUser() {
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
-                .until(() -> log.containing("StrangerBean").stream().anyMatch(line -> line.contains("gives up")));
+                .until(() -> log.containing("WrongPasswordBean").stream().anyMatch(line -> line.contains("gives up")));
 
-        assertThat(log.containing("StrangerBean"))
+        assertThat(log.containing("WrongPasswordBean"))
                 .anyMatch(line -> line.contains("connecting as user '" + GuardedBean.USER + "'"))
                 .noneMatch(line -> line.contains("guessed"));
-        assertThat(beans.seen(line -> line.startsWith("StrangerBean"))).isEmpty();
+        assertThat(beans.recorded(line -> line.startsWith("WrongPasswordBean"))).isEmpty();
     }
 
     @Test
-    void anApplicationIsHeldToTheRulesOfTheUserThatItGives() {
-        assertThat(does("send&topic=it/allowed/1" + AS_SHOPPER)).isEqualTo("sent");
-        assertThat(does("send&topic=it/other" + AS_SHOPPER))
+    void applicationIsRestrictedByTheRulesOfItsUser() {
+        assertThat(runCommand("send&topic=it/allowed/1" + AS_SHOPPER)).isEqualTo("sent");
+        assertThat(runCommand("send&topic=it/other" + AS_SHOPPER))
                 .startsWith("JMSSecurityRuntimeException")
                 .contains("'shopper'", "it/other");
-        assertThat(does("receive&queue=it.closed" + AS_SHOPPER))
+        assertThat(runCommand("receive&queue=it.closed" + AS_SHOPPER))
                 .startsWith("JMSSecurityRuntimeException")
                 .contains("queue 'it.closed'", "permission no-access");
     }
 
     @Test
-    void aSendInATransactionOfTheContainerIsRefusedAtOnce() {
+    void forbiddenSendInAJtaTransactionFailsImmediately() {
         long before = admin.depth("it.all");
 
-        assertThat(does("send-in-transaction&topic=it/other" + AS_SHOPPER))
+        assertThat(runCommand("send-in-transaction&topic=it/other" + AS_SHOPPER))
                 .startsWith("JMSSecurityRuntimeException")
                 .contains("it/other");
         assertThat(admin.depth("it.all")).isEqualTo(before);
-        assertThat(does("send-in-transaction&topic=it/allowed/2" + AS_SHOPPER)).isEqualTo("sent");
+        assertThat(runCommand("send-in-transaction&topic=it/allowed/2" + AS_SHOPPER)).isEqualTo("sent");
         assertThat(admin.depth("it.all")).isEqualTo(before + 1);
     }
 
     @Test
-    void anApplicationThatGivesNoUserMayWhatItMightBefore() {
+    void applicationWithoutCredentialsIsUnrestricted() {
         admin.sendToQueue("it.closed", "for anybody in the server");
 
-        assertThat(does("receive&queue=it.closed")).isEqualTo("for anybody in the server");
-        assertThat(does("send&topic=it/other")).isEqualTo("sent");
+        assertThat(runCommand("receive&queue=it.closed")).isEqualTo("for anybody in the server");
+        assertThat(runCommand("send&topic=it/other")).isEqualTo("sent");
     }
 
     @Test
-    void whoeverIsNoClientOfTheServersDomainIsTurnedAway() {
-        for (Map.Entry<String, String> other : List.of(
+    void wrongCredentialsOrMissingClientRoleAreRejected() {
+        for (Map.Entry<String, String> login : List.of(
                 Map.entry(GuardedBean.USER, "wrong"),
                 Map.entry(GuardedBean.USER, ""),
                 Map.entry("stranger", GuardedBean.PASSWORD),
                 Map.entry("stranger", ""),
                 Map.entry("guest", SuiteUsers.password("guest")))) {
-            String as = "&user=" + other.getKey() + "&password=" + other.getValue();
+            String credentials = "&user=" + login.getKey() + "&password=" + login.getValue();
 
-            assertThat(does("send&topic=it/allowed/1" + as))
+            assertThat(runCommand("send&topic=it/allowed/1" + credentials))
                     .startsWith("JMSSecurityRuntimeException")
-                    .contains("connecting as user '" + other.getKey() + "'");
-            assertThat(does("send&topic=it/allowed/1" + AS_SHOPPER)).isEqualTo("sent");
+                    .contains("connecting as user '" + login.getKey() + "'");
+            assertThat(runCommand("send&topic=it/allowed/1" + AS_SHOPPER)).isEqualTo("sent");
         }
     }
 
     @Test
-    void aPooledConnectionIsNotAnothers() {
+    void pooledConnectionIsNotReusedForAnotherUser() {
         for (int i = 0; i < 3; i++) {
-            assertThat(does("send&topic=it/other")).isEqualTo("sent");
-            assertThat(does("send&topic=it/other" + AS_SHOPPER)).startsWith("JMSSecurityRuntimeException");
+            assertThat(runCommand("send&topic=it/other")).isEqualTo("sent");
+            assertThat(runCommand("send&topic=it/other" + AS_SHOPPER)).startsWith("JMSSecurityRuntimeException");
         }
     }
 
     @Test
-    void httpIsHeldToTheSameRules() {
+    void sameRulesApplyOverHttp() {
         shopper.publish("it/allowed/3", "x");
 
         assertThat(catchThrowable(() -> shopper.publish("it/other", "x")))

@@ -22,12 +22,12 @@ import org.awaitility.Awaitility;
  * {@code return}. The reports are kept in the test's JVM, so they survive a server crash. Thread-safe.
  */
 final class BeanCalls implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String HOLD = "hold";
 
     private final ServerSocket listener;
-    private final List<String> heard = new ArrayList<>();
-    private final Map<String, String> answers = new HashMap<>();
+    private final List<String> reports = new ArrayList<>();
+    private final Map<String, String> instructions = new HashMap<>();
     private final Map<String, Socket> held = new HashMap<>();
 
     private BeanCalls(ServerSocket listener) {
@@ -53,25 +53,25 @@ final class BeanCalls implements AutoCloseable {
 
     /** Makes beans block in {@code onMessage} when they receive the named message. */
     synchronized void hold(String name) {
-        answers.put(name, HOLD);
+        instructions.put(name, HOLD);
     }
 
     /**
      * Sets the instruction for the named message: {@code return}, {@code throw} or {@code halt}. It also releases a
      * held bean.
      */
-    synchronized void answer(String name, String answer) {
-        answers.put(name, answer);
+    synchronized void instruct(String name, String instruction) {
+        instructions.put(name, instruction);
         Socket waiting = held.remove(name);
         if (waiting != null) {
-            answer(waiting, answer);
+            instruct(waiting, instruction);
         }
     }
 
     /** Makes the held delivery throw. Later deliveries of the message return normally. */
     synchronized void failOnce(String name) {
-        answer(name, "throw");
-        answer(name, "return");
+        instruct(name, "throw");
+        instruct(name, "return");
     }
 
     synchronized boolean isHeld(String name) {
@@ -83,26 +83,26 @@ final class BeanCalls implements AutoCloseable {
     }
 
     /** Returns the reported deliveries of a message in order, e.g. {@code #1} and {@code #2 again}. */
-    synchronized List<String> heard(String name) {
-        return heard.stream()
+    synchronized List<String> deliveries(String name) {
+        return reports.stream()
                 .filter(line -> line.startsWith(name + " "))
                 .map(line -> line.substring(name.length() + 1))
                 .toList();
     }
 
-    void awaitHeard(String name, int times) {
-        await(name + " seen " + times + " times", () -> heard(name).size() >= times);
+    void awaitDeliveries(String name, int times) {
+        await(name + " seen " + times + " times", () -> deliveries(name).size() >= times);
     }
 
     /** Closes the connections of all held beans. Call it after the server has stopped. */
-    synchronized void cut() {
+    synchronized void disconnectHeld() {
         held.values().forEach(BeanCalls::close);
         held.clear();
     }
 
     @Override
     public void close() {
-        cut();
+        disconnectHeld();
         try {
             listener.close();
         } catch (IOException failure) {
@@ -110,9 +110,9 @@ final class BeanCalls implements AutoCloseable {
         }
     }
 
-    private static void await(String what, BooleanSupplier condition) {
-        Awaitility.await(what)
-                .atMost(PATIENCE)
+    private static void await(String description, BooleanSupplier condition) {
+        Awaitility.await(description)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(5))
                 .until(condition::getAsBoolean);
     }
@@ -121,14 +121,14 @@ final class BeanCalls implements AutoCloseable {
         while (!listener.isClosed()) {
             try {
                 Socket caller = listener.accept();
-                hear(caller, lineOf(caller));
-            } catch (IOException cut) {
+                handleReport(caller, readLine(caller));
+            } catch (IOException disconnected) {
                 // The bean's process has exited, or the listener is closed, which ends the loop.
             }
         }
     }
 
-    private static String lineOf(Socket caller) throws IOException {
+    private static String readLine(Socket caller) throws IOException {
         String line =
                 new BufferedReader(new InputStreamReader(caller.getInputStream(), StandardCharsets.UTF_8)).readLine();
         if (line == null) {
@@ -137,21 +137,21 @@ final class BeanCalls implements AutoCloseable {
         return line;
     }
 
-    private synchronized void hear(Socket caller, String line) {
-        heard.add(line);
+    private synchronized void handleReport(Socket caller, String line) {
+        reports.add(line);
         String name = line.substring(0, line.indexOf(' '));
-        String answer = answers.getOrDefault(name, "return");
-        if (answer.equals(HOLD)) {
+        String instruction = instructions.getOrDefault(name, "return");
+        if (instruction.equals(HOLD)) {
             held.put(name, caller);
         } else {
-            answer(caller, answer);
+            instruct(caller, instruction);
         }
     }
 
-    private static void answer(Socket caller, String answer) {
+    private static void instruct(Socket caller, String instruction) {
         try (caller) {
-            caller.getOutputStream().write((answer + "\n").getBytes(StandardCharsets.UTF_8));
-        } catch (IOException gone) {
+            caller.getOutputStream().write((instruction + "\n").getBytes(StandardCharsets.UTF_8));
+        } catch (IOException disconnected) {
             // The bean's process has already exited.
         }
     }
@@ -159,7 +159,7 @@ final class BeanCalls implements AutoCloseable {
     private static void close(Socket caller) {
         try {
             caller.close();
-        } catch (IOException gone) {
+        } catch (IOException disconnected) {
             // The connection is already closed.
         }
     }

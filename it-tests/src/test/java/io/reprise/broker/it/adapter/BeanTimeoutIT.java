@@ -57,7 +57,7 @@ class BeanTimeoutIT {
         client.sendToQueue(IN, "overrun");
         client.awaitDrained(IN, TIMEOUT);
 
-        assertThat(application.seen()).containsExactly("overrun #1", "overrun #2");
+        assertThat(application.recorded()).containsExactly("overrun #1", "overrun #2");
         assertThat(client.depth(OUT)).isEqualTo(1);
     }
 
@@ -75,6 +75,6 @@ class BeanTimeoutIT {
         client.awaitDrained(IN, TIMEOUT);
 
         assertThat(client.depth(OUT)).isEqualTo(1);
-        assertThat(application.seen()).containsOnly("healthy #1");
+        assertThat(application.recorded()).containsOnly("healthy #1");
     }
 }

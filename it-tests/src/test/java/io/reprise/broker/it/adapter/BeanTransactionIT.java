@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @RunAsClient
 @ServerSetup(SharedBroker.class)
 class BeanTransactionIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final RepriseClient client = SharedBroker.client();
     private static final ProbeApplication application = ProbeApplication.shared("shop");
@@ -41,13 +41,13 @@ class BeanTransactionIT {
     static void prepareShop() throws SQLException {
         SharedBroker.database().execute("CREATE TABLE shop (line VARCHAR(200))");
         client.createQueue("it.sent", Map.of());
-        ServerLog.showBranches(SharedBroker.management());
-        client.awaitConsumers("it.shop", 1, PATIENCE);
+        ServerLog.enableXaLogging(SharedBroker.management());
+        client.awaitConsumers("it.shop", 1, TIMEOUT);
     }
 
     @BeforeEach
-    void empty() throws SQLException {
-        application.forget();
+    void reset() throws SQLException {
+        application.clearRecords();
         client.purge("it.sent");
         SharedBroker.database().execute("DELETE FROM shop");
     }
@@ -56,7 +56,7 @@ class BeanTransactionIT {
     void sendsInTheSameBranchAsItsAcknowledgement() {
         ServerLog log = ServerLog.fromNow();
         client.sendToQueue("it.shop", "a send=1");
-        client.awaitDrained("it.shop", PATIENCE);
+        client.awaitDrained("it.shop", TIMEOUT);
 
         awaitSent(1);
         assertThat(log.await("in one phase")).hasSize(1);
@@ -67,7 +67,7 @@ class BeanTransactionIT {
     void preparesWithAnXaDatasource() throws SQLException {
         ServerLog log = ServerLog.fromNow();
         client.sendToQueue("it.shop", "a send=1 xa=1");
-        client.awaitDrained("it.shop", PATIENCE);
+        client.awaitDrained("it.shop", TIMEOUT);
 
         awaitSentAndWritten(1);
         assertThat(lines()).containsExactly("a");
@@ -79,7 +79,7 @@ class BeanTransactionIT {
     void preparesBeforeALastResource() throws SQLException {
         ServerLog log = ServerLog.fromNow();
         client.sendToQueue("it.shop", "a send=1 last=1");
-        client.awaitDrained("it.shop", PATIENCE);
+        client.awaitDrained("it.shop", TIMEOUT);
 
         awaitSentAndWritten(1);
         assertThat(lines()).containsExactly("a");
@@ -87,25 +87,25 @@ class BeanTransactionIT {
     }
 
     @Test
-    void takesAllOfItBackOnRollback() throws SQLException {
+    void rollbackUndoesTheReceiveTheWriteAndTheSend() throws SQLException {
         client.sendToQueue("it.shop", "a send=9999 xa=9999 rollback=2");
-        client.awaitDrained("it.shop", PATIENCE);
+        client.awaitDrained("it.shop", TIMEOUT);
 
-        assertThat(application.awaitSeen("shop", 3)).containsExactly("shop a #1", "shop a #2 again", "shop a #3 again");
+        assertThat(application.awaitRecorded("shop", 3)).containsExactly("shop a #1", "shop a #2 again", "shop a #3 again");
         awaitSentAndWritten(1);
         assertThat(lines()).containsExactly("a");
     }
 
     @Test
-    void takesAllOfItBackWhenTheSendIsRefusedAtTheCommit() throws SQLException {
+    void sendRejectedAtCommitRollsEverythingBack() throws SQLException {
         ServerLog log = ServerLog.fromNow();
         setIngress("it.sent", false);
         client.sendToQueue("it.shop", "a send=9999 xa=9999");
-        application.awaitSeen("shop", 2);
+        application.awaitRecorded("shop", 2);
         assertThat(lines()).isEmpty();
 
         setIngress("it.sent", true);
-        client.awaitDrained("it.shop", PATIENCE);
+        client.awaitDrained("it.shop", TIMEOUT);
 
         awaitSentAndWritten(1);
         assertThat(lines()).containsExactly("a");
@@ -113,7 +113,7 @@ class BeanTransactionIT {
     }
 
     @Test
-    void doesItExactlyOnceForManyWithFailures() throws SQLException {
+    void processesManyMessagesExactlyOnceDespiteFailures() throws SQLException {
         IntStream.range(0, 100)
                 .forEach(i -> client.sendToQueue(
                         "it.shop",
@@ -127,7 +127,7 @@ class BeanTransactionIT {
 
     @Test
     void batchesWriteAndSendExactlyOnceAndInOrderDespiteFailures() throws SQLException {
-        client.awaitConsumers("it.batch", 1, PATIENCE);
+        client.awaitConsumers("it.batch", 1, TIMEOUT);
         client.changeQueue("it.batch", Map.of("egressEnabled", false));
         List<String> names = IntStream.range(0, 40).mapToObj(i -> "m" + i).toList();
         Map<String, String> failures = Map.of("m13", " throw=1", "m27", " rollback=1");
@@ -137,9 +137,9 @@ class BeanTransactionIT {
 
         awaitSentAndWritten(names.size());
         assertThat(lines()).isEqualTo(names);
-        assertThat(application.seen(line -> line.contains("#2")))
+        assertThat(application.recorded(line -> line.contains("#2")))
                 .containsExactly("shop m13 #2 again", "shop m27 #2 again");
-        assertThat(application.seen("transaction begins"::equals)).hasSizeLessThan(names.size());
+        assertThat(application.recorded("transaction begins"::equals)).hasSizeLessThan(names.size());
     }
 
     /**
@@ -149,7 +149,7 @@ class BeanTransactionIT {
     private static void awaitSentAndWritten(int messages) {
         awaitSent(messages);
         Awaitility.await(messages + " rows")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(lines()).hasSize(messages));
     }
 
@@ -159,13 +159,13 @@ class BeanTransactionIT {
      */
     private static void awaitSent(int messages) {
         Awaitility.await(messages + " messages sent on")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .untilAsserted(() -> assertThat(client.depth("it.sent")).isEqualTo(messages));
     }
 
-    private static void setIngress(String queue, boolean on) {
-        client.changeQueue(queue, Map.of("ingressEnabled", on, "rejectMsgToSenderOnDiscardBehavior", "always"));
+    private static void setIngress(String queue, boolean enabled) {
+        client.changeQueue(queue, Map.of("ingressEnabled", enabled, "rejectMsgToSenderOnDiscardBehavior", "always"));
     }
 
     private static List<String> lines() throws SQLException {

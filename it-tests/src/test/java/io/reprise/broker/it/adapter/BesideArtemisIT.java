@@ -79,7 +79,7 @@ class BesideArtemisIT {
         application.get("send?do=work");
 
         await().atMost(TIMEOUT).ignoreExceptions().until(() -> client.depth("failed") == 1);
-        assertThat(application.awaitSeen("Worker", 2)).hasSize(2);
+        assertThat(application.awaitRecorded("Worker", 2)).hasSize(2);
     }
 
     @Test
@@ -87,7 +87,7 @@ class BesideArtemisIT {
         application.get("send?do=news");
         application.get("send?do=news");
 
-        assertThat(application.awaitSeen("Reader", 2)).hasSize(2);
+        assertThat(application.awaitRecorded("Reader", 2)).hasSize(2);
         assertThat(Files.readAllLines(server.log()))
                 .filteredOn(line -> line.contains("_AMQ_DUPL_ID"))
                 .hasSize(1);

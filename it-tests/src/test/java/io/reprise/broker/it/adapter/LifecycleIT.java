@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 @RunAsClient
 @ServerSetup(SharedBroker.class)
 class LifecycleIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private static final RepriseClient client = SharedBroker.client();
     private static final ProbeApplication live = ProbeApplication.shared("live");
@@ -51,7 +51,7 @@ class LifecycleIT {
     @BeforeEach
     void deployLive() {
         deployer.deploy("live");
-        client.awaitConsumers("it.live", 1, PATIENCE);
+        client.awaitConsumers("it.live", 1, TIMEOUT);
     }
 
     @AfterEach
@@ -63,34 +63,34 @@ class LifecycleIT {
     }
 
     @Test
-    void loseNothingOverUndeployAndRedeployWhileMessagesFlow() {
+    void redeployingABeanUnderLoadLosesNoMessage() {
         IntStream.range(0, 200).forEach(i -> client.sendToQueue("it.live", "before" + i));
         deployer.undeploy("live");
         assertThat(inFlight()).as("nothing is left with a bean that is gone").isZero();
-        long left = client.depth("it.live");
+        long remaining = client.depth("it.live");
 
         deployer.deploy("live");
-        client.awaitDrained("it.live", PATIENCE);
+        client.awaitDrained("it.live", TIMEOUT);
 
-        assertThat(live.seen())
-                .hasSize((int) left)
+        assertThat(live.recorded())
+                .hasSize((int) remaining)
                 .allMatch(line -> line.endsWith("#1"), "never presented, not counted");
     }
 
     @Test
-    void countWhatFailsWhileTheyAreUndeployedAndNothingElse() throws Exception {
+    void undeploymentCountsOnlyTheDeliveriesThatFail() throws Exception {
         List<String> all = IntStream.rangeClosed(1, 50).mapToObj(i -> "m" + i).toList();
         try (BeanCalls calls = BeanCalls.listen()) {
             all.forEach(calls::hold);
             all.forEach(name -> client.sendToQueue("it.live", calls.text(name)));
             Awaitility.await("every session's bean has one")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> held(calls, all).size() == 4);
             List<String> running = held(calls, all);
             ServerLog log = ServerLog.fromNow();
             CompletableFuture<Void> undeploying = CompletableFuture.runAsync(live::undeploy);
             Awaitility.await("the undeployment to be under way")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() ->
                             !log.containing("Unregistered web context: '/live'").isEmpty());
             assertThat(undeploying).as("waits for the beans").isNotDone();
@@ -98,21 +98,21 @@ class LifecycleIT {
             List<String> failed = running.subList(0, 2);
             // The beans may stop later than the web context, so further deliveries must be able to finish.
             failed.forEach(calls::failOnce);
-            all.forEach(name -> calls.answer(name, "return"));
-            undeploying.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            all.forEach(name -> calls.instruct(name, "return"));
+            undeploying.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
             Awaitility.await("what is counted to be free: nothing is left with a bean that is gone")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> inFlight() == 0);
-            long done = all.stream()
-                    .filter(name -> calls.heard(name).size() == (failed.contains(name) ? 2 : 1))
+            long completed = all.stream()
+                    .filter(name -> calls.deliveries(name).size() == (failed.contains(name) ? 2 : 1))
                     .count();
-            assertThat(client.depth("it.live")).isEqualTo(all.size() - done);
+            assertThat(client.depth("it.live")).isEqualTo(all.size() - completed);
 
             live.deploy(archive());
-            client.awaitDrained("it.live", PATIENCE);
+            client.awaitDrained("it.live", TIMEOUT);
             assertThat(all)
-                    .allSatisfy(name -> assertThat(calls.heard(name))
+                    .allSatisfy(name -> assertThat(calls.deliveries(name))
                             .isEqualTo(failed.contains(name) ? List.of("#1", "#2 again") : List.of("#1")));
         }
     }
@@ -122,15 +122,15 @@ class LifecycleIT {
     }
 
     @Test
-    void finishTheRunningDeliveryBeforeTheyAreStopped() throws Exception {
+    void stopDeliveryWaitsForTheRunningDelivery() throws Exception {
         client.sendToQueue("it.live", "running gate=stopping");
-        live.awaitSeen("live", 1);
-        CompletableFuture<Void> stopping = CompletableFuture.runAsync(() -> delivery("stop-delivery"));
-        Awaitility.await().atMost(PATIENCE).pollInterval(LOOK_EVERY).until(() -> activeFlows() == 0);
+        live.awaitRecorded("live", 1);
+        CompletableFuture<Void> stopping = CompletableFuture.runAsync(() -> controlDelivery("stop-delivery"));
+        Awaitility.await().atMost(TIMEOUT).pollInterval(POLL_INTERVAL).until(() -> activeFlows() == 0);
         assertThat(stopping).as("waits for the bean").isNotDone();
 
         live.openGate("stopping");
-        stopping.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        stopping.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
         assertThat(client.depth("it.live")).as("it was acknowledged").isZero();
     }
@@ -141,14 +141,14 @@ class LifecycleIT {
 
         client.sendToQueue("it.live", "a");
 
-        assertThat(live.awaitSeen("live", 1)).containsExactly("live a #1");
+        assertThat(live.awaitRecorded("live", 1)).containsExactly("live a #1");
         awaitOwnershipCheck();
     }
 
     /** Waits for a statement on the connection that holds the owner's lock. */
     private static void awaitOwnershipCheck() throws SQLException {
         long before = lastOwnershipQuery();
-        Awaitility.await().atMost(PATIENCE).until(() -> lastOwnershipQuery() > before);
+        Awaitility.await().atMost(TIMEOUT).until(() -> lastOwnershipQuery() > before);
     }
 
     private static long lastOwnershipQuery() throws SQLException {
@@ -161,7 +161,7 @@ class LifecycleIT {
 
     /** A suspended server answers no HTTP requests, so the test checks its log. */
     @Test
-    void stopAndGoOnWithSuspendAndResume() throws SQLException {
+    void suspendDeactivatesABeanAndResumeReactivatesIt() throws SQLException {
         ServerLog log = ServerLog.fromNow();
 
         suspend();
@@ -172,68 +172,68 @@ class LifecycleIT {
             resume();
         }
         assertThat(log.containing(" ERROR ")).isEmpty();
-        client.awaitConsumers("it.live", 1, PATIENCE);
+        client.awaitConsumers("it.live", 1, TIMEOUT);
         client.sendToQueue("it.live", "a");
 
-        assertThat(live.awaitSeen("live", 1)).containsExactly("live a #1");
+        assertThat(live.awaitRecorded("live", 1)).containsExactly("live a #1");
     }
 
     @Test
-    void stopAndGoOnWithStopDeliveryAndStartDelivery() {
-        delivery("stop-delivery");
+    void stopDeliveryPausesABeanAndStartDeliveryResumesIt() {
+        controlDelivery("stop-delivery");
         client.sendToQueue("it.live", "a");
         assertThat(activeFlows()).isZero();
         assertThat(client.depth("it.live")).isEqualTo(1);
 
-        delivery("start-delivery");
+        controlDelivery("start-delivery");
 
-        assertThat(live.awaitSeen("live", 1)).containsExactly("live a #1");
+        assertThat(live.awaitRecorded("live", 1)).containsExactly("live a #1");
     }
 
     @Test
-    void goOnWithANewBrokerDeployedUnderThem() {
+    void beanReconnectsAfterTheBrokerIsRedeployed() {
         IntStream.range(0, 100).forEach(i -> client.sendToQueue("it.live", "old" + i));
-        client.awaitDrained("it.live", PATIENCE);
+        client.awaitDrained("it.live", TIMEOUT);
 
         SharedBroker.redeploy();
-        client.awaitConsumers("it.live", 1, PATIENCE);
+        client.awaitConsumers("it.live", 1, TIMEOUT);
         client.sendToQueue("it.live", "new");
 
-        live.awaitSeen("live new #1");
+        live.awaitRecorded("live new #1");
     }
 
     @Test
-    void waitForAMissingQueueAndShowIt() {
+    void beanWaitsForAMissingQueueAndReportsItInHealth() {
         ProbeApplication waiting = ProbeApplication.shared("waiting");
         waiting.deploy(WaitingBean.class);
         try {
             Awaitility.await()
-                    .atMost(PATIENCE)
-                    .pollInterval(LOOK_EVERY)
+                    .atMost(TIMEOUT)
+                    .pollInterval(POLL_INTERVAL)
                     .untilAsserted(() -> assertThat(client.health()).contains("it.missing"));
 
             client.createQueue("it.missing", Map.of());
             client.sendToQueue("it.missing", "a");
 
-            assertThat(waiting.awaitSeen("waiting", 1)).containsExactly("waiting a #1");
-            Awaitility.await().atMost(PATIENCE).until(() -> !client.health().contains("it.missing"));
+            assertThat(waiting.awaitRecorded("waiting", 1)).containsExactly("waiting a #1");
+            Awaitility.await().atMost(TIMEOUT).until(() -> !client.health().contains("it.missing"));
         } finally {
             waiting.undeploy();
         }
     }
 
     @Test
-    void reportEveryInvalidPropertyInTheLogAndInHealth() {
+    void invalidActivationPropertiesAreReportedInTheLogAndInHealth() {
         ProbeApplication bad = ProbeApplication.shared("bad");
         ServerLog log = ServerLog.fromNow();
 
         bad.deploy(BadBean.class);
         try {
-            Awaitility.await().atMost(PATIENCE).until(() -> client.health().contains("maxSession = 'many'"));
+            Awaitility.await().atMost(TIMEOUT).until(() -> client.health().contains("maxSession = 'many'"));
         } finally {
             bad.undeploy();
         }
-        client.awaitReady(PATIENCE);
+        client.awaitReady(TIMEOUT);
 
         assertThat(log.containing("maxSession = 'many'")).isNotEmpty();
         assertThat(log.containing("messageSelector = 'a =': Parse error at line 1, column 3"))
@@ -247,15 +247,15 @@ class LifecycleIT {
      * throughout.
      */
     @Test
-    void liveInTheBrokersOwnEarToo() {
+    void beanInsideTheBrokersEarReceivesMessages() {
         ServerLog log = ServerLog.fromNow();
         SharedBroker.management().deploy(BrokerWithBean.archive());
         try {
-            client.awaitReady(PATIENCE);
-            client.awaitConsumers("it.inner", 1, PATIENCE);
+            client.awaitReady(TIMEOUT);
+            client.awaitConsumers("it.inner", 1, TIMEOUT);
             client.sendToQueue("it.inner", "a");
 
-            client.awaitDrained("it.inner", PATIENCE);
+            client.awaitDrained("it.inner", TIMEOUT);
             assertThat(log.containing("inner saw a")).hasSize(1);
         } finally {
             SharedBroker.redeploy();
@@ -282,7 +282,7 @@ class LifecycleIT {
         SharedBroker.management().call(Operations.createOperation("resume"));
     }
 
-    private void delivery(String operation) {
+    private void controlDelivery(String operation) {
         List<String> bean = List.of("deployment", "live.war", "subsystem", "ejb3", "message-driven-bean", "LiveBean");
         SharedBroker.management()
                 .call(Operations.createOperation(operation, Operations.createAddress(bean.toArray(String[]::new))));

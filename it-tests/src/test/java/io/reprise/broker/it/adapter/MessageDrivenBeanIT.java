@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 @RunAsClient
 @ServerSetup(SharedBroker.class)
 class MessageDrivenBeanIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final RepriseClient client = SharedBroker.client();
     private static final ProbeApplication application = ProbeApplication.shared("beans");
@@ -64,7 +64,7 @@ class MessageDrivenBeanIT {
     @BeforeAll
     static void awaitBeans() {
         for (String queue : List.of("auto", "described", "dupsok", "ordered", "selective", "timeout", "transacted")) {
-            client.awaitConsumers("it." + queue, 1, PATIENCE);
+            client.awaitConsumers("it." + queue, 1, TIMEOUT);
         }
     }
 
@@ -105,40 +105,40 @@ class MessageDrivenBeanIT {
             """;
 
     @BeforeEach
-    void forget() {
-        application.forget();
+    void clearRecords() {
+        application.clearRecords();
     }
 
     @Test
-    void deliversByTheServersDefaultAdapter() {
+    void deliversThroughTheServersDefaultAdapter() {
         client.sendToQueue("it.transacted", "a");
 
-        assertThat(application.awaitSeen("transacted", 1)).containsExactly("transacted a #1");
-        client.awaitDrained("it.transacted", PATIENCE);
+        assertThat(application.awaitRecorded("transacted", 1)).containsExactly("transacted a #1");
+        client.awaitDrained("it.transacted", TIMEOUT);
     }
 
     @Test
-    void deliversByTheAdapterThatJbossEjb3XmlNames() {
+    void deliversThroughTheAdapterNamedInJbossEjb3Xml() {
         client.sendToQueue("it.described", "a");
 
-        assertThat(application.awaitSeen("described", 1)).containsExactly("described a #1");
+        assertThat(application.awaitRecorded("described", 1)).containsExactly("described a #1");
     }
 
     @Test
-    void redeliversAfterAnExceptionWithTheCount() {
+    void redeliversWithAHigherCountAfterAnException() {
         client.sendToQueue("it.transacted", "a throw=2");
 
-        assertThat(application.awaitSeen("transacted", 3))
+        assertThat(application.awaitRecorded("transacted", 3))
                 .containsExactly("transacted a #1", "transacted a #2 again", "transacted a #3 again");
-        client.awaitDrained("it.transacted", PATIENCE);
+        client.awaitDrained("it.transacted", TIMEOUT);
     }
 
     @Test
     void redeliversAfterSetRollbackOnly() {
         client.sendToQueue("it.transacted", "a rollback=1");
 
-        assertThat(application.awaitSeen("transacted", 2)).containsExactly("transacted a #1", "transacted a #2 again");
-        client.awaitDrained("it.transacted", PATIENCE);
+        assertThat(application.awaitRecorded("transacted", 2)).containsExactly("transacted a #1", "transacted a #2 again");
+        client.awaitDrained("it.transacted", TIMEOUT);
     }
 
     @Test
@@ -152,34 +152,34 @@ class MessageDrivenBeanIT {
                         ? List.of("ordered m5 #1", "ordered m5 #2 again", "ordered m5 #3 again").stream()
                         : List.of("ordered m" + i + " #1").stream())
                 .toList();
-        assertThat(application.awaitSeen("ordered", 22)).containsExactlyElementsOf(expected);
+        assertThat(application.awaitRecorded("ordered", 22)).containsExactlyElementsOf(expected);
     }
 
     @Test
-    void goesOnWithOtherMessagesWhileOneIsSlow() {
+    void slowDeliveryDoesNotBlockOtherMessages() {
         client.sendToQueue("it.transacted", "slow gate=slow");
-        application.awaitSeen("transacted", 1);
+        application.awaitRecorded("transacted", 1);
 
         IntStream.rangeClosed(1, 50).forEach(i -> client.sendToQueue("it.transacted", "m" + i));
 
-        assertThat(application.awaitSeen("transacted", 51)).hasSize(51);
+        assertThat(application.awaitRecorded("transacted", 51)).hasSize(51);
         application.openGate("slow");
-        client.awaitDrained("it.transacted", PATIENCE);
+        client.awaitDrained("it.transacted", TIMEOUT);
     }
 
     @Test
-    void redeliversAfterATransactionTimeoutOnceTheBeanHasComeBack() {
+    void redeliversAfterATransactionTimeoutOnlyOnceTheBeanReturns() {
         client.sendToQueue("it.timeout", "a late=1 gate=late");
-        assertThat(application.awaitSeen("timeout", 2)).containsExactly("timeout a #1", "timeout a rolled back");
+        assertThat(application.awaitRecorded("timeout", 2)).containsExactly("timeout a #1", "timeout a rolled back");
 
         client.sendToQueue("it.timeout", "b");
-        assertThat(application.awaitSeen("timeout", 3))
+        assertThat(application.awaitRecorded("timeout", 3))
                 .as("the first attempt at a still runs")
                 .last()
                 .isEqualTo("timeout b #1");
         application.openGate("late");
 
-        assertThat(application.awaitSeen("timeout", 5).subList(3, 5))
+        assertThat(application.awaitRecorded("timeout", 5).subList(3, 5))
                 .containsExactly("timeout a came back", "timeout a #2 again");
     }
 
@@ -188,29 +188,29 @@ class MessageDrivenBeanIT {
         client.sendToQueue("it.auto", "a throw=1");
         client.sendToQueue("it.dupsok", "b throw=1");
 
-        assertThat(application.awaitSeen("auto", 2)).containsExactly("auto a #1", "auto a #2 again");
-        assertThat(application.awaitSeen("dupsok", 2)).containsExactly("dupsok b #1", "dupsok b #2 again");
-        client.awaitDrained("it.auto", PATIENCE);
-        client.awaitDrained("it.dupsok", PATIENCE);
+        assertThat(application.awaitRecorded("auto", 2)).containsExactly("auto a #1", "auto a #2 again");
+        assertThat(application.awaitRecorded("dupsok", 2)).containsExactly("dupsok b #1", "dupsok b #2 again");
+        client.awaitDrained("it.auto", TIMEOUT);
+        client.awaitDrained("it.dupsok", TIMEOUT);
     }
 
     @Test
-    void deliversWhatASelectorWantsAndLeavesTheRest() {
+    void selectorDeliversMatchingMessagesAndLeavesTheRest() {
         application.get("colours");
 
-        assertThat(application.awaitSeen("selective", 3))
+        assertThat(application.awaitRecorded("selective", 3))
                 .containsExactlyInAnyOrder("selective r1 #1", "selective r2 #1", "selective r2 #2 again");
-        assertThat(application.awaitSeen("browsed", 2)).containsExactly("browsed b1", "browsed urgent");
+        assertThat(application.awaitRecorded("browsed", 2)).containsExactly("browsed b1", "browsed urgent");
         assertThat(client.purge("it.selective")).isEqualTo(2);
-        client.awaitDrained("it.selective", PATIENCE);
+        client.awaitDrained("it.selective", TIMEOUT);
     }
 
     @Test
     void deliversADurableSubscriptionsMessages() {
         client.publish("it/prices/gold", "a");
 
-        assertThat(application.awaitSeen("subscribed", 1)).containsExactly("subscribed a #1");
-        application.awaitSeen("from it/prices/gold");
+        assertThat(application.awaitRecorded("subscribed", 1)).containsExactly("subscribed a #1");
+        application.awaitRecorded("from it/prices/gold");
     }
 
     /** An {@code ObjectMessage} must be deserialized with the application's class loader. */
@@ -218,14 +218,14 @@ class MessageDrivenBeanIT {
     void readsEveryMessageTypeWithItsHeadersAndProperties() {
         application.get("types");
 
-        String rest = " c 7 red true";
-        assertThat(application.awaitSeen("types", 6))
+        String suffix = " c 7 red true";
+        assertThat(application.awaitRecorded("types", 6))
                 .containsExactly(
-                        "types text:t" + rest,
-                        "types bytes:3" + rest,
-                        "types map:4" + rest,
-                        "types stream:5" + rest,
-                        "types object:6" + rest,
-                        "types none" + rest);
+                        "types text:t" + suffix,
+                        "types bytes:3" + suffix,
+                        "types map:4" + suffix,
+                        "types stream:5" + suffix,
+                        "types object:6" + suffix,
+                        "types none" + suffix);
     }
 }

@@ -58,7 +58,7 @@ class OutboundIT {
 
     @AfterEach
     void drain() throws JMSException {
-        for (int left = depth(); left > 0; left--) {
+        for (int remaining = depth(); remaining > 0; remaining--) {
             receive();
         }
     }
@@ -156,7 +156,7 @@ class OutboundIT {
     }
 
     @Test
-    void refusesWhatJakartaEeForbids() throws JMSException {
+    void rejectsCallsThatJakartaEeForbids() throws JMSException {
         try (Connection connection = factory.createConnection();
                 JMSContext context = factory.createContext()) {
             assertThatThrownBy(() -> connection.setClientID("x")).isInstanceOf(InvalidClientIDException.class);

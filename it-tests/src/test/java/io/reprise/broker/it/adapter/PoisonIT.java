@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("system")
 class PoisonIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String DEAD_MESSAGES = "$sys.undelivered";
     private static final int UNDELIVERED_LIMIT = 4;
     private static final int POISON_LIMIT = 3;
@@ -52,7 +52,7 @@ class PoisonIT {
      */
     private static final int FAILING_BEFORE = 8;
     /** The redelivery delay after each failure, as configured in the bean's activation properties. */
-    private static final long[] WAITS_MILLIS = {2_000, 3_000, 3_000};
+    private static final long[] DELAYS_MILLIS = {2_000, 3_000, 3_000};
     /** The difference allowed between two clocks of one machine over such a delay. */
     private static final long TOLERANCE_MILLIS = 2;
 
@@ -82,7 +82,7 @@ class PoisonIT {
     @BeforeEach
     void boot() {
         if (!broker.server().isRunning()) {
-            startAgain();
+            restartServer();
         }
         broker.client().purge(DEAD_MESSAGES);
     }
@@ -94,12 +94,12 @@ class PoisonIT {
      * during one of the halts, n2 to n6 are processed between halts, and t2 to t5 are prefetched by t1's session.
      */
     @Test
-    void aMessageThatEndsTheServerIsDeadAfterItsLimitAndItsNeighboursAreUntouched() {
-        List<String> ahead = List.of("t2", "t3", "t4", "t5");
-        List<String> passing = List.of("n2", "n3", "n4", "n5", "n6");
+    void messageThatCrashesTheServerIsDeadLetteredAtItsLimitAndOthersAreNot() {
+        List<String> prefetched = List.of("t2", "t3", "t4", "t5");
+        List<String> unaffected = List.of("n2", "n3", "n4", "n5", "n6");
         calls.hold("t1");
         calls.hold("n1");
-        calls.answer("p", "halt");
+        calls.instruct("p", "halt");
         // Pause egress, so that all five messages are on the queue when the session prefetches.
         broker.client().changeQueue("it.undelivered", Map.of("egressEnabled", false));
         send("it.undelivered", "t1", "t2", "t3", "t4", "t5");
@@ -109,79 +109,79 @@ class PoisonIT {
         calls.awaitHeld("n1");
         assertThat(broker.client().statistic("it.undelivered", "bufferedMsgCount"))
                 .as("sent ahead behind t1")
-                .isEqualTo(ahead.size());
+                .isEqualTo(prefetched.size());
         publishUntilMarked();
 
-        sendTheEnd(calls.text("p"));
-        awaitEnd();
-        calls.answer("n1", "return");
+        sendPoison(calls.text("p"));
+        awaitServerExit();
+        calls.instruct("n1", "return");
         calls.hold("p");
-        for (int end = 2; end <= UNDELIVERED_LIMIT; end++) {
-            startAgain();
+        for (int crash = 2; crash <= UNDELIVERED_LIMIT; crash++) {
+            restartServer();
             calls.awaitHeld("t1");
-            boolean alive = poisonIsPresentedOrDead();
-            if (end == 2) {
-                send("it.poison", passing.toArray(String[]::new));
-                passing.forEach(name -> calls.awaitHeard(name, 1));
-                calls.awaitHeard("n1", 2);
+            boolean poisonDelivered = awaitPoisonDeliveredOrDeadLettered();
+            if (crash == 2) {
+                send("it.poison", unaffected.toArray(String[]::new));
+                unaffected.forEach(name -> calls.awaitDeliveries(name, 1));
+                calls.awaitDeliveries("n1", 2);
                 awaitDepth("it.poison", 1);
             }
             publishUntilMarked();
-            calls.answer(alive ? "p" : "t1", "halt");
-            awaitEnd();
+            calls.instruct(poisonDelivered ? "p" : "t1", "halt");
+            awaitServerExit();
             calls.hold("p");
             calls.hold("t1");
         }
-        startAgain();
+        restartServer();
         awaitDepth("it.undelivered", 0);
         awaitDepth("it.poison", 0);
 
-        assertThat(calls.heard("t1")).containsExactly("#1", "#2 again", "#3 again", "#4 again");
-        assertThat(ahead).allSatisfy(name -> assertThat(calls.heard(name)).containsExactly("#1"));
-        assertThat(passing).allSatisfy(name -> assertThat(calls.heard(name)).containsExactly("#1"));
-        assertThat(calls.heard("n1")).containsExactly("#1", "#2 again");
+        assertThat(calls.deliveries("t1")).containsExactly("#1", "#2 again", "#3 again", "#4 again");
+        assertThat(prefetched).allSatisfy(name -> assertThat(calls.deliveries(name)).containsExactly("#1"));
+        assertThat(unaffected).allSatisfy(name -> assertThat(calls.deliveries(name)).containsExactly("#1"));
+        assertThat(calls.deliveries("n1")).containsExactly("#1", "#2 again");
         // The first delivery had just begun when the server halted, so that one attempt may go uncounted.
-        assertThat(calls.heard("p"))
+        assertThat(calls.deliveries("p"))
                 .hasSizeBetween(POISON_LIMIT, POISON_LIMIT + 1)
                 .endsWith("#2 again", "#3 again");
-        assertThat(deadMessages()).containsOnly(Map.entry("p", POISON_LIMIT), Map.entry("t1", UNDELIVERED_LIMIT));
+        assertThat(drainDeadMessages()).containsOnly(Map.entry("p", POISON_LIMIT), Map.entry("t1", UNDELIVERED_LIMIT));
     }
 
     @Test
     @Tag("bench")
-    void aHundredFailingMessagesWaitEachByItsOwnCountAndAGoodOneAmongThemDoesNot() {
+    void failingMessagesBackOffIndividuallyWithoutDelayingAGoodMessage() {
         List<String> texts = new ArrayList<>();
         IntStream.rangeClosed(1, 100).forEach(i -> texts.add("b" + i));
         texts.add(FAILING_BEFORE, "good");
         sendTexts("it.backoff", texts);
         Awaitility.await("delayed messages")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> broker.client().statistic("it.backoff", "delayedMsgCount") > 0);
         awaitDepth("it.backoff", 0);
 
-        Map<String, List<Attempt>> attempts = application.seen(line -> line.startsWith("backoff ")).stream()
+        Map<String, List<Attempt>> attempts = application.recorded(line -> line.startsWith("backoff ")).stream()
                 .map(Attempt::of)
                 .collect(Collectors.groupingBy(Attempt::name, TreeMap::new, Collectors.toList()));
         List<Attempt> good = attempts.remove("good");
         assertThat(good).extracting(Attempt::count).containsExactly(1);
         assertThat(attempts)
                 .hasSize(100)
-                .allSatisfy((name, own) ->
-                        assertThat(own).extracting(Attempt::count).containsExactly(1, 2, 3, 4));
+                .allSatisfy((name, messageAttempts) ->
+                        assertThat(messageAttempts).extracting(Attempt::count).containsExactly(1, 2, 3, 4));
         if (Campaign.assertsTimes()) {
-            assertThat(good.get(0).begunNanos())
+            assertThat(good.get(0).startNanos())
                     .as("before the one in front of it comes again")
-                    .isLessThan(attempts.get("b" + FAILING_BEFORE).get(1).begunNanos());
-            attempts.values().forEach(PoisonIT::requireWaits);
+                    .isLessThan(attempts.get("b" + FAILING_BEFORE).get(1).startNanos());
+            attempts.values().forEach(PoisonIT::assertRedeliveryDelays);
         }
-        assertThat(deadMessages()).hasSize(100).allSatisfy((name, count) -> {
+        assertThat(drainDeadMessages()).hasSize(100).allSatisfy((name, count) -> {
             assertThat(name).startsWith("b");
             assertThat(count).isEqualTo(BACKOFF_LIMIT);
         });
     }
 
     /** One delivery to {@code BackoffBean}. */
-    private record Attempt(String name, int count, long begunNanos, long endedNanos) {
+    private record Attempt(String name, int count, long startNanos, long endNanos) {
         static Attempt of(String line) {
             String[] words = line.split(" ");
             return new Attempt(
@@ -192,12 +192,12 @@ class PoisonIT {
         }
     }
 
-    private static void requireWaits(List<Attempt> attempts) {
-        for (int i = 0; i < WAITS_MILLIS.length; i++) {
-            long waited = (attempts.get(i + 1).begunNanos() - attempts.get(i).endedNanos()) / 1_000_000;
+    private static void assertRedeliveryDelays(List<Attempt> attempts) {
+        for (int i = 0; i < DELAYS_MILLIS.length; i++) {
+            long waited = (attempts.get(i + 1).startNanos() - attempts.get(i).endNanos()) / 1_000_000;
             assertThat(waited)
                     .as("wait after failure %d", i + 1)
-                    .isGreaterThanOrEqualTo(WAITS_MILLIS[i] - TOLERANCE_MILLIS);
+                    .isGreaterThanOrEqualTo(DELAYS_MILLIS[i] - TOLERANCE_MILLIS);
         }
     }
 
@@ -213,7 +213,7 @@ class PoisonIT {
     }
 
     /** Sends the message that halts the server. The server may halt before the sender gets its response. */
-    private static void sendTheEnd(String text) {
+    private static void sendPoison(String text) {
         try {
             broker.client().sendToQueue("it.poison", text);
         } catch (UncheckedIOException noAnswer) {
@@ -226,30 +226,30 @@ class PoisonIT {
      * a minimum age when the entry is started [LOG.md L24].
      */
     private static void publishUntilMarked() {
-        long presented = System.nanoTime();
-        long begun;
+        long presentedNanos = System.nanoTime();
+        long sendStartNanos;
         do {
-            begun = System.nanoTime();
+            sendStartNanos = System.nanoTime();
             broker.client().sendToQueue("it.elsewhere", "x");
-        } while (begun - presented < Duration.ofMillis(20).toNanos());
+        } while (sendStartNanos - presentedNanos < Duration.ofMillis(20).toNanos());
     }
 
-    private static void awaitEnd() {
+    private static void awaitServerExit() {
         Awaitility.await("the server to end")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> !broker.server().isRunning());
-        calls.cut();
+        calls.disconnectHeld();
     }
 
-    private static void startAgain() {
+    private static void restartServer() {
         broker.server().start();
-        broker.client().awaitReady(PATIENCE);
+        broker.client().awaitReady(TIMEOUT);
     }
 
     /** Waits until the poison message is delivered or dead-lettered, and returns whether it was delivered. */
-    private static boolean poisonIsPresentedOrDead() {
+    private static boolean awaitPoisonDeliveredOrDeadLettered() {
         Awaitility.await("the poison to be presented or dead")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> calls.isHeld("p") || broker.client().depth(DEAD_MESSAGES) > 0);
         return calls.isHeld("p");
@@ -257,7 +257,7 @@ class PoisonIT {
 
     private static void awaitDepth(String queue, long depth) {
         Awaitility.await(depth + " messages on " + queue)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> broker.client().depth(queue) == depth);
     }
@@ -266,22 +266,22 @@ class PoisonIT {
      * Returns the delivery count of each dead-lettered message by name, and purges them. Kills the server first,
      * because an embedded broker reads the queue.
      */
-    private static Map<String, Integer> deadMessages() {
+    private static Map<String, Integer> drainDeadMessages() {
         broker.server().kill();
-        calls.cut();
+        calls.disconnectHeld();
         TestSchema database = broker.database();
         Map<String, Integer> deliveries = new TreeMap<>();
-        try (EmbeddedBroker here = EmbeddedBroker.start(database.jdbcUrl(), database.user(), database.password())) {
-            Browse all = here.broker().vpn(Broker.DEFAULT_VPN).browse(EndpointKind.QUEUE, DEAD_MESSAGES, "");
-            for (StoredMessage dead = all.next(); dead != null; dead = all.next()) {
-                DeadLetter letter = dead.deadLetter().orElseThrow();
+        try (EmbeddedBroker embedded = EmbeddedBroker.start(database.jdbcUrl(), database.user(), database.password())) {
+            Browse browse = embedded.broker().vpn(Broker.DEFAULT_VPN).browse(EndpointKind.QUEUE, DEAD_MESSAGES, "");
+            for (StoredMessage stored = browse.next(); stored != null; stored = browse.next()) {
+                DeadLetter letter = stored.deadLetter().orElseThrow();
                 assertThat(letter.reason()).isEqualTo(DeathReason.REDELIVERY);
-                String name = new String(dead.message().body(), StandardCharsets.UTF_8).split(" ")[0];
+                String name = new String(stored.message().body(), StandardCharsets.UTF_8).split(" ")[0];
                 assertThat(deliveries.put(name, letter.deliveryCount()))
                         .as("%s twice", name)
                         .isNull();
             }
-            here.administration().purge(EndpointKind.QUEUE, DEAD_MESSAGES);
+            embedded.administration().purge(EndpointKind.QUEUE, DEAD_MESSAGES);
         }
         return deliveries;
     }

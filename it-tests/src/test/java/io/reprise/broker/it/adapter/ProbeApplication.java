@@ -1,10 +1,10 @@
 package io.reprise.broker.it.adapter;
 
-import io.reprise.broker.it.adapter.probe.AskedServlet;
-import io.reprise.broker.it.adapter.probe.Caller;
-import io.reprise.broker.it.adapter.probe.Orders;
+import io.reprise.broker.it.adapter.probe.CommandServlet;
+import io.reprise.broker.it.adapter.probe.TestCallback;
+import io.reprise.broker.it.adapter.probe.MessageInstructions;
 import io.reprise.broker.it.adapter.probe.ProbeServlet;
-import io.reprise.broker.it.adapter.probe.Seen;
+import io.reprise.broker.it.adapter.probe.ProbeLog;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.suite.SharedBroker;
 import java.io.IOException;
@@ -24,8 +24,8 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** A web application of probe beans. Builds and deploys its archive, and reads the lines that its beans recorded. */
 final class ProbeApplication {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Supplier<ServerManagement> management;
@@ -46,7 +46,7 @@ final class ProbeApplication {
     /** Builds {@code <name>.war} from the given classes and the classes that all probes need. */
     WebArchive archive(Class<?>... classes) {
         return ShrinkWrap.create(WebArchive.class, name + ".war")
-                .addClasses(AskedServlet.class, Caller.class, Orders.class, ProbeServlet.class, Seen.class)
+                .addClasses(CommandServlet.class, TestCallback.class, MessageInstructions.class, ProbeServlet.class, ProbeLog.class)
                 .addClasses(classes);
     }
 
@@ -64,31 +64,31 @@ final class ProbeApplication {
     }
 
     /** Returns the lines recorded so far, in order. */
-    List<String> seen() {
+    List<String> recorded() {
         String text = call("GET", "seen").body();
         return text.isEmpty() ? List.of() : Arrays.asList(text.split("\n", -1));
     }
 
-    List<String> seen(Predicate<String> wanted) {
-        return seen().stream().filter(wanted).toList();
+    List<String> recorded(Predicate<String> filter) {
+        return recorded().stream().filter(filter).toList();
     }
 
     /** Waits until a bean has recorded at least the given number of lines, and returns all its lines. */
-    List<String> awaitSeen(String bean, int lines) {
-        Predicate<String> ofBean = line -> line.startsWith(bean + " ");
+    List<String> awaitRecorded(String bean, int lines) {
+        Predicate<String> fromBean = line -> line.startsWith(bean + " ");
         Awaitility.await(lines + " lines of " + bean)
-                .atMost(PATIENCE)
-                .pollInterval(LOOK_EVERY)
-                .until(() -> seen(ofBean).size() >= lines);
-        return seen(ofBean);
+                .atMost(TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> recorded(fromBean).size() >= lines);
+        return recorded(fromBean);
     }
 
     /** Waits until the given line has been recorded. */
-    void awaitSeen(String line) {
-        Awaitility.await(line).atMost(PATIENCE).pollInterval(LOOK_EVERY).until(() -> seen().contains(line));
+    void awaitRecorded(String line) {
+        Awaitility.await(line).atMost(TIMEOUT).pollInterval(POLL_INTERVAL).until(() -> recorded().contains(line));
     }
 
-    void forget() {
+    void clearRecords() {
         call("DELETE", "seen");
     }
 
@@ -104,7 +104,7 @@ final class ProbeApplication {
     HttpResponse<String> call(String method, String path) {
         URI uri = server.resolve("/" + name + "/" + path);
         HttpRequest request = HttpRequest.newBuilder(uri)
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .build();
         try {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * processed atomically and exactly once.
  */
 class RecoveryIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int MESSAGES = 300;
     private static final int BATCHED = 15;
 
@@ -33,7 +33,7 @@ class RecoveryIT {
         broker.database().execute("CREATE TABLE shop (line VARCHAR(200))");
         broker.client().createQueue("it.sent", Map.of());
         broker.application("shop").deploy(Shop.class, ShopBean.class, BatchShopBean.class);
-        broker.client().awaitConsumers("it.shop", 1, PATIENCE);
+        broker.client().awaitConsumers("it.shop", 1, TIMEOUT);
     }
 
     @AfterAll
@@ -42,27 +42,27 @@ class RecoveryIT {
     }
 
     @Test
-    void leavesNothingInDoubtAndDoesEachExactlyOnce() throws SQLException {
+    void afterAKillNothingIsInDoubtAndEachMessageIsProcessedOnce() throws SQLException {
         try (BeanCalls calls = BeanCalls.listen()) {
             holdInMidBatch(calls);
             IntStream.range(BATCHED, MESSAGES)
                     .forEach(i -> broker.client().sendToQueue("it.shop", "m" + i + " send=9999 xa=9999"));
             awaitLines(MESSAGES / 3);
             broker.server().kill();
-            calls.cut();
-            calls.answer("held", "return");
+            calls.disconnectHeld();
+            calls.instruct("held", "return");
             broker.server().start();
             RepriseClient client = broker.client();
-            client.awaitReady(PATIENCE);
-            client.awaitDrained("it.shop", PATIENCE);
+            client.awaitReady(TIMEOUT);
+            client.awaitDrained("it.shop", TIMEOUT);
             awaitSent(MESSAGES);
-            assertThat(calls.heard("held")).containsExactly("#1", "#1 again");
+            assertThat(calls.deliveries("held")).containsExactly("#1", "#1 again");
         }
 
         assertThat(lines()).hasSize(MESSAGES).doesNotHaveDuplicates();
         // The table is updated after the log, and may lag on a busy machine.
         Awaitility.await("no prepared branch")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(broker.database().column("SELECT COUNT(*) FROM prepared_branch"))
                         .containsExactly("0"));
     }
@@ -70,7 +70,7 @@ class RecoveryIT {
     /** The limit is one delivery, so a counted crash would dead-letter the batch. */
     private static void holdInMidBatch(BeanCalls calls) {
         RepriseClient client = broker.client();
-        client.awaitConsumers("it.batch", 1, PATIENCE);
+        client.awaitConsumers("it.batch", 1, TIMEOUT);
         client.changeQueue("it.batch", Map.of("egressEnabled", false, "maxRedelivery", 1));
         calls.hold("held");
         IntStream.rangeClosed(1, BATCHED)
@@ -81,12 +81,12 @@ class RecoveryIT {
     }
 
     private static void awaitLines(int count) {
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> lines().size() >= count);
+        Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5)).until(() -> lines().size() >= count);
     }
 
     private static void awaitSent(int messages) {
         Awaitility.await(messages + " messages sent on")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> {
                     assertThat(broker.client().depth("it.sent")).isEqualTo(messages);

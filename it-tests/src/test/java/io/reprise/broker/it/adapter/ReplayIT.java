@@ -3,7 +3,7 @@ package io.reprise.broker.it.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.it.adapter.probe.FutureBean;
+import io.reprise.broker.it.adapter.probe.FutureReplayBean;
 import io.reprise.broker.it.adapter.probe.LateBean;
 import io.reprise.broker.it.adapter.probe.ReplayServlet;
 import io.reprise.broker.it.adapter.probe.ReplayedBean;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @RunAsClient
 @ServerSetup(SharedBroker.class)
 class ReplayIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String LOG = "it-log";
 
     private static final RepriseClient client = SharedBroker.client();
@@ -57,14 +57,14 @@ class ReplayIT {
         client.createQueue("it.replayed.out", Map.of());
         client.createQueue("it.copied", Map.of());
         SharedBroker.database().execute("CREATE TABLE replayed (name VARCHAR(100))");
-        client.awaitConsumers("it.replayed", 1, PATIENCE);
+        client.awaitConsumers("it.replayed", 1, TIMEOUT);
         createQueue("it.untouched", "it/untouched/>");
         publish("it/untouched/a", "u1", "u2");
     }
 
     @BeforeEach
-    void forget() {
-        application.forget();
+    void reset() {
+        application.clearRecords();
         client.purge("it.replayed.out");
     }
 
@@ -73,25 +73,25 @@ class ReplayIT {
      * new one.
      */
     @Test
-    void givesABeanAllAgainInOrderThoughItIsInADelivery() {
+    void replayDuringADeliveryRedeliversEverythingInOrder() {
         Instant from = Instant.now();
         publish("it/replayed/a", "m1", "m2", "m3", "m4", "m5");
-        application.awaitSeen("replayed", 5);
+        application.awaitRecorded("replayed", 5);
         publish("it/replayed/b", "m6 send=1 gate=m6");
-        application.awaitSeen("replayed", 6);
+        application.awaitRecorded("replayed", 6);
 
         ModelNode started = client.startReplay("it.replayed", Map.of("replayLogName", LOG, "fromTime", from));
         publish("it/replayed/c", "m7");
         application.openGate("m6");
 
         assertThat(started.get("loggedMsgCount").asLong()).isGreaterThanOrEqualTo(6);
-        assertThat(application.awaitSeen("replayed", 13))
+        assertThat(application.awaitRecorded("replayed", 13))
                 .containsExactlyElementsOf(Stream.concat(numbered(1, 6), numbered(1, 7))
                         .map(name -> "replayed " + name + " #1")
                         .toList());
-        List<String> likenesses = application.seen(line -> line.startsWith("likeness "));
-        assertThat(likenesses.subList(6, 12)).as("the copies").isEqualTo(likenesses.subList(0, 6));
-        client.awaitDrained("it.replayed", PATIENCE);
+        List<String> fingerprints = application.recorded(line -> line.startsWith("likeness "));
+        assertThat(fingerprints.subList(6, 12)).as("the copies").isEqualTo(fingerprints.subList(0, 6));
+        client.awaitDrained("it.replayed", TIMEOUT);
         assertThat(client.depth("it.replayed.out"))
                 .as("sent in the void transaction, and in the copy's")
                 .isEqualTo(2);
@@ -99,11 +99,11 @@ class ReplayIT {
         assertThat(client.statistic("it.replayed", "replayedAckedMsgCount")).isEqualTo(6);
         assertThat(client.statistic("it.replayed", "replayHeldBackMsgCount")).isZero();
         assertThat(client.statistic("it.replayed", "replaySetAsideMsgCount")).isZero();
-        copiesOne(likenesses.get(0));
+        assertCopyFromLog(fingerprints.get(0));
     }
 
-    private static void copiesOne(String likeness) {
-        String id = likeness.split(" ", -1)[2];
+    private static void assertCopyFromLog(String fingerprint) {
+        String id = fingerprint.split(" ", -1)[2];
 
         assertThat(client.copyFromReplayLog("it.copied", id))
                 .startsWith("rmid1:")
@@ -113,53 +113,53 @@ class ReplayIT {
     }
 
     @Test
-    void aVoidDeliverysTransactionSucceedsInTwoPhasesToo() throws SQLException {
+    void voidedDeliveryCommitsInTwoPhases() throws SQLException {
         Instant from = Instant.now();
         publish("it/replayed/a", "v1 send=1 xa=1 gate=v1");
-        application.awaitSeen("replayed", 1);
+        application.awaitRecorded("replayed", 1);
 
         client.startReplay("it.replayed", Map.of("fromTime", from));
         application.openGate("v1");
 
-        assertThat(application.awaitSeen("replayed", 2)).containsExactly("replayed v1 #1", "replayed v1 #1");
-        client.awaitDrained("it.replayed", PATIENCE);
+        assertThat(application.awaitRecorded("replayed", 2)).containsExactly("replayed v1 #1", "replayed v1 #1");
+        client.awaitDrained("it.replayed", TIMEOUT);
         assertThat(client.depth("it.replayed.out")).isEqualTo(2);
         Awaitility.await("the database's branches, which come after the broker's")
-                .atMost(PATIENCE)
-                .until(() -> written("v1") == 2);
+                .atMost(TIMEOUT)
+                .until(() -> countRows("v1") == 2);
         assertThat(client.preparedBranches()).isZero();
     }
 
     @Test
-    void aVoidDeliverysRollbackReturnsNothingAndThatOfACopyIsMarked() {
+    void rollbackRedeliversAReplayedCopyButNotAVoidedDelivery() {
         Instant from = Instant.now();
         publish("it/replayed/a", "r1 throw=1 gate=r1");
-        application.awaitSeen("replayed", 1);
+        application.awaitRecorded("replayed", 1);
 
         client.startReplay("it.replayed", Map.of("fromTime", from));
         application.openGate("r1");
 
-        assertThat(application.awaitSeen("replayed", 3))
+        assertThat(application.awaitRecorded("replayed", 3))
                 .containsExactly("replayed r1 #1", "replayed r1 #1", "replayed r1 #2 again");
-        client.awaitDrained("it.replayed", PATIENCE);
-        assertThat(application.seen(line -> line.startsWith("replayed "))).hasSize(3);
+        client.awaitDrained("it.replayed", TIMEOUT);
+        assertThat(application.recorded(line -> line.startsWith("replayed "))).hasSize(3);
     }
 
     @Test
-    void aConsumerThatWaitsSeesTheStreamAlone() throws Exception {
+    void waitingConsumerReceivesReplayedThenLiveMessagesWithoutAnError() throws Exception {
         createQueue("it.rider", "it/rider/>");
         publish("it/rider/a", "s1", "s2");
         CompletableFuture<String> received = CompletableFuture.supplyAsync(() -> consume("it.rider", 5));
-        client.awaitDrained("it.rider", PATIENCE);
+        client.awaitDrained("it.rider", TIMEOUT);
 
         client.startReplay("it.rider", Map.of());
         publish("it/rider/b", "s3");
 
-        assertThat(received.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo("s1#1 s2#1 s1#1 s2#1 s3#1 nothing");
+        assertThat(received.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("s1#1 s2#1 s1#1 s2#1 s3#1 nothing");
     }
 
     @Test
-    void runsOnWhenAnotherStartIsRefused() {
+    void runningReplayContinuesWhenAnotherStartIsRejected() {
         createQueue("it.slow", "it/slow/>");
         publish("it/slow/a", "w1", "w2", "w3");
         client.startReplay("it.slow", Map.of("ratePerSecond", 1));
@@ -175,19 +175,19 @@ class ReplayIT {
     }
 
     @Test
-    void givesABeanThatComesLateAllOnceHoweverOftenItIsDeployed() {
+    void beansReplayRunsOnceAcrossRedeployments() {
         publish("it/late/a", "l1", "l2", "l3");
         ProbeApplication late = ProbeApplication.shared("late").deploy(LateBean.class);
         try {
-            assertThat(late.awaitSeen("late", 3)).containsExactly("late l1 #1", "late l2 #1", "late l3 #1");
+            assertThat(late.awaitRecorded("late", 3)).containsExactly("late l1 #1", "late l2 #1", "late l3 #1");
             awaitState("it.late", "complete");
             late.undeploy();
 
             late.deploy(LateBean.class);
-            client.awaitConsumers("it.late", 1, PATIENCE);
+            client.awaitConsumers("it.late", 1, TIMEOUT);
             publish("it/late/b", "l4");
 
-            assertThat(late.awaitSeen("late", 1)).as("nothing but the live one").containsExactly("late l4 #1");
+            assertThat(late.awaitRecorded("late", 1)).as("nothing but the live one").containsExactly("late l4 #1");
             assertThat(client.statistic("it.late", "replayStartCount")).isEqualTo(1);
         } finally {
             late.undeploy();
@@ -197,10 +197,10 @@ class ReplayIT {
     @Test
     void failsAnActivationWithTheReasonIfItsReplayIsRefused() {
         ServerLog log = ServerLog.fromNow();
-        ProbeApplication future = ProbeApplication.shared("future").deploy(FutureBean.class);
+        ProbeApplication future = ProbeApplication.shared("future").deploy(FutureReplayBean.class);
         try {
             Awaitility.await("the activation to give up")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> !log.containing("replayId=future bean").stream()
                             .filter(line -> line.contains("gives up"))
                             .toList()
@@ -214,19 +214,19 @@ class ReplayIT {
     }
 
     @Test
-    void givesAConsumerWhatItsDestinationsOptionsSayOnce() {
+    void replayOptionsOfADestinationStartOneReplay() {
         createQueue("it.consumed", "it/consumed/>");
         publish("it/consumed/a", "c1", "c2", "c3");
         client.purge("it.consumed");
-        String wish = "it.consumed?replayFrom=beginning&replayId=consumer";
+        String destination = "it.consumed?replayFrom=beginning&replayId=consumer";
 
-        assertThat(consume(wish, 3)).isEqualTo("c1#1 c2#1 c3#1 nothing");
+        assertThat(consume(destination, 3)).isEqualTo("c1#1 c2#1 c3#1 nothing");
         publish("it/consumed/b", "c4");
-        assertThat(consume(wish, 1)).isEqualTo("c4#1 nothing");
+        assertThat(consume(destination, 1)).isEqualTo("c4#1 nothing");
         assertThat(client.statistic("it.consumed", "replayStartCount")).isEqualTo(1);
 
-        assertThat(application.get("replay?browse=" + encoded(wish))).contains("browsing it.consumed");
-        assertThat(application.get("replay?send=" + encoded(wish))).contains("sending to it.consumed");
+        assertThat(application.get("replay?browse=" + encoded(destination))).contains("browsing it.consumed");
+        assertThat(application.get("replay?send=" + encoded(destination))).contains("sending to it.consumed");
         assertThat(consume("it.consumed?replayFrom=beginning", 1)).contains("replayId is missing");
         assertThat(consume("it.consumed?replayFrom=-PT100000H&replayId=early", 1))
                 .contains("replayFrom=-PT100000H, replayId=early: ");
@@ -246,10 +246,10 @@ class ReplayIT {
                 "afterMsg     | rmid1:00000-00000000007-00000000-0000002a | 11 | ",
                 "ratePerSecond| 1000001                                   | 11 | ratePerSecond: '1000001'"
             })
-    void refusesWithAReasonAndChangesNothing(String field, String value, int code, String reason) {
-        Object given = value.matches("\\d+") ? Long.valueOf(value) : value;
+    void invalidReplayRequestIsRejectedAndChangesNothing(String field, String value, int code, String reason) {
+        Object fieldValue = value.matches("\\d+") ? Long.valueOf(value) : value;
 
-        assertThatThrownBy(() -> client.startReplay("it.untouched", Map.of(field, given)))
+        assertThatThrownBy(() -> client.startReplay("it.untouched", Map.of(field, fieldValue)))
                 .hasMessageContaining("400")
                 .hasMessageContaining("\"code\":" + code)
                 .hasMessageContaining(reason == null ? "" : reason);
@@ -260,7 +260,7 @@ class ReplayIT {
     }
 
     @Test
-    void countsBeforehandWhatAStartWouldDo() {
+    void dryRunCountsMessagesWithoutChangingTheQueue() {
         createQueue("it.previewed", "it/previewed/>");
         publish("it/previewed/a", "p1", "p2", "p3");
         client.purge("it.previewed");
@@ -276,14 +276,14 @@ class ReplayIT {
     }
 
     @Test
-    void bringsTheBacklogBackWhenItIsCancelled() {
+    void cancelRestoresTheBacklog() {
         createQueue("it.cancelled", "it/cancelled/>");
         publish("it/cancelled/a", "k1", "k2", "k3");
         assertThat(consume("it.cancelled", 1)).isEqualTo("k1#1 k2#1");
 
         client.startReplay("it.cancelled", Map.of());
         Awaitility.await("all to be on the queue again")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> client.depth("it.cancelled") == 3);
         publish("it/cancelled/b", "k4");
         client.cancelReplay("it.cancelled");
@@ -300,7 +300,7 @@ class ReplayIT {
         assertThatThrownBy(() -> client.cancelReplay("it.cancelled")).hasMessageContaining("\"code\":89");
     }
 
-    private static int written(String name) throws SQLException {
+    private static int countRows(String name) throws SQLException {
         return SharedBroker.database()
                 .column("SELECT name FROM replayed WHERE name = '" + name + "'")
                 .size();
@@ -312,8 +312,8 @@ class ReplayIT {
     }
 
     private static void publish(String topic, String... texts) {
-        String all = Arrays.stream(texts).map(text -> "&text=" + encoded(text)).collect(Collectors.joining());
-        application.call("POST", "replay?topic=" + encoded(topic) + all);
+        String parameters = Arrays.stream(texts).map(text -> "&text=" + encoded(text)).collect(Collectors.joining());
+        application.call("POST", "replay?topic=" + encoded(topic) + parameters);
     }
 
     private static String consume(String queue, int count) {
@@ -329,11 +329,11 @@ class ReplayIT {
         return state == null ? "" : state.asString();
     }
 
-    private static void awaitState(String queue, String wanted) {
-        Awaitility.await("the replay of " + queue + " to be " + wanted)
-                .atMost(PATIENCE)
+    private static void awaitState(String queue, String expected) {
+        Awaitility.await("the replay of " + queue + " to be " + expected)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
-                .until(() -> state(queue).equals(wanted));
+                .until(() -> state(queue).equals(expected));
     }
 
     private static String encoded(String text) {

@@ -17,11 +17,11 @@ import org.jboss.dmr.ModelNode;
 /** Reads the part of the server's log that was written after a given point. */
 final class ServerLog {
     private final Path file;
-    private final long from;
+    private final long offset;
 
-    private ServerLog(Path file, long from) {
+    private ServerLog(Path file, long offset) {
         this.file = file;
-        this.from = from;
+        this.offset = offset;
     }
 
     /** Returns a view that starts at the current end of the log. */
@@ -31,7 +31,7 @@ final class ServerLog {
     }
 
     /** Enables the adapter's debug logging of each XA branch's outcome. */
-    static void showBranches(ServerManagement management) {
+    static void enableXaLogging(ServerManagement management) {
         ModelNode add = Operations.createAddOperation(
                 Operations.createAddress("subsystem", "logging", "logger", "io.reprise.broker.ra.xa"));
         add.get("level").set("DEBUG");
@@ -48,7 +48,7 @@ final class ServerLog {
 
     List<String> containing(String text) {
         try (InputStream log = Files.newInputStream(file)) {
-            log.skipNBytes(from);
+            log.skipNBytes(offset);
             return new String(log.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.contains(text))

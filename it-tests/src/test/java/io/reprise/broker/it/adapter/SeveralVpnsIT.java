@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.it.adapter.probe.OrdersVpnBean;
 import io.reprise.broker.it.adapter.probe.Shop;
-import io.reprise.broker.it.crash.Decisions;
+import io.reprise.broker.it.crash.TransactionDecisions;
 import io.reprise.broker.it.suite.RepriseClient;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("system")
 class SeveralVpnsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String VPN = "orders";
     private static final String QUEUE = "it.orders";
     private static final int MESSAGES = 200;
@@ -46,13 +46,13 @@ class SeveralVpnsIT {
     }
 
     @Test
-    void aBeanWaitsForItsVpnWorksInItThroughKillsAndTheVpnIsDeleted() throws Exception {
+    void beanWaitsForItsVpnAndProcessesExactlyOnceAcrossKills() throws Exception {
         ProbeApplication application = broker.application("orders").deploy(Shop.class, OrdersVpnBean.class);
         Awaitility.await("the missing VPN to be named")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> broker.client().health().contains("VPN 'orders' does not exist"));
         broker.client().createVpn(VPN);
-        orders().awaitConsumers(QUEUE, 1, PATIENCE);
+        orders().awaitConsumers(QUEUE, 1, TIMEOUT);
 
         for (int round = 1; round <= KILLS; round++) {
             int number = round;
@@ -61,8 +61,8 @@ class SeveralVpnsIT {
             awaitLines((number - 1) * MESSAGES + MESSAGES / 3);
             broker.server().kill();
             broker.server().start();
-            broker.client().awaitReady(PATIENCE);
-            orders().awaitDrained(QUEUE, PATIENCE);
+            broker.client().awaitReady(TIMEOUT);
+            orders().awaitDrained(QUEUE, TIMEOUT);
             awaitSent(number * MESSAGES);
         }
 
@@ -81,12 +81,12 @@ class SeveralVpnsIT {
     }
 
     private static void awaitLines(int count) {
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> lines().size() >= count);
+        Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5)).until(() -> lines().size() >= count);
     }
 
     private static void awaitSent(int messages) {
         Awaitility.await(messages + " messages sent on")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> {
                     assertThat(broker.client().depth("it.sent")).isEqualTo(messages);
@@ -95,11 +95,11 @@ class SeveralVpnsIT {
     }
 
     private static void awaitNothingInDoubt() {
-        Decisions decisions = new Decisions(Path.of("target", "it", "vpns", "data", "tx-object-store"));
-        Awaitility.await("nothing to be in doubt").atMost(PATIENCE).untilAsserted(() -> {
+        TransactionDecisions decisions = new TransactionDecisions(Path.of("target", "it", "vpns", "data", "tx-object-store"));
+        Awaitility.await("nothing to be in doubt").atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(broker.client().preparedBranches()).isZero();
             assertThat(orders().preparedBranches()).isZero();
-            assertThat(decisions.left()).isEmpty();
+            assertThat(decisions.pending()).isEmpty();
         });
     }
 

@@ -54,16 +54,16 @@ class StandbyBeanIT {
             calls.hold("1");
             List.of("0", "1", "2", "3").forEach(name -> client.sendToQueue(QUEUE, calls.text(name)));
             calls.awaitHeld("1");
-            String active = application.seen().get(0).startsWith("Left") ? "Left" : "Right";
+            String active = application.recorded().get(0).startsWith("Left") ? "Left" : "Right";
             String standby = active.equals("Left") ? "Right" : "Left";
 
             pause(active);
 
             assertThat(client.statistic(QUEUE, "bindCount")).isEqualTo(1);
-            assertThat(application.seen()).containsExactly(active + " 0 #1", active + " 1 #1");
+            assertThat(application.recorded()).containsExactly(active + " 0 #1", active + " 1 #1");
             calls.failOnce("1");
             client.awaitDrained(QUEUE, TIMEOUT);
-            assertThat(application.seen())
+            assertThat(application.recorded())
                     .hasSize(5)
                     .endsWith(standby + " 1 #2 again", standby + " 2 #1", standby + " 3 #1");
         } finally {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @RunAsClient
 @ServerSetup(SharedBroker.class)
 class TopicDeliveryIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final RepriseClient client = SharedBroker.client();
     private static final ProbeApplication application = ProbeApplication.shared("topics");
@@ -51,14 +51,14 @@ class TopicDeliveryIT {
     void deploy() {
         ServerLog log = ServerLog.fromNow();
         deployer.deploy("topics");
-        client.awaitConsumers("it.echo", 1, PATIENCE);
+        client.awaitConsumers("it.echo", 1, TIMEOUT);
         awaitBound(log, "QuotesBean");
         awaitBound(log, "TicksBean");
     }
 
     private static void awaitBound(ServerLog log, String bean) {
         Awaitility.await(bean + " to be bound")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> log.containing(bean).stream().anyMatch(line -> line.contains("consumes from topic")));
     }
@@ -70,8 +70,8 @@ class TopicDeliveryIT {
         }
     }
 
-    private String does(String what, String... parameters) {
-        StringBuilder path = new StringBuilder("topics?do=").append(what);
+    private String runCommand(String command, String... parameters) {
+        StringBuilder path = new StringBuilder("topics?do=").append(command);
         for (int i = 0; i < parameters.length; i += 2) {
             path.append('&')
                     .append(parameters[i])
@@ -81,14 +81,14 @@ class TopicDeliveryIT {
         return application.get(path.toString());
     }
 
-    private void tick(String subject, String text, String... more) {
-        String[] all = new String[4 + more.length];
-        all[0] = "topic";
-        all[1] = "it/ticks/" + subject;
-        all[2] = "text";
-        all[3] = subject + "." + text;
-        System.arraycopy(more, 0, all, 4, more.length);
-        assertThat(does("publish", all)).isEqualTo("sent");
+    private void publishTick(String subject, String text, String... extraParameters) {
+        String[] parameters = new String[4 + extraParameters.length];
+        parameters[0] = "topic";
+        parameters[1] = "it/ticks/" + subject;
+        parameters[2] = "text";
+        parameters[3] = subject + "." + text;
+        System.arraycopy(extraParameters, 0, parameters, 4, extraParameters.length);
+        assertThat(runCommand("publish", parameters)).isEqualTo("sent");
     }
 
     /**
@@ -96,17 +96,17 @@ class TopicDeliveryIT {
      * tests.
      */
     private List<String> awaitTicks(String subject, int lines) {
-        Predicate<String> ofSubject = line -> line.startsWith("ticks ") && line.contains(" " + subject + ".");
+        Predicate<String> matchesSubject = line -> line.startsWith("ticks ") && line.contains(" " + subject + ".");
         Awaitility.await(lines + " of " + subject)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
-                .until(() -> application.seen(ofSubject).size() >= lines);
-        return application.seen(ofSubject).stream()
+                .until(() -> application.recorded(matchesSubject).size() >= lines);
+        return application.recorded(matchesSubject).stream()
                 .map(line -> line.substring("ticks ".length()).replace(subject + ".", ""))
                 .toList();
     }
 
-    private void delivery(String operation) {
+    private void controlDelivery(String operation) {
         List<String> bean =
                 List.of("deployment", "topics.war", "subsystem", "ejb3", "message-driven-bean", "TicksBean");
         SharedBroker.management()
@@ -114,16 +114,16 @@ class TopicDeliveryIT {
     }
 
     @Test
-    void anUnmodifiedBeanGetsATopicsMessagesAndThoseItFailsOnAgain() {
+    void standardTopicBeanReceivesMessagesAndRedeliveries() {
         client.publish("it/quotes/ibm", "a throw=1");
         client.publish("it/quotes/ibm", "b");
 
-        assertThat(application.awaitSeen("quotes", 3))
+        assertThat(application.awaitRecorded("quotes", 3))
                 .containsExactlyInAnyOrder("quotes a #1", "quotes a #2 again", "quotes b #1");
     }
 
     @Test
-    void nothingIsKeptForItWhileItIsNotThere() {
+    void nonDurableBeanMissesMessagesWhileUndeployed() {
         ServerLog log = ServerLog.fromNow();
         deployer.undeploy("topics");
         client.publish("it/quotes/ibm", "missed");
@@ -132,41 +132,41 @@ class TopicDeliveryIT {
         awaitBound(log, "QuotesBean");
         client.publish("it/quotes/ibm", "seen");
 
-        assertThat(application.awaitSeen("quotes", 1)).containsExactly("quotes seen #1");
+        assertThat(application.awaitRecorded("quotes", 1)).containsExactly("quotes seen #1");
     }
 
     @Test
-    void aLiveBeanGetsWhatIsPublishedDirectOrNotAndNothingTwice() {
-        tick("x1", "a");
-        tick("x1", "bad");
-        tick("x1", "c", "direct", "yes");
+    void liveBeanGetsDirectAndGuaranteedMessagesWithoutRedelivery() {
+        publishTick("x1", "a");
+        publishTick("x1", "bad");
+        publishTick("x1", "c", "direct", "yes");
 
         assertThat(awaitTicks("x1", 3)).containsExactly("UPDATE a 1", "UPDATE bad 2", "UPDATE c 2");
     }
 
     @Test
-    void aLiveBeanThatIsStoppedAndStartedGetsWhatItMissed() {
-        tick("x2", "a");
+    void restartedLiveBeanRecoversMissedMessages() {
+        publishTick("x2", "a");
         awaitTicks("x2", 1);
-        delivery("stop-delivery");
-        tick("x2", "b");
-        tick("x2", "c");
+        controlDelivery("stop-delivery");
+        publishTick("x2", "b");
+        publishTick("x2", "c");
 
-        delivery("start-delivery");
+        controlDelivery("start-delivery");
         awaitTicks("x2", 3);
-        tick("x2", "d");
+        publishTick("x2", "d");
 
         assertThat(awaitTicks("x2", 4)).containsExactly("UPDATE a 1", "RECOVERED b 2", "RECOVERED c 3", "UPDATE d 4");
     }
 
     @Test
-    void aLiveBeanThatComesAndGoesWhileMessagesFlowMissesNothing() {
+    void repeatedlyRestartedLiveBeanMissesNoMessage() {
         for (int round = 0; round < 3; round++) {
             int first = round * 40;
-            IntStream.range(first, first + 20).forEach(i -> tick("x3", "m" + i));
-            delivery("stop-delivery");
-            IntStream.range(first + 20, first + 40).forEach(i -> tick("x3", "m" + i));
-            delivery("start-delivery");
+            IntStream.range(first, first + 20).forEach(i -> publishTick("x3", "m" + i));
+            controlDelivery("stop-delivery");
+            IntStream.range(first + 20, first + 40).forEach(i -> publishTick("x3", "m" + i));
+            controlDelivery("start-delivery");
         }
 
         List<String> seen = awaitTicks("x3", 120);
@@ -180,8 +180,8 @@ class TopicDeliveryIT {
 
     @Test
     void aLiveBeanThatIsNewlyDeployedGetsTheSnapshot() {
-        tick("x4", "old", "retained", "yes");
-        tick("x4", "newer");
+        publishTick("x4", "old", "retained", "yes");
+        publishTick("x4", "newer");
         awaitTicks("x4", 2);
         ServerLog log = ServerLog.fromNow();
         deployer.undeploy("topics");
@@ -193,45 +193,45 @@ class TopicDeliveryIT {
     }
 
     @Test
-    void beansOnTopicsGoOnWithANewBrokerDeployedUnderThem() {
+    void topicBeansReconnectAfterTheBrokerIsRedeployed() {
         ServerLog log = ServerLog.fromNow();
         SharedBroker.redeploy();
         awaitBound(log, "QuotesBean");
         awaitBound(log, "TicksBean");
 
         client.publish("it/quotes/ibm", "new");
-        tick("x7", "new");
+        publishTick("x7", "new");
 
-        application.awaitSeen("quotes new #1");
+        application.awaitRecorded("quotes new #1");
         assertThat(awaitTicks("x7", 1)).containsExactly("UPDATE new 1");
         assertThat(client.temporaryTopicEndpoints()).isEqualTo(1);
     }
 
     @Test
-    void anApplicationsConsumerIsALiveSubscriberByTheOptionsOfItsTopic() {
-        tick("x5", "kept", "retained", "yes");
-        tick("x5", "passed");
+    void topicOptionsMakeAConsumerALiveSubscriber() {
+        publishTick("x5", "kept", "retained", "yes");
+        publishTick("x5", "passed");
 
-        assertThat(does("live", "topic", "it/ticks/x5?topicDelivery=direct")).isEqualTo("SNAPSHOT x5.kept");
-        assertThat(does("live", "topic", "it/ticks/x5?history=1")).isEqualTo("HISTORICAL x5.passed");
-        assertThat(does("live", "topic", "it/ticks/x5?history=-1")).isEqualTo("invalid-parameter");
+        assertThat(runCommand("live", "topic", "it/ticks/x5?topicDelivery=direct")).isEqualTo("SNAPSHOT x5.kept");
+        assertThat(runCommand("live", "topic", "it/ticks/x5?history=1")).isEqualTo("HISTORICAL x5.passed");
+        assertThat(runCommand("live", "topic", "it/ticks/x5?history=-1")).isEqualTo("invalid-parameter");
     }
 
     @Test
     void inATransactionDirectSendingIsAnError() {
-        assertThat(does("publish-jta", "topic", "it/ticks/x6", "text", "a", "direct", "yes"))
+        assertThat(runCommand("publish-jta", "topic", "it/ticks/x6", "text", "a", "direct", "yes"))
                 .isEqualTo("direct-in-transaction");
     }
 
     @Test
-    void repliesComeToTemporaryDestinations() {
-        assertThat(does("ask-queue")).isEqualTo("echo ping here");
-        assertThat(does("ask-topic")).isEqualTo("echo ping here");
+    void temporaryDestinationsReceiveReplies() {
+        assertThat(runCommand("ask-queue")).isEqualTo("echo ping here");
+        assertThat(runCommand("ask-topic")).isEqualTo("echo ping here");
     }
 
     @Test
     void aTemporaryQueueIsGoneOnceItsConnectionIsBackInThePool() {
-        String name = does("left");
+        String name = runCommand("left");
 
         assertThat(name).startsWith("#TEMP/");
         assertThat(client.hasQueue(name)).isFalse();
@@ -239,6 +239,6 @@ class TopicDeliveryIT {
 
     @Test
     void consumersShareASubscriptionOverConnections() {
-        assertThat(does("shared")).isEqualTo("ab");
+        assertThat(runCommand("shared")).isEqualTo("ab");
     }
 }

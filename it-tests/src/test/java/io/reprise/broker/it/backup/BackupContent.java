@@ -24,20 +24,20 @@ final class BackupContent {
      * Asserts that the restored broker has all work confirmed before the backup, no work begun after it, and no partial
      * transaction.
      */
-    static void assertOfAMoment(EmbeddedBroker restored, BackupLedger.Moment before, BackupLedger.Moment after)
+    static void assertConsistentSnapshot(EmbeddedBroker restored, BackupLedger.LedgerSnapshot before, BackupLedger.LedgerSnapshot after)
             throws JMSException {
         Set<String> audit = BackupContent.drain(restored, BackupLoad.AUDIT);
         assertThat(audit).containsAll(before.stored());
-        assertThat(after.tried()).containsAll(audit);
+        assertThat(after.attempted()).containsAll(audit);
         assertThat(audit).allSatisfy(name -> assertThat(audit).contains(BackupContent.otherOfPair(name)));
-        assertThat(audit).allSatisfy(name -> assertThat(audit).containsAll(BackupContent.earlier(name)));
+        assertThat(audit).allSatisfy(name -> assertThat(audit).containsAll(BackupContent.earlierNames(name)));
 
         Set<String> work = BackupContent.drain(restored, BackupLoad.WORK);
         assertThat(audit).containsAll(work);
         assertThat(work).doesNotContainAnyElementsOf(before.acknowledged());
-        Set<String> owed = new TreeSet<>(audit);
-        owed.removeAll(after.taken());
-        assertThat(work).containsAll(owed);
+        Set<String> neverReceived = new TreeSet<>(audit);
+        neverReceived.removeAll(after.received());
+        assertThat(work).containsAll(neverReceived);
     }
 
     static String otherOfPair(String name) {
@@ -46,7 +46,7 @@ final class BackupContent {
     }
 
     /** Returns the names of the messages that the same publisher sent before this one. */
-    static List<String> earlier(String name) {
+    static List<String> earlierNames(String name) {
         int dash = name.indexOf('-');
         List<String> names = new ArrayList<>();
         for (int i = Integer.parseInt(name.substring(dash + 1)) - 1; i >= 0; i--) {

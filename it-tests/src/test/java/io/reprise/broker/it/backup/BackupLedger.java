@@ -6,20 +6,20 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Records the sends and acknowledgements that clients began, and those that the broker confirmed. Thread-safe. */
 final class BackupLedger {
-    final Set<String> tried = ConcurrentHashMap.newKeySet();
+    final Set<String> attempted = ConcurrentHashMap.newKeySet();
     final Set<String> stored = ConcurrentHashMap.newKeySet();
-    final Set<String> taken = ConcurrentHashMap.newKeySet();
+    final Set<String> received = ConcurrentHashMap.newKeySet();
     final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
     /** A copy of the ledger at one point in time. */
-    record Moment(Set<String> tried, Set<String> stored, Set<String> taken, Set<String> acknowledged) {}
+    record LedgerSnapshot(Set<String> attempted, Set<String> stored, Set<String> received, Set<String> acknowledged) {}
 
     /**
      * Copies the confirmed sets before the begun sets, so that a snapshot never has a confirmation without its attempt.
      */
-    Moment now() {
+    LedgerSnapshot snapshot() {
         Set<String> acknowledgedNow = new TreeSet<>(acknowledged);
         Set<String> storedNow = new TreeSet<>(stored);
-        return new Moment(new TreeSet<>(tried), storedNow, new TreeSet<>(taken), acknowledgedNow);
+        return new LedgerSnapshot(new TreeSet<>(attempted), storedNow, new TreeSet<>(received), acknowledgedNow);
     }
 }

@@ -25,30 +25,30 @@ final class BackupLoad implements AutoCloseable {
 
     private static final int PUBLISHERS = 3;
     private static final int CONSUMERS = 2;
-    private static final int LARGE = 300_000;
+    private static final int LARGE_BODY_CHARS = 300_000;
 
     private final EmbeddedBroker broker;
     private final BackupLedger ledger;
     private final ExecutorService threads = Executors.newFixedThreadPool(PUBLISHERS + CONSUMERS);
-    private final List<Future<?>> working = new ArrayList<>();
-    private volatile boolean over;
+    private final List<Future<?>> workers = new ArrayList<>();
+    private volatile boolean stopped;
 
     BackupLoad(EmbeddedBroker broker, BackupLedger ledger) {
         this.broker = broker;
         this.ledger = ledger;
         for (int i = 0; i < PUBLISHERS; i++) {
             int publisher = i;
-            working.add(threads.submit(() -> publish(publisher)));
+            workers.add(threads.submit(() -> publish(publisher)));
         }
         for (int i = 0; i < CONSUMERS; i++) {
-            working.add(threads.submit(this::consume));
+            workers.add(threads.submit(this::consume));
         }
     }
 
     /** Returns the body of the message with this name. The body depends only on the name. */
     static String body(String name) {
         boolean large = Integer.parseInt(name.substring(name.indexOf('-') + 1)) / 2 % 10 == 3;
-        return name + ":" + (large ? name.repeat(LARGE / name.length()) : "");
+        return name + ":" + (large ? name.repeat(LARGE_BODY_CHARS / name.length()) : "");
     }
 
     static String name(Message message) throws JMSException {
@@ -60,9 +60,9 @@ final class BackupLoad implements AutoCloseable {
         try (Connection connection = broker.connectionFactory().createConnection();
                 Session session = connection.createSession(Session.SESSION_TRANSACTED);
                 MessageProducer producer = session.createProducer(session.createTopic(TOPIC))) {
-            for (int i = 0; !over; i += 2) {
+            for (int i = 0; !stopped; i += 2) {
                 List<String> pair = List.of(publisher + "-" + i, publisher + "-" + (i + 1));
-                ledger.tried.addAll(pair);
+                ledger.attempted.addAll(pair);
                 for (String name : pair) {
                     producer.send(session.createTextMessage(body(name)));
                 }
@@ -78,11 +78,11 @@ final class BackupLoad implements AutoCloseable {
                 Session session = connection.createSession(Session.CLIENT_ACKNOWLEDGE);
                 MessageConsumer consumer = session.createConsumer(session.createQueue(WORK))) {
             connection.start();
-            while (!over) {
+            while (!stopped) {
                 Message message = consumer.receive(100);
                 if (message != null) {
                     String name = name(message);
-                    ledger.taken.add(name);
+                    ledger.received.add(name);
                     message.acknowledge();
                     ledger.acknowledged.add(name);
                 }
@@ -94,9 +94,9 @@ final class BackupLoad implements AutoCloseable {
     /** Stops the load, and throws the failure of any of its threads. */
     @Override
     public void close() throws Exception {
-        over = true;
-        for (Future<?> each : working) {
-            each.get();
+        stopped = true;
+        for (Future<?> worker : workers) {
+            worker.get();
         }
         threads.shutdown();
     }

@@ -45,9 +45,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class BackupTest {
     /** This statement and the next are the ones in docs/backup.md. */
-    static final String MINT = "UPDATE vpn SET origin_mark = NULL";
+    static final String NEW_ORIGIN_SQL = "UPDATE vpn SET origin_mark = NULL";
 
-    static final String KEEP = "UPDATE vpn SET origin_mark ="
+    static final String KEEP_ORIGIN_SQL = "UPDATE vpn SET origin_mark ="
             + " (SELECT CAST(UNIX_TIMESTAMP(ROW_START) * 1000000 AS SIGNED) FROM database_mark)";
 
     private static final String RESTORED = "restored";
@@ -71,18 +71,18 @@ class BackupTest {
     }
 
     @Test
-    void takenUnderLoadItHasWhatWasAcknowledgedBeforeAndNothingHalf() throws Exception {
+    void dumpUnderLoadHasAllConfirmedWorkAndNoPartialTransaction() throws Exception {
         Path dump = folder.resolve("backup.sql");
         BackupLedger ledger = new BackupLedger();
-        BackupLedger.Moment before;
-        BackupLedger.Moment after;
+        BackupLedger.LedgerSnapshot before;
+        BackupLedger.LedgerSnapshot after;
         try (EmbeddedBroker original = start(server, EmbeddedMariaDb.DATABASE)) {
             configure(original);
             try (BackupLoad load = new BackupLoad(original, ledger)) {
                 awaitMore(ledger, 200);
-                before = ledger.now();
+                before = ledger.snapshot();
                 DatabaseDump.write(server, EmbeddedMariaDb.DATABASE, dump);
-                after = ledger.now();
+                after = ledger.snapshot();
                 awaitMore(ledger, 50);
             }
         }
@@ -90,43 +90,43 @@ class BackupTest {
         DatabaseDump.load(otherServer, EmbeddedMariaDb.DATABASE, dump);
 
         try (EmbeddedBroker restored = start(otherServer, EmbeddedMariaDb.DATABASE)) {
-            BackupContent.assertOfAMoment(restored, before, after);
+            BackupContent.assertConsistentSnapshot(restored, before, after);
         }
     }
 
     @Test
-    void restoredItHasAnOriginOfItsOwnForGoodAndTheOriginalKeepsIts() throws Exception {
+    void restoredVpnGetsPermanentNewOriginAndOriginalKeepsItsOwn() throws Exception {
         Path dump = folder.resolve("backup.sql");
         execute("CREATE DATABASE first_one");
         execute("CREATE DATABASE " + RESTORED);
-        ReplicationGroupMsgId known;
+        ReplicationGroupMsgId originalMsgId;
         long origin;
         try (EmbeddedBroker original = start(server, "first_one")) {
             configure(original);
             publish(original, "m1");
-            known = original.administration().replayLog().after(0, 1).get(0).id();
+            originalMsgId = original.administration().replayLog().after(0, 1).get(0).id();
             origin = original.administration().vpn().origin();
         }
         DatabaseDump.write(server, "first_one", dump);
         DatabaseDump.load(server, RESTORED, dump);
 
-        long minted;
+        long newOrigin;
         try (EmbeddedBroker restored = start(server, RESTORED);
                 EmbeddedBroker original = start(server, "first_one")) {
-            minted = restored.administration().vpn().origin();
-            assertThat(minted).isNotEqualTo(origin);
+            newOrigin = restored.administration().vpn().origin();
+            assertThat(newOrigin).isNotEqualTo(origin);
             assertThat(original.administration().vpn().origin()).isEqualTo(origin);
-            assertThatThrownBy(() -> replayAfter(restored, known))
+            assertThatThrownBy(() -> replayAfter(restored, originalMsgId))
                     .isInstanceOfSatisfying(
                             BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER));
             assertThatThrownBy(
-                            () -> restored.administration().replays().copy(known, EndpointKind.QUEUE, BackupLoad.AUDIT))
+                            () -> restored.administration().replays().copy(originalMsgId, EndpointKind.QUEUE, BackupLoad.AUDIT))
                     .isInstanceOf(BrokerException.class);
-            replayAfter(original, known);
-            replayAfter(restored, new ReplicationGroupMsgId(minted, known.msgId()));
+            replayAfter(original, originalMsgId);
+            replayAfter(restored, new ReplicationGroupMsgId(newOrigin, originalMsgId.msgId()));
         }
-        try (EmbeddedBroker again = start(server, RESTORED)) {
-            assertThat(again.administration().vpn().origin()).isEqualTo(minted);
+        try (EmbeddedBroker reopened = start(server, RESTORED)) {
+            assertThat(reopened.administration().vpn().origin()).isEqualTo(newOrigin);
         }
     }
 
@@ -135,23 +135,23 @@ class BackupTest {
      * docs/backup.md).
      */
     @Test
-    void toldSoItMintsAnOriginAlsoForACopyOfTheFiles() throws Exception {
+    void clearingOriginMarkAssignsNewOrigin() throws Exception {
         execute("CREATE DATABASE copied");
         long origin;
         try (EmbeddedBroker original = start(server, "copied")) {
             origin = original.administration().vpn().origin();
         }
 
-        execute("copied", MINT);
+        execute("copied", NEW_ORIGIN_SQL);
 
-        try (EmbeddedBroker told = start(server, "copied")) {
-            assertThat(told.administration().vpn().origin()).isNotEqualTo(origin);
+        try (EmbeddedBroker restarted = start(server, "copied")) {
+            assertThat(restarted.administration().vpn().origin()).isNotEqualTo(origin);
         }
     }
 
     /** This is how to move a database by a dump: the broker is stopped, and the old database is not used again. */
     @Test
-    void toldSoItKeepsItsOriginWhereTheDatabaseWasMoved() throws Exception {
+    void updatingOriginMarkKeepsOriginOfMovedDatabase() throws Exception {
         Path dump = folder.resolve("moved.sql");
         execute("CREATE DATABASE moved_from");
         execute("CREATE DATABASE moved_to");
@@ -162,7 +162,7 @@ class BackupTest {
         DatabaseDump.write(server, "moved_from", dump);
         DatabaseDump.load(server, "moved_to", dump);
 
-        execute("moved_to", KEEP);
+        execute("moved_to", KEEP_ORIGIN_SQL);
 
         try (EmbeddedBroker moved = start(server, "moved_to")) {
             assertThat(moved.administration().vpn().origin()).isEqualTo(origin);
@@ -174,29 +174,29 @@ class BackupTest {
      * broker's.
      */
     @Test
-    void theNumberingOfASubjectBeginsAnewBehindARestoredBackup() throws Exception {
+    void restoreStartsNewSubjectEpoch() throws Exception {
         Path dump = folder.resolve("subjects.sql");
         execute("CREATE DATABASE subjects_from");
         execute("CREATE DATABASE subjects_to");
         long epoch;
         try (EmbeddedBroker original = start(server, "subjects_from")) {
-            epoch = epochOf(original, "one");
-            assertThat(epochOf(original, "two")).isEqualTo(epoch);
+            epoch = publishAndReadEpoch(original, "one");
+            assertThat(publishAndReadEpoch(original, "two")).isEqualTo(epoch);
         }
         DatabaseDump.write(server, "subjects_from", dump);
         DatabaseDump.load(server, "subjects_to", dump);
 
         try (EmbeddedBroker original = start(server, "subjects_from")) {
-            assertThat(epochOf(original, "three")).isEqualTo(epoch);
+            assertThat(publishAndReadEpoch(original, "three")).isEqualTo(epoch);
         }
         start(server, "subjects_to").close();
-        long anew;
+        long newEpoch;
         try (EmbeddedBroker restored = start(server, "subjects_to")) {
-            anew = epochOf(restored, "another three");
-            assertThat(anew).isGreaterThan(epoch);
+            newEpoch = publishAndReadEpoch(restored, "another three");
+            assertThat(newEpoch).isGreaterThan(epoch);
         }
-        try (EmbeddedBroker again = start(server, "subjects_to")) {
-            assertThat(epochOf(again, "four")).isEqualTo(anew);
+        try (EmbeddedBroker reopened = start(server, "subjects_to")) {
+            assertThat(publishAndReadEpoch(reopened, "four")).isEqualTo(newEpoch);
         }
     }
 
@@ -243,7 +243,7 @@ class BackupTest {
     }
 
     /** Publishes on a subject, receives the message as a live subscriber, and returns its epoch. */
-    private static long epochOf(EmbeddedBroker broker, String text) throws JMSException {
+    private static long publishAndReadEpoch(EmbeddedBroker broker, String text) throws JMSException {
         try (Connection connection = broker.connectionFactory().createConnection();
                 Session session = connection.createSession(Session.AUTO_ACKNOWLEDGE);
                 MessageConsumer live = session.createConsumer(

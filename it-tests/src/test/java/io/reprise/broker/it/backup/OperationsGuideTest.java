@@ -19,15 +19,15 @@ class OperationsGuideTest {
     OperationsGuideTest() throws IOException {}
 
     @Test
-    void speaksOfEveryAlarm() {
+    void guideMentionsEveryAlarm() {
         assertThat(AlarmCode.values()).allSatisfy(alarm -> assertThat(guide).contains("`" + alarm.slug() + "`"));
     }
 
     @Test
-    void theBackupIsTheOneThatIsTested() throws IOException {
+    void documentedBackupCommandsMatchTestedOnes() throws IOException {
         String backup = Files.readString(DOCS.resolve("backup.md"));
 
         assertThat(backup).contains(String.join(" ", DatabaseDump.OPTIONS));
-        assertThat(backup).contains(BackupTest.MINT + ";").contains(BackupTest.KEEP + ";");
+        assertThat(backup).contains(BackupTest.NEW_ORIGIN_SQL + ";").contains(BackupTest.KEEP_ORIGIN_SQL + ";");
     }
 }

@@ -26,12 +26,12 @@ class PhysicalBackupTest {
     private Path folder;
 
     @Test
-    void theFilesOfOneMomentHaveWhatWasAcknowledgedBeforeAndNothingHalf() throws Exception {
+    void fileSnapshotUnderLoadHasAllConfirmedWorkAndNoPartialTransaction() throws Exception {
         Path original = folder.resolve("original");
         Path copy = folder.resolve("copy");
         BackupLedger ledger = new BackupLedger();
-        BackupLedger.Moment before;
-        BackupLedger.Moment after;
+        BackupLedger.LedgerSnapshot before;
+        BackupLedger.LedgerSnapshot after;
         long origin;
         try (EmbeddedMariaDb server =
                         EmbeddedMariaDb.start(MariaDbSettings.kept(original).with(SMALL_REDO_LOG));
@@ -40,11 +40,11 @@ class PhysicalBackupTest {
             origin = broker.administration().vpn().origin();
             try (BackupLoad load = new BackupLoad(broker, ledger)) {
                 BackupTest.awaitMore(ledger, 200);
-                before = ledger.now();
+                before = ledger.snapshot();
                 server.pause();
                 Files.createDirectories(copy);
                 FileTree.copy(original.resolve("data"), copy.resolve("data"));
-                after = ledger.now();
+                after = ledger.snapshot();
                 server.resume();
                 BackupTest.awaitMore(ledger, 50);
             }
@@ -52,18 +52,18 @@ class PhysicalBackupTest {
 
         try (EmbeddedMariaDb server =
                 EmbeddedMariaDb.start(MariaDbSettings.kept(copy).with(SMALL_REDO_LOG))) {
-            mint(server);
+            requestNewOrigin(server);
             try (EmbeddedBroker restored = BackupTest.start(server, EmbeddedMariaDb.DATABASE)) {
                 assertThat(restored.administration().vpn().origin()).isNotEqualTo(origin);
-                BackupContent.assertOfAMoment(restored, before, after);
+                BackupContent.assertConsistentSnapshot(restored, before, after);
             }
         }
     }
 
-    private static void mint(EmbeddedMariaDb server) throws Exception {
+    private static void requestNewOrigin(EmbeddedMariaDb server) throws Exception {
         try (Connection connection = server.connect();
                 Statement statement = connection.createStatement()) {
-            statement.execute(BackupTest.MINT);
+            statement.execute(BackupTest.NEW_ORIGIN_SQL);
         }
     }
 }

@@ -54,8 +54,8 @@ final class AmqpBenchmark {
     private AmqpBenchmark() {}
 
     static void run(BenchOptions options, Path folder, Report report) throws Exception {
-        List<Row> rows = ROWS.stream().filter(row -> options.wants(row.name())).toList();
-        if (rows.isEmpty() && !options.wants(IDLE_ROW)) {
+        List<Row> rows = ROWS.stream().filter(row -> options.selects(row.name())).toList();
+        if (rows.isEmpty() && !options.selects(IDLE_ROW)) {
             return;
         }
         try (EmbeddedMariaDb database =
@@ -70,7 +70,7 @@ final class AmqpBenchmark {
             client.awaitReady(LIMIT);
             client.createQueue(QUEUE, Map.of());
             System.out.println("Artemis journal: " + ArtemisSetup.journal(Files.readAllLines(server.log())));
-            if (options.wants(IDLE_ROW)) {
+            if (options.selects(IDLE_ROW)) {
                 for (Protocol protocol : Protocol.values()) {
                     new IdleConnections(server.pid(), client.awaitListener(protocol.slug(), LIMIT), USER)
                             .measure(report);
@@ -89,7 +89,7 @@ final class AmqpBenchmark {
                 .withConfiguration(ServerConfiguration.reprise().withArtemis())
                 .withDatabase(database)
                 .withJavaOptions(BenchOptions.serverJavaOptions())
-                .withProperties(BenchOptions.engineKeys())
+                .withProperties(BenchOptions.engineProperties())
                 .withProperties(Listeners.onFreePort("amqp"))
                 .withProperties(Listeners.onFreePort("mqtt"))
                 .withProperty("reprise.wire.maxConnections", "20000")
@@ -136,7 +136,7 @@ final class AmqpBenchmark {
 
     /** Returns the rate at which one auto-acknowledging listener receives, and leaves the queue empty. */
     private static Sample measure(ConnectionFactory factory, Row row, BenchOptions options) throws Exception {
-        Semaphore ahead = new Semaphore(options.ahead());
+        Semaphore sendPermits = new Semaphore(options.ahead());
         LongAdder received = new LongAdder();
         try (JMSContext context = factory.createContext()) {
             Window window = Window.after(options.warmUp(), options.window());
@@ -145,18 +145,18 @@ final class AmqpBenchmark {
                 if (window.contains(System.nanoTime())) {
                     received.increment();
                 }
-                ahead.release();
+                sendPermits.release();
             });
             List<Sender> senders = new CopyOnWriteArrayList<>();
-            Measured sent = new Load(row.senders(), window).run(Thread::new, () -> {
+            LoadResult sent = new Load(row.senders(), window).run(Thread::new, () -> {
                 Sender sender = new Sender(factory, QUEUE, row.messagesPerCommit(), Sender.BODY_BYTES);
                 senders.add(sender);
                 return () -> {
-                    acquire(ahead, row.messagesPerCommit());
+                    acquire(sendPermits, row.messagesPerCommit());
                     return sender.run();
                 };
             });
-            acquire(ahead, options.ahead());
+            acquire(sendPermits, options.ahead());
             for (Sender sender : senders) {
                 sender.close();
             }
@@ -164,8 +164,8 @@ final class AmqpBenchmark {
         }
     }
 
-    private static void acquire(Semaphore ahead, int messages) throws InterruptedException {
-        if (!ahead.tryAcquire(messages, LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+    private static void acquire(Semaphore sendPermits, int messages) throws InterruptedException {
+        if (!sendPermits.tryAcquire(messages, LIMIT.toSeconds(), TimeUnit.SECONDS)) {
             throw new IllegalStateException("Sent messages did not reach the consumer");
         }
     }

@@ -14,7 +14,7 @@ import org.jboss.dmr.ModelNode;
  */
 final class ArtemisSetup {
     private static final long NO_PAGING_BELOW_BYTES = 1L << 30;
-    private static final int ENOUGH = 200;
+    private static final int POOL_SIZE = 200;
 
     private final ServerManagement management;
 
@@ -25,13 +25,13 @@ final class ArtemisSetup {
     /** The server must be restarted afterwards. */
     void run() {
         write(server(), "journal-buffer-timeout", new ModelNode(Long.getLong("bench.journalTimeout", 4_000)));
-        write(address("pooled-connection-factory", "activemq-ra"), "max-pool-size", new ModelNode(ENOUGH));
+        write(address("pooled-connection-factory", "activemq-ra"), "max-pool-size", new ModelNode(POOL_SIZE));
         write(address("pooled-connection-factory", "activemq-ra"), "allow-local-transactions", new ModelNode(true));
-        write(server(), "thread-pool-max-size", new ModelNode(ENOUGH));
+        write(server(), "thread-pool-max-size", new ModelNode(POOL_SIZE));
         write(
                 Operations.createAddress("subsystem", "messaging-activemq"),
                 "global-client-thread-pool-max-size",
-                new ModelNode(ENOUGH));
+                new ModelNode(POOL_SIZE));
         for (String queue : BenchRow.queues()) {
             if (!queue.equals(BenchRow.PUBLISH_QUEUE)) {
                 disablePaging("jms.queue." + queue);
@@ -67,7 +67,7 @@ final class ArtemisSetup {
         return "java:/jms/queue/" + queue;
     }
 
-    ModelNode onQueue(String operation, String queue) {
+    ModelNode invokeOnQueue(String operation, String queue) {
         String kind = BenchRow.FAN_OUT_QUEUES.contains(queue) ? "queue" : "jms-queue";
         return management.call(Operations.createOperation(operation, address(kind, queue)));
     }

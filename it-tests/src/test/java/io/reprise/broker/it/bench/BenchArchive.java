@@ -9,11 +9,11 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 /** Builds the benchmark application. Both brokers get the same classes, and only the descriptors differ. */
 final class BenchArchive {
     private final Peer peer;
-    private final List<BenchBean> deployed;
+    private final List<BenchBean> deployedBeans;
 
-    private BenchArchive(Peer peer, List<BenchBean> deployed) {
+    private BenchArchive(Peer peer, List<BenchBean> deployedBeans) {
         this.peer = peer;
-        this.deployed = deployed;
+        this.deployedBeans = deployedBeans;
     }
 
     static WebArchive of(Peer peer, BenchBean... beans) {
@@ -29,10 +29,10 @@ final class BenchArchive {
                         Load.class,
                         Load.Step.class,
                         Load.StepFactory.class,
-                        Measured.class,
+                        LoadResult.class,
                         MeasuringServlet.class,
                         PacedSender.class,
-                        Received.class,
+                        ReceiveCounter.class,
                         RelayingBean.class,
                         TimingBean.class,
                         ReplayServlet.class,
@@ -57,7 +57,7 @@ final class BenchArchive {
 
     private String ejbJarXml() {
         StringBuilder beans = new StringBuilder();
-        deployed.forEach(bean -> beans.append(bean(bean)));
+        deployedBeans.forEach(bean -> beans.append(bean(bean)));
         return """
                 <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
                   <enterprise-beans>

@@ -34,7 +34,7 @@ record BenchOptions(
         int replayed,
         int streams,
         boolean binlog) {
-    private static final String ENGINE_KEYS = "reprise.engine.";
+    private static final String ENGINE_PROPERTY_PREFIX = "reprise.engine.";
 
     static BenchOptions fromSystem() {
         List<String> peers = list("bench.peers");
@@ -65,9 +65,9 @@ record BenchOptions(
     }
 
     /** Returns the engine's system properties that are set for this run. */
-    static Map<String, String> engineKeys() {
+    static Map<String, String> engineProperties() {
         return System.getProperties().stringPropertyNames().stream()
-                .filter(name -> name.startsWith(ENGINE_KEYS))
+                .filter(name -> name.startsWith(ENGINE_PROPERTY_PREFIX))
                 .collect(Collectors.toMap(Function.identity(), System::getProperty));
     }
 
@@ -76,7 +76,7 @@ record BenchOptions(
         return window.dividedBy(4);
     }
 
-    boolean wants(String row) {
+    boolean selects(String row) {
         return rows.isEmpty() || rows.stream().anyMatch(exact ? row::equals : row::startsWith);
     }
 

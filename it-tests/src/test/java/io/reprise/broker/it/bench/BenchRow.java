@@ -24,16 +24,16 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
     }
 
     interface Measurement {
-        Sample run(Workloads on) throws Exception;
+        Sample run(Workloads workloads) throws Exception;
     }
 
     /** The selected rows. The name {@code compared} selects the main comparison. */
     static List<BenchRow> selected(BenchOptions options) {
         return Stream.concat(
                         Stream.concat(beans(), sends())
-                                .filter(row -> options.wants(row.name)
+                                .filter(row -> options.selects(row.name)
                                         || options.rows().contains("compared")),
-                        Stream.concat(variants(), upperBounds()).filter(row -> options.wants(row.name)))
+                        Stream.concat(variants(), upperBounds()).filter(row -> options.selects(row.name)))
                 .toList();
     }
 
@@ -47,22 +47,22 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
 
     private static Stream<BenchRow> beans() {
         return Stream.of(
-                rate("mdb-1", "Transacted bean, 1 session", on -> on.deliver(Traffic.to(BenchBean.SINGLE))),
-                rate("mdb-15", "Transacted bean, 15 sessions", on -> on.deliver(STANDARD)),
+                rate("mdb-1", "Transacted bean, 1 session", workloads -> workloads.deliver(Traffic.to(BenchBean.SINGLE))),
+                rate("mdb-15", "Transacted bean, 15 sessions", workloads -> workloads.deliver(STANDARD)),
                 new BenchRow("mdb-15-latency", "Send to bean at half load", Kind.LATENCY, Workloads::latency),
-                rate("mdb-45", "Transacted bean, 45 sessions", on -> on.deliver(Traffic.to(BenchBean.WIDE))),
-                rate("mdb-15-xa", "Bean inserts a row through XA", on -> on.deliver(Traffic.to(BenchBean.XA))),
+                rate("mdb-45", "Transacted bean, 45 sessions", workloads -> workloads.deliver(Traffic.to(BenchBean.WIDE))),
+                rate("mdb-15-xa", "Bean inserts a row through XA", workloads -> workloads.deliver(Traffic.to(BenchBean.XA))),
                 rate(
                         "mdb-15-batch",
                         "Backlog; opt-in batches of 100, Artemis unbatched",
-                        on -> on.drain(BenchBean.BATCH)),
+                        workloads -> workloads.drain(BenchBean.BATCH)),
                 rate(
                         "mdb-15-xa-batch",
                         "Backlog, XA; opt-in batches of 100, Artemis unbatched",
-                        on -> on.drain(BenchBean.XA_BATCH)),
-                rate("mdb-15-forward", "Bean receives and forwards", on -> on.deliver(Traffic.to(BenchBean.FORWARD))),
-                rate("mdb-15-100b", "Bodies of 100 B", on -> on.deliver(STANDARD.withBody(100))),
-                rate("mdb-15-100kb", "Bodies of 100 KB", on -> on.deliver(STANDARD.withBody(100_000))));
+                        workloads -> workloads.drain(BenchBean.XA_BATCH)),
+                rate("mdb-15-forward", "Bean receives and forwards", workloads -> workloads.deliver(Traffic.to(BenchBean.FORWARD))),
+                rate("mdb-15-100b", "Bodies of 100 B", workloads -> workloads.deliver(STANDARD.withBody(100))),
+                rate("mdb-15-100kb", "Bodies of 100 KB", workloads -> workloads.deliver(STANDARD.withBody(100_000))));
     }
 
     private static Stream<BenchRow> sends() {
@@ -74,12 +74,12 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                 rate(
                         "context-16",
                         "A JMSContext per send, 16 threads",
-                        on -> on.sendWithContexts(Traffic.to(UNPAGED_QUEUE, 16))),
+                        workloads -> workloads.sendWithContexts(Traffic.to(UNPAGED_QUEUE, 16))),
                 rate(
                         "fan-out-10",
                         "Sends to a topic with 10 queues, 16 threads",
-                        on -> on.send(Traffic.to(Sender.TOPIC, 16))),
-                unpaired("http-16", "HTTP publishing, 16 connections", on -> on.post(Traffic.to(UNPAGED_QUEUE, 16))));
+                        workloads -> workloads.send(Traffic.to(Sender.TOPIC, 16))),
+                unpaired("http-16", "HTTP publishing, 16 connections", workloads -> workloads.post(Traffic.to(UNPAGED_QUEUE, 16))));
     }
 
     private static Stream<BenchRow> variants() {
@@ -90,30 +90,30 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                 publish(64, PUBLISH_QUEUE),
                 batch(1, PUBLISH_QUEUE),
                 batch(4, PUBLISH_QUEUE),
-                logged("publish-16", publish(16, PUBLISH_QUEUE).measurement),
-                logged("publish-64", publish(64, PUBLISH_QUEUE).measurement),
-                logged("batch-1", batch(1, PUBLISH_QUEUE).measurement),
-                logged("mdb-15", on -> on.deliver(STANDARD)),
-                unpaired("mdb-15-limited", "With a delivery limit", on -> on.deliverLimited(BenchBean.STANDARD)),
-                unpaired("mdb-45-limited", "With a delivery limit", on -> on.deliverLimited(BenchBean.WIDE)),
-                unpaired("mdb-15-dups-ok", "Dups-ok bean", on -> on.deliver(Traffic.to(BenchBean.DUPS_OK))),
-                unpaired("replay-dups-ok", "Replay to a Dups-ok bean", on -> on.replay(BenchBean.DUPS_OK)),
-                unpaired("replay-transacted", "Replay to a transacted bean", on -> on.replay(BenchBean.STANDARD)));
+                withReplayLog("publish-16", publish(16, PUBLISH_QUEUE).measurement),
+                withReplayLog("publish-64", publish(64, PUBLISH_QUEUE).measurement),
+                withReplayLog("batch-1", batch(1, PUBLISH_QUEUE).measurement),
+                withReplayLog("mdb-15", workloads -> workloads.deliver(STANDARD)),
+                unpaired("mdb-15-limited", "With a delivery limit", workloads -> workloads.deliverLimited(BenchBean.STANDARD)),
+                unpaired("mdb-45-limited", "With a delivery limit", workloads -> workloads.deliverLimited(BenchBean.WIDE)),
+                unpaired("mdb-15-dups-ok", "Dups-ok bean", workloads -> workloads.deliver(Traffic.to(BenchBean.DUPS_OK))),
+                unpaired("replay-dups-ok", "Replay to a Dups-ok bean", workloads -> workloads.replay(BenchBean.DUPS_OK)),
+                unpaired("replay-transacted", "Replay to a transacted bean", workloads -> workloads.replay(BenchBean.STANDARD)));
     }
 
     private static Stream<BenchRow> upperBounds() {
         return Stream.concat(
                 Stream.of(1, 16, 64, 100, 256)
                         .map(size ->
-                                unpaired("database-" + size, "Upper bound: JDBC inserts", on -> on.database(size))),
+                                unpaired("database-" + size, "Upper bound: JDBC inserts", workloads -> workloads.database(size))),
                 Stream.of(
-                        machinery("15", BenchBean.STANDARD),
-                        machinery("45", BenchBean.WIDE),
-                        machinery("15-xa", BenchBean.XA)));
+                        brokerless("15", BenchBean.STANDARD),
+                        brokerless("45", BenchBean.WIDE),
+                        brokerless("15-xa", BenchBean.XA)));
     }
 
     private static BenchRow publish(int senders, String queue) {
-        return sending(
+        return sendRow(
                 "publish",
                 "Single sends",
                 senders == 1 ? Kind.RATE_AND_LATENCY : Kind.RATE,
@@ -121,29 +121,29 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
     }
 
     private static BenchRow batch(int senders, String queue) {
-        return sending(
+        return sendRow(
                 "batch",
                 "100 sends per transaction",
                 Kind.RATE,
                 Traffic.to(queue, senders).inTransactions());
     }
 
-    private static BenchRow sending(String name, String workload, Kind kind, Traffic traffic) {
+    private static BenchRow sendRow(String name, String workload, Kind kind, Traffic traffic) {
         boolean pages = traffic.destination().equals(PUBLISH_QUEUE);
         String threads = traffic.senders() == 1 ? "1 thread" : traffic.senders() + " threads";
         return new BenchRow(
                 name + "-" + traffic.senders() + (pages ? "" : "-unpaged"),
                 workload + ", " + threads + (pages ? "; Artemis pages" : ""),
                 kind,
-                on -> on.send(traffic));
+                workloads -> workloads.send(traffic));
     }
 
-    private static BenchRow logged(String name, Measurement measurement) {
-        return unpaired(name + "-log", "With a replay log", on -> on.logged(measurement));
+    private static BenchRow withReplayLog(String name, Measurement measurement) {
+        return unpaired(name + "-log", "With a replay log", workloads -> workloads.withReplayLog(measurement));
     }
 
-    private static BenchRow machinery(String suffix, BenchBean bean) {
-        return unpaired("machinery-" + suffix, "Upper bound: the bean without a broker", on -> on.machinery(bean));
+    private static BenchRow brokerless(String suffix, BenchBean bean) {
+        return unpaired("machinery-" + suffix, "Upper bound: the bean without a broker", workloads -> workloads.brokerless(bean));
     }
 
     private static BenchRow rate(String name, String workload, Measurement measurement) {

@@ -33,19 +33,19 @@ import org.jspecify.annotations.Nullable;
 
 /** One server that runs both brokers, with a copy of the benchmark application for each. Not thread-safe. */
 final class BenchServer implements AutoCloseable {
-    private static final Duration READY_LIMIT = Duration.ofMinutes(2);
-    private static final Duration RECLAIM_LIMIT = Duration.ofSeconds(3);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration RECLAIM_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     /**
      * Allows for the entries that are never reclaimed: the current and previous blocks of the entry index, and a
      * topic's history.
      */
-    private static final int ENTRIES_THAT_STAY = 3_000;
+    private static final int MAX_RESIDUAL_ENTRIES = 3_000;
 
-    private static final String LOG = "bench";
-    private static final Duration CALL_LIMIT = Duration.ofMinutes(5);
+    private static final String REPLAY_LOG = "bench";
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(5);
 
-    private static final int HISTORY_THAT_STAYS = 1_000;
+    private static final int MAX_RESIDUAL_UNDO_LOGS = 1_000;
     private static final ApplicationUser USER = ApplicationUser.withGeneratedPassword(
             "bench", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
 
@@ -75,7 +75,7 @@ final class BenchServer implements AutoCloseable {
                 .withJavaOptions(BenchOptions.serverJavaOptions())
                 // The default delays each two-phase commit by milliseconds.
                 .withProperty("HornetqJournalEnvironmentBean.bufferFlushesPerSecond", "4000")
-                .withProperties(BenchOptions.engineKeys())
+                .withProperties(BenchOptions.engineProperties())
                 .withMdbPool(64)
                 .withUser(USER));
         BenchServer started = new BenchServer(database, server);
@@ -104,7 +104,7 @@ final class BenchServer implements AutoCloseable {
         server.stop();
         server.start();
         server.management().deploy(BrokerEar.file());
-        client().awaitReady(READY_LIMIT);
+        client().awaitReady(READY_TIMEOUT);
         BenchRow.queues().forEach(queue -> client().createQueue(queue, Map.of()));
         for (String queue : BenchRow.FAN_OUT_QUEUES) {
             client().createQueue(queue, Map.of());
@@ -130,28 +130,28 @@ final class BenchServer implements AutoCloseable {
     }
 
     <T> T withReplayLog(int sizeMb, Callable<T> measurement) throws Exception {
-        client().createReplayLog(LOG, Map.of("maxSpoolUsage", sizeMb));
+        client().createReplayLog(REPLAY_LOG, Map.of("maxSpoolUsage", sizeMb));
         try {
             return measurement.call();
         } finally {
-            client().deleteReplayLog(LOG);
+            client().deleteReplayLog(REPLAY_LOG);
         }
     }
 
-    /** Runs a measurement while {@link MachineryAdapter} calls the bean. */
-    Sample withMachinery(BenchBean bean, Callable<Sample> measurement) throws Exception {
-        server.management().deploy(MachineryArchive.create());
-        server.management().deploy(BenchArchive.of(Peer.MACHINERY, bean));
+    /** Runs a measurement while {@link BrokerlessAdapter} calls the bean. */
+    Sample withBrokerlessAdapter(BenchBean bean, Callable<Sample> measurement) throws Exception {
+        server.management().deploy(BrokerlessAdapterArchive.create());
+        server.management().deploy(BenchArchive.of(Peer.BROKERLESS, bean));
         try {
             return measurement.call();
         } finally {
-            server.management().undeploy(Peer.MACHINERY.application());
-            server.management().undeploy(MachineryArchive.NAME);
+            server.management().undeploy(Peer.BROKERLESS.application());
+            server.management().undeploy(BrokerlessAdapterArchive.NAME);
         }
     }
 
     Load.Step databaseWriter(int messagesPerRow) throws SQLException {
-        return new DatabaseRate(jdbcUrl(database), database.user(), database.password(), messagesPerRow);
+        return new RawInsertStep(jdbcUrl(database), database.user(), database.password(), messagesPerRow);
     }
 
     Load.Step httpSender(String queue) {
@@ -168,9 +168,9 @@ final class BenchServer implements AutoCloseable {
         }
     }
 
-    Measured ask(Peer peer, String action, Traffic traffic, Duration warmUp, Duration window)
+    LoadResult measureInServer(Peer peer, String action, Traffic traffic, Duration warmUp, Duration window)
             throws IOException, InterruptedException {
-        return Measured.parse(call(
+        return LoadResult.parse(call(
                 peer,
                 "GET",
                 "measure?action=%s&%s&warmUpMillis=%d&windowMillis=%d"
@@ -181,7 +181,7 @@ final class BenchServer implements AutoCloseable {
         URI address = server.httpUri().resolve("/bench-%s/%s".formatted(peer.label(), path));
         HttpResponse<String> response = http.send(
                 HttpRequest.newBuilder(address)
-                        .timeout(CALL_LIMIT)
+                        .timeout(CALL_TIMEOUT)
                         .method(method, BodyPublishers.noBody())
                         .build(),
                 BodyHandlers.ofString());
@@ -193,19 +193,19 @@ final class BenchServer implements AutoCloseable {
 
     void setPaused(Peer peer, String queue, boolean paused) {
         if (peer == Peer.ARTEMIS) {
-            artemis().onQueue(paused ? "pause" : "resume", queue);
+            artemis().invokeOnQueue(paused ? "pause" : "resume", queue);
         } else {
             client().changeQueue(queue, Map.of("egressEnabled", !paused));
         }
     }
 
     long depth(Peer peer, String queue) {
-        return peer == Peer.ARTEMIS ? artemis().onQueue("count-messages", queue).asLong() : client().depth(queue);
+        return peer == Peer.ARTEMIS ? artemis().invokeOnQueue("count-messages", queue).asLong() : client().depth(queue);
     }
 
     void purge(Peer peer, String queue) {
         if (peer == Peer.ARTEMIS) {
-            artemis().onQueue("remove-messages", queue);
+            artemis().invokeOnQueue("remove-messages", queue);
         } else {
             client().purge(queue);
         }
@@ -215,37 +215,37 @@ final class BenchServer implements AutoCloseable {
     void awaitReclaimed() throws SQLException {
         try {
             Awaitility.await("the log to be reclaimed")
-                    .atMost(RECLAIM_LIMIT)
+                    .atMost(RECLAIM_TIMEOUT)
                     .pollDelay(Duration.ZERO)
-                    .pollInterval(LOOK_EVERY)
-                    .until(() -> logEntries() < ENTRIES_THAT_STAY && undoHistory() < HISTORY_THAT_STAYS);
-        } catch (ConditionTimeoutException stillThere) {
+                    .pollInterval(POLL_INTERVAL)
+                    .until(() -> logEntries() < MAX_RESIDUAL_ENTRIES && undoHistory() < MAX_RESIDUAL_UNDO_LOGS);
+        } catch (ConditionTimeoutException timeout) {
             System.out.printf("Not reclaimed yet: %d log entries, %d undo logs%n", logEntries(), undoHistory());
         }
     }
 
     private long undoHistory() throws SQLException {
-        return number("SELECT count FROM information_schema.innodb_metrics WHERE name = 'trx_rseg_history_len'");
+        return queryLong("SELECT count FROM information_schema.innodb_metrics WHERE name = 'trx_rseg_history_len'");
     }
 
     long logEntries() throws SQLException {
-        return number("SELECT COUNT(*) FROM log_entry");
+        return queryLong("SELECT COUNT(*) FROM log_entry");
     }
 
     long databaseBytes() throws SQLException {
-        return number("SELECT SUM(file_size) FROM information_schema.innodb_sys_tablespaces");
+        return queryLong("SELECT SUM(file_size) FROM information_schema.innodb_sys_tablespaces");
     }
 
     long liveHeapBytes() throws IOException {
         return IdleConnections.liveHeapBytes(server.pid());
     }
 
-    private long number(String query) throws SQLException {
+    private long queryLong(String query) throws SQLException {
         try (Connection connection = database.connect();
                 Statement statement = connection.createStatement();
-                ResultSet answer = statement.executeQuery(query)) {
-            answer.next();
-            return answer.getLong(1);
+                ResultSet result = statement.executeQuery(query)) {
+            result.next();
+            return result.getLong(1);
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.logging.Logger;
  * broker. See docs/benchmarks.md.
  */
 public final class BrokerBenchmark {
-    private static final List<Logger> TALKATIVE =
+    private static final List<Logger> NOISY_LOGGERS =
             List.of(Logger.getLogger("org.jboss"), Logger.getLogger("org.xnio"), Logger.getLogger("org.wildfly"));
     private static final Path FOLDER = Path.of(System.getProperty("bench.folder", "target/bench"));
 
@@ -35,7 +35,7 @@ public final class BrokerBenchmark {
     }
 
     public static void main(String[] arguments) throws Exception {
-        TALKATIVE.forEach(logger -> logger.setLevel(Level.WARNING));
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         BenchOptions options = BenchOptions.fromSystem();
         MqttBenchmark.run(options, FOLDER);
         Report report = new Report("Artemis");
@@ -50,14 +50,14 @@ public final class BrokerBenchmark {
     }
 
     private static void runAll(BenchOptions options, Report report) throws Exception {
-        if (options.wants(StreamBenchmark.ROW)) {
+        if (options.selects(StreamBenchmark.ROW)) {
             StreamBenchmark.run(options, FOLDER, report);
         }
         AmqpBenchmark.run(options, FOLDER, report);
-        if (LiveBenchmark.isWanted(options)) {
+        if (LiveBenchmark.isSelected(options)) {
             LiveBenchmark.run(options);
         }
-        if (options.wants(SustainedRun.ROW)) {
+        if (options.selects(SustainedRun.ROW)) {
             // Uses its own database, because files that other rows have enlarged would hide growth.
             try (BenchServer server = BenchServer.start(FOLDER, options)) {
                 System.out.println(SustainedRun.run(server, options, FOLDER.resolve("sustained.md")));
@@ -72,27 +72,27 @@ public final class BrokerBenchmark {
     }
 
     private void run() throws Exception {
-        sayWhere();
-        List<Workloads> turns = new ArrayList<>();
-        options.peers().forEach(peer -> turns.add(new Workloads(server, options, peer)));
+        printEnvironment();
+        List<Workloads> brokers = new ArrayList<>();
+        options.peers().forEach(peer -> brokers.add(new Workloads(server, options, peer)));
         for (int round = options.firstRound(); round <= options.rounds(); round++) {
             for (BenchRow row : BenchRow.selected(options)) {
-                for (Workloads broker : turns) {
+                for (Workloads broker : brokers) {
                     measure(row, broker, round);
                 }
             }
-            Collections.reverse(turns);
+            Collections.reverse(brokers);
         }
         if (!failedRows.isEmpty()) {
             throw new IllegalStateException("These rows failed: " + failedRows);
         }
     }
 
-    private void sayWhere() throws Exception {
+    private void printEnvironment() throws Exception {
         out.printf(
                 "%d processors, load %.1f, Java %s, MariaDB %s, binary log %s; Artemis on %s journal; %d rounds of %d s%n",
                 Runtime.getRuntime().availableProcessors(),
-                load(),
+                systemLoad(),
                 Runtime.version(),
                 server.databaseVersion(),
                 options.binlog() ? "on" : "off",
@@ -103,8 +103,8 @@ public final class BrokerBenchmark {
 
     /** A row that fails is left out of the later rounds. */
     private void measure(BenchRow row, Workloads broker, int round) throws IOException {
-        boolean ours = broker.peer() == Peer.REPRISE;
-        if (failedRows.contains(row.name()) || (row.kind() == BenchRow.Kind.UNPAIRED && !ours)) {
+        boolean isReprise = broker.peer() == Peer.REPRISE;
+        if (failedRows.contains(row.name()) || (row.kind() == BenchRow.Kind.UNPAIRED && !isReprise)) {
             return;
         }
         Sample sample;
@@ -117,21 +117,21 @@ public final class BrokerBenchmark {
         }
         sample.print(round, row.name(), broker.peer().label());
         if (round > 0) {
-            record(row, ours, sample);
+            record(row, isReprise, sample);
         }
     }
 
-    private void record(BenchRow row, boolean ours, Sample sample) throws IOException {
+    private void record(BenchRow row, boolean isReprise, Sample sample) throws IOException {
         if (row.kind() != BenchRow.Kind.LATENCY) {
-            report.addRate(row.name(), row.workload(), ours, sample);
+            report.addRate(row.name(), row.workload(), isReprise, sample);
         }
         if (row.kind() == BenchRow.Kind.LATENCY || row.kind() == BenchRow.Kind.RATE_AND_LATENCY) {
-            report.addLatency(row.name(), row.workload(), ours, sample);
+            report.addLatency(row.name(), row.workload(), isReprise, sample);
         }
         report.write(FOLDER, "summary");
     }
 
-    private static double load() {
+    private static double systemLoad() {
         return ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     }
 }

@@ -17,7 +17,7 @@ final class ChunkedLines {
     private final StringBuilder framing = new StringBuilder();
     private final StringBuilder line = new StringBuilder();
     private State state = State.STATUS;
-    private int leftOfChunkBytes;
+    private int remainingChunkBytes;
 
     /**
      * Consumes all of the bytes.
@@ -29,53 +29,53 @@ final class ChunkedLines {
         while (bytes.hasRemaining()) {
             char next = (char) (bytes.get() & 0xff);
             if (state != State.CHUNK) {
-                frame(next);
+                acceptFraming(next);
                 continue;
             }
             if (next == '\n') {
-                lines.accept(taken(line));
+                lines.accept(takeText(line));
             } else {
                 line.append(next);
             }
-            if (--leftOfChunkBytes == 0) {
+            if (--remainingChunkBytes == 0) {
                 state = State.CHUNK_END;
             }
         }
     }
 
-    private void frame(char next) throws IOException {
+    private void acceptFraming(char next) throws IOException {
         if (next == '\n') {
-            state = after(taken(framing).strip());
+            state = nextState(takeText(framing).strip());
         } else {
             framing.append(next);
         }
     }
 
-    private State after(String text) throws IOException {
+    private State nextState(String text) throws IOException {
         return switch (state) {
-            case STATUS -> statusIsFine(text);
+            case STATUS -> checkStatus(text);
             case HEADER -> text.isEmpty() ? State.CHUNK_SIZE : State.HEADER;
-            case CHUNK_SIZE -> begin(text);
+            case CHUNK_SIZE -> beginChunk(text);
             case CHUNK, CHUNK_END -> State.CHUNK_SIZE;
         };
     }
 
-    private static State statusIsFine(String status) throws IOException {
+    private static State checkStatus(String status) throws IOException {
         if (!status.startsWith("HTTP/1.1 200")) {
             throw new IOException("answered " + status);
         }
         return State.HEADER;
     }
 
-    private State begin(String sizeInHex) throws IOException {
-        leftOfChunkBytes = Integer.parseInt(sizeInHex, 16);
-        if (leftOfChunkBytes == 0) {
+    private State beginChunk(String sizeInHex) throws IOException {
+        remainingChunkBytes = Integer.parseInt(sizeInHex, 16);
+        if (remainingChunkBytes == 0) {
             throw new IOException("the response was over");
         }
         return State.CHUNK;
     }
 
-    private static String taken(StringBuilder collected) {
+    private static String takeText(StringBuilder collected) {
         String text = collected.toString();
         collected.setLength(0);
         return text;

@@ -48,14 +48,14 @@ final class ClusterBenchmark {
                                 "Single sends, 1 thread",
                                 "send",
                                 Traffic.to(BenchRow.PUBLISH_QUEUE, 1)))
-                .filter(row -> options.wants(row.name()))
+                .filter(row -> options.selects(row.name()))
                 .toList();
     }
 
     static void run(BenchOptions options, Path folder, Report report) throws Exception {
         ServerSettings nodes = ServerSettings.in(folder.resolve("cluster"))
                 .withJavaOptions("-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages")
-                .withProperties(BenchOptions.engineKeys())
+                .withProperties(BenchOptions.engineProperties())
                 .withUser(USER);
         ClusterBenchmark single = new ClusterBenchmark(options, report, "cluster-mariadb");
         if (!single.rows.isEmpty()) {
@@ -79,7 +79,7 @@ final class ClusterBenchmark {
                     .forEach(queue -> cluster.node(0).client().createQueue(queue, Map.of()));
             // That class would require an application datasource.
             cluster.deploy(BenchArchive.of(Peer.REPRISE, BEAN).deleteClass(InsertingBean.class));
-            cluster.nodes().forEach(node -> onBean(node, "stop-delivery"));
+            cluster.nodes().forEach(node -> invokeOnBean(node, "stop-delivery"));
             // The other node's load runs most of the owner's code as well.
             load(cluster.node(0), rows.get(0), COMPILATION.dividedBy(2));
             load(cluster.node(1), rows.get(0), COMPILATION);
@@ -110,7 +110,7 @@ final class ClusterBenchmark {
                                 row.traffic().query(),
                                 options.warmUp().toMillis(),
                                 window.toMillis()));
-        onBean(node, "start-delivery");
+        invokeOnBean(node, "start-delivery");
         Sample sample = Sample.during(Window.after(options.warmUp(), window), () -> {
             HttpResponse<String> response =
                     http.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
@@ -118,13 +118,13 @@ final class ClusterBenchmark {
                 throw new IllegalStateException(
                         row.name() + " failed: see " + node.server().log());
             }
-            return Measured.parse(response.body());
+            return LoadResult.parse(response.body());
         });
-        onBean(node, "stop-delivery");
+        invokeOnBean(node, "stop-delivery");
         return sample;
     }
 
-    private static void onBean(ClusterNode node, String operation) {
+    private static void invokeOnBean(ClusterNode node, String operation) {
         ModelNode bean = Operations.createAddress(
                 "deployment", Peer.REPRISE.application(), "subsystem", "ejb3", "message-driven-bean", BEAN.queue());
         node.server().management().call(Operations.createOperation(operation, bean));

@@ -7,6 +7,6 @@ import jakarta.jms.MessageListener;
 public class CountingBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Received.HERE.add();
+        ReceiveCounter.INSTANCE.add();
     }
 }

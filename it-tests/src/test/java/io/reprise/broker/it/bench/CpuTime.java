@@ -27,9 +27,9 @@ record CpuTime(long own, long server, long database, long idle, long elapsed) {
                 .map(ProcessHandle::info)
                 .collect(Collectors.partitioningBy(
                         process -> process.command().orElse("").endsWith("mariadbd"),
-                        Collectors.summingLong(CpuTime::used)));
+                        Collectors.summingLong(CpuTime::cpuNanos)));
         return new CpuTime(
-                used(ProcessHandle.current().info()),
+                cpuNanos(ProcessHandle.current().info()),
                 byIsDatabase.getOrDefault(false, 0L),
                 byIsDatabase.getOrDefault(true, 0L),
                 idleNanos(),
@@ -38,7 +38,7 @@ record CpuTime(long own, long server, long database, long idle, long elapsed) {
 
     /** Completes at the end of the window. */
     static CompletableFuture<CpuTime> during(Window window) {
-        return at(window.toNanos()).thenCombine(at(window.fromNanos()), CpuTime::since);
+        return sampleAt(window.toNanos()).thenCombine(sampleAt(window.fromNanos()), CpuTime::since);
     }
 
     CpuTime since(CpuTime before) {
@@ -61,13 +61,13 @@ record CpuTime(long own, long server, long database, long idle, long elapsed) {
                 .formatted(own / 1e3 / messages, database / 1e3 / messages);
     }
 
-    private static CompletableFuture<CpuTime> at(long nanos) {
+    private static CompletableFuture<CpuTime> sampleAt(long nanos) {
         return CompletableFuture.supplyAsync(
                 CpuTime::now,
                 CompletableFuture.delayedExecutor(nanos - System.nanoTime(), TimeUnit.NANOSECONDS, Runnable::run));
     }
 
-    private static long used(ProcessHandle.Info process) {
+    private static long cpuNanos(ProcessHandle.Info process) {
         return process.totalCpuDuration().orElse(Duration.ZERO).toNanos();
     }
 

@@ -80,7 +80,7 @@ class DeliveryScalingTest extends EmbeddedFixture {
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         double consumer = medianMillis("consumer by id, backlog " + backlog, 99, round -> {
             try (MessageConsumer one = session.createConsumer(queue, "JMSCorrelationID = 'c" + (round + 2) + "'")) {
-                assertThat(one.receive(LONG)).isNotNull();
+                assertThat(one.receive(TIMEOUT_MILLIS)).isNotNull();
             }
         });
         double browser = medianMillis("browser by id, backlog " + backlog, 99, round -> {
@@ -92,8 +92,8 @@ class DeliveryScalingTest extends EmbeddedFixture {
         return new double[] {consumer, browser};
     }
 
-    private double timedOutScan(String client, Connection through) throws JMSException {
-        Session session = through.createSession();
+    private double timedOutScan(String client, Connection consumerConnection) throws JMSException {
+        Session session = consumerConnection.createSession();
         return medianMillis("receive(20) without a match, " + client, 3, round -> {
             try (MessageConsumer one = session.createConsumer(session.createQueue(queue.getQueueName()), "n = 1")) {
                 assertThat(one.receive(20)).isNull();
@@ -151,13 +151,13 @@ class DeliveryScalingTest extends EmbeddedFixture {
         try (Session session = session(Session.SESSION_TRANSACTED)) {
             MessageConsumer consumer = session.createConsumer(queue);
             for (int i = 1; i <= count; i++) {
-                assertThat(consumer.receive(LONG)).isNotNull();
+                assertThat(consumer.receive(TIMEOUT_MILLIS)).isNotNull();
                 if (i % 200 == 0) {
                     session.rollback();
                 }
             }
         }
-        await().atMost(Duration.ofMillis(LONG)).until(() -> statistics().inFlightMsgCount() == 0);
+        await().atMost(Duration.ofMillis(TIMEOUT_MILLIS)).until(() -> statistics().inFlightMsgCount() == 0);
     }
 
     @Test
@@ -177,7 +177,7 @@ class DeliveryScalingTest extends EmbeddedFixture {
         MessageConsumer consumer = session.createConsumer(queue);
         return medianMillis("100 receives and a commit, partitions " + partitions, 99, round -> {
             for (int i = 0; i < 100; i++) {
-                assertThat(consumer.receive(LONG)).isNotNull();
+                assertThat(consumer.receive(TIMEOUT_MILLIS)).isNotNull();
             }
             session.commit();
         });
@@ -210,16 +210,16 @@ class DeliveryScalingTest extends EmbeddedFixture {
         connection = broker.connectionFactory().createConnection();
     }
 
-    private static double medianMillis(String what, int rounds, Round round) throws JMSException {
+    private static double medianMillis(String label, int rounds, Round round) throws JMSException {
         double[] millis = new double[rounds];
         for (int i = 0; i < rounds; i++) {
             long start = System.nanoTime();
             round.run(i);
             millis[i] = (System.nanoTime() - start) / 1e6;
         }
-        report(what + ", first ms", millis[0]);
+        report(label + ", first ms", millis[0]);
         Arrays.sort(millis);
-        return report(what + ", median ms", millis[rounds / 2]);
+        return report(label + ", median ms", millis[rounds / 2]);
     }
 
     /** The serial collector leaves some garbage in place in three of four full collections. */
@@ -237,8 +237,8 @@ class DeliveryScalingTest extends EmbeddedFixture {
         return least;
     }
 
-    private static double report(String what, double value) {
-        System.out.printf("scaling: %s: %.2f%n", what, value);
+    private static double report(String label, double value) {
+        System.out.printf("scaling: %s: %.2f%n", label, value);
         return value;
     }
 }

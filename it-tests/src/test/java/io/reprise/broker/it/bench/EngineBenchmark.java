@@ -36,7 +36,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class EngineBenchmark {
     private static final int BODY_BYTES = 1024;
     private static final String QUEUE = "bench";
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(1);
 
     private final PrintStream out = System.out;
     private final BenchOptions options;
@@ -88,7 +88,7 @@ public final class EngineBenchmark {
     }
 
     private void publish(String row, int threads, int messages) throws Exception {
-        if (!options.wants(row)) {
+        if (!options.selects(row)) {
             return;
         }
         Load load = new Load(threads, Window.after(options.warmUp(), options.window()));
@@ -113,10 +113,10 @@ public final class EngineBenchmark {
      * sessions.
      */
     private void deliver(String row, int senders, int sessions) throws Exception {
-        if (!options.wants(row)) {
+        if (!options.selects(row)) {
             return;
         }
-        Received received = new Received();
+        ReceiveCounter received = new ReceiveCounter();
         List<Thread> receivers = new ArrayList<>();
         try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, QUEUE, "bench"))) {
             for (int i = 0; i < sessions; i++) {
@@ -139,19 +139,19 @@ public final class EngineBenchmark {
         broker.administration(Broker.DEFAULT_VPN).purge(EndpointKind.QUEUE, QUEUE);
     }
 
-    private void receive(DeliverySession session, Received received) {
-        Delivery delivery = session.receive(PATIENCE);
+    private void receive(DeliverySession session, ReceiveCounter received) {
+        Delivery delivery = session.receive(RECEIVE_TIMEOUT);
         while (delivery != null) {
             vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();
             received.add();
-            delivery = session.receive(PATIENCE);
+            delivery = session.receive(RECEIVE_TIMEOUT);
         }
     }
 
     private void measure(String row, Load load, Load.Step step) throws Exception {
         CpuTime before = CpuTime.now();
         long publishedBefore = published.sum();
-        Measured measured = load.run(Thread::new, () -> step);
+        LoadResult measured = load.run(Thread::new, () -> step);
         String cpu = CpuTime.now().since(before).perMessage(published.sum() - publishedBefore);
         out.printf(
                 "%-12s %9.0f/s   p50 %8.0f µs   p99 %8.0f µs   %s%n",

@@ -26,6 +26,6 @@ public class InsertingBean implements MessageListener {
         } catch (SQLException failure) {
             throw new EJBException(failure);
         }
-        Received.HERE.add();
+        ReceiveCounter.INSTANCE.add();
     }
 }

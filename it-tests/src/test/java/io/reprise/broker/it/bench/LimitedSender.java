@@ -3,9 +3,9 @@ package io.reprise.broker.it.bench;
 /** A sender that waits when it is too far ahead of the beans. Not thread-safe. */
 final class LimitedSender implements Load.Step {
     private final Load.Step sender;
-    private final Received received;
+    private final ReceiveCounter received;
 
-    LimitedSender(Load.Step sender, Received received) {
+    LimitedSender(Load.Step sender, ReceiveCounter received) {
         this.sender = sender;
         this.received = received;
     }

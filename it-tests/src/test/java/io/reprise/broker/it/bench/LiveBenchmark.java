@@ -43,7 +43,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class LiveBenchmark {
     private static final int BODY_BYTES = 1024;
-    private static final int SUBSCRIBES = 20_000;
+    private static final int SUBSCRIPTIONS = 20_000;
 
     private final PrintStream out = System.out;
     private final BenchOptions options;
@@ -56,8 +56,8 @@ public final class LiveBenchmark {
     }
 
     /** Returns whether the options select any of this benchmark's rows. */
-    static boolean isWanted(BenchOptions options) {
-        return options.wants("live-flood") || options.wants("live-subjects");
+    static boolean isSelected(BenchOptions options) {
+        return options.selects("live-flood") || options.selects("live-subjects");
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -69,11 +69,11 @@ public final class LiveBenchmark {
                 EmbeddedMariaDb.start(options.database(Files.createTempDirectory("reprise-live-bench")))) {
             LiveBenchmark benchmark = new LiveBenchmark(options, database);
             try {
-                if (options.wants("live-flood")) {
-                    benchmark.flood();
+                if (options.selects("live-flood")) {
+                    benchmark.measureFlood();
                 }
-                if (options.wants("live-subjects")) {
-                    benchmark.subjects(Integer.getInteger("bench.subjects", 1_000_000));
+                if (options.selects("live-subjects")) {
+                    benchmark.measureSubjects(Integer.getInteger("bench.subjects", 1_000_000));
                 }
             } finally {
                 benchmark.threads.shutdownNow();
@@ -92,7 +92,7 @@ public final class LiveBenchmark {
 
     // ---- a flood of promoted messages ----
 
-    private void flood() throws Exception {
+    private void measureFlood() throws Exception {
         Broker broker = open();
         try {
             MessageVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
@@ -106,30 +106,30 @@ public final class LiveBenchmark {
             }
             for (int round = 0; round <= options.rounds(); round++) {
                 String name = round == 0 ? "warm-up" : "round " + round;
-                Measured alone = guaranteed(vpn);
-                double unattracted = directAlone(vpn, "flood/nobody");
+                LoadResult baseline = measureGuaranteed(vpn);
+                double unmatchedRate = measureDirect(vpn, "flood/nobody");
                 LiveStatistics before = vpn.live().statistics();
-                AtomicBoolean over = new AtomicBoolean();
+                AtomicBoolean stopped = new AtomicBoolean();
                 LongAdder sent = new LongAdder();
-                Thread sender = new Thread(() -> direct(vpn, "flood/promoted", over, sent), "flood");
-                long began = System.nanoTime();
+                Thread sender = new Thread(() -> sendDirect(vpn, "flood/promoted", stopped, sent), "flood");
+                long startNanos = System.nanoTime();
                 sender.start();
-                Measured flooded = guaranteed(vpn);
-                over.set(true);
+                LoadResult flooded = measureGuaranteed(vpn);
+                stopped.set(true);
                 sender.join();
-                double rate = sent.sum() * 1e9 / (System.nanoTime() - began);
+                double rate = sent.sum() * 1e9 / (System.nanoTime() - startNanos);
                 LiveStatistics after =
-                        awaitDecided(vpn, before.promotedMsgs() + before.promotionDiscards() + sent.sum());
+                        awaitPromotedOrDiscarded(vpn, before.promotedMsgs() + before.promotionDiscards() + sent.sum());
                 out.printf(
                         "%s  live-flood  guaranteed p50 %.0f µs alone, %.0f µs flooded (%.2f); p99 %.0f and %.0f µs; "
                                 + "direct %.0f/s where nobody attracts them, %.0f/s flooding; of %d flooding %d promoted, %d discarded%n",
                         name,
-                        alone.p50Micros(),
+                        baseline.p50Micros(),
                         flooded.p50Micros(),
-                        flooded.p50Micros() / alone.p50Micros(),
-                        alone.p99Micros(),
+                        flooded.p50Micros() / baseline.p50Micros(),
+                        baseline.p99Micros(),
                         flooded.p99Micros(),
-                        unattracted,
+                        unmatchedRate,
                         rate,
                         sent.sum(),
                         after.promotedMsgs() - before.promotedMsgs(),
@@ -143,17 +143,17 @@ public final class LiveBenchmark {
         }
     }
 
-    private static LiveStatistics awaitDecided(MessageVpn vpn, long messages) {
-        LiveStatistics now = vpn.live().statistics();
-        while (now.promotedMsgs() + now.promotionDiscards() < messages) {
+    private static LiveStatistics awaitPromotedOrDiscarded(MessageVpn vpn, long messages) {
+        LiveStatistics statistics = vpn.live().statistics();
+        while (statistics.promotedMsgs() + statistics.promotionDiscards() < messages) {
             LockSupport.parkNanos(1_000_000);
-            now = vpn.live().statistics();
+            statistics = vpn.live().statistics();
         }
-        return now;
+        return statistics;
     }
 
     /** Measures one publisher that sends single guaranteed messages. */
-    private Measured guaranteed(MessageVpn vpn) throws Exception {
+    private LoadResult measureGuaranteed(MessageVpn vpn) throws Exception {
         return new Load(1, Window.after(options.warmUp(), options.window())).run(Thread::new, () -> () -> {
             vpn.commit(WorkUnit.publishing(Message.to(TopicName.of("flood/guaranteed"))
                             .bytes(new byte[BODY_BYTES])
@@ -163,23 +163,23 @@ public final class LiveBenchmark {
         });
     }
 
-    private double directAlone(MessageVpn vpn, String topic) throws Exception {
-        AtomicBoolean over = new AtomicBoolean();
+    private double measureDirect(MessageVpn vpn, String topic) throws Exception {
+        AtomicBoolean stopped = new AtomicBoolean();
         LongAdder sent = new LongAdder();
-        Thread sender = new Thread(() -> direct(vpn, topic, over, sent), "direct");
+        Thread sender = new Thread(() -> sendDirect(vpn, topic, stopped, sent), "direct");
         sender.start();
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         LockSupport.parkNanos(options.window().dividedBy(2).toNanos());
-        over.set(true);
+        stopped.set(true);
         sender.join();
-        return sent.sum() * 1e9 / (System.nanoTime() - began);
+        return sent.sum() * 1e9 / (System.nanoTime() - startNanos);
     }
 
     /** Sends direct messages, using at most half of one processor. */
-    private static void direct(MessageVpn vpn, String topic, AtomicBoolean over, LongAdder sent) {
-        long began = System.nanoTime();
+    private static void sendDirect(MessageVpn vpn, String topic, AtomicBoolean stopped, LongAdder sent) {
+        long startNanos = System.nanoTime();
         var cpu = ManagementFactory.getThreadMXBean();
-        while (!over.get()) {
+        while (!stopped.get()) {
             for (int i = 0; i < 20; i++) {
                 vpn.live()
                         .publish(Message.to(TopicName.of(topic))
@@ -188,46 +188,46 @@ public final class LiveBenchmark {
                                 .build());
             }
             sent.add(20);
-            long ahead = 2 * cpu.getCurrentThreadCpuTime() - (System.nanoTime() - began);
-            if (ahead > 0) {
-                LockSupport.parkNanos(ahead);
+            long pauseNanos = 2 * cpu.getCurrentThreadCpuTime() - (System.nanoTime() - startNanos);
+            if (pauseNanos > 0) {
+                LockSupport.parkNanos(pauseNanos);
             }
         }
     }
 
     // ---- many subjects ----
 
-    private void subjects(int count) throws Exception {
+    private void measureSubjects(int count) throws Exception {
         Broker broker = open();
         long usedBefore = usedBytes();
         try {
             MessageVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
-            long began = System.nanoTime();
+            long startNanos = System.nanoTime();
             fill(vpn, count);
-            double seconds = (System.nanoTime() - began) / 1e9;
+            double seconds = (System.nanoTime() - startNanos) / 1e9;
             long subjects = vpn.live().statistics().snapshots();
             out.printf(
                     "live-subjects  %d snapshots published in %.1f s, %.0f/s; %.0f B of heap a subject with what is cached of them%n",
                     subjects, seconds, count / seconds, (double) (usedBytes() - usedBefore) / count);
-            subscribe(vpn, count);
+            measureSubscribe(vpn, count);
         } finally {
             broker.close(Duration.ofSeconds(30));
         }
         long usedClosed = usedBytes();
-        long began = System.nanoTime();
-        Broker again = open();
+        long startNanos = System.nanoTime();
+        Broker restarted = open();
         try {
-            MessageVpn vpn = again.vpn(Broker.DEFAULT_VPN);
-            boolean isThere = vpn.live().snapshot(subject(count - 1)).isPresent();
+            MessageVpn vpn = restarted.vpn(Broker.DEFAULT_VPN);
+            boolean hasLastSnapshot = vpn.live().snapshot(subject(count - 1)).isPresent();
             out.printf(
                     "live-subjects  restarted in %.1f s%s; %d snapshots, %.0f B of heap a subject%n",
-                    (System.nanoTime() - began) / 1e9,
-                    isThere ? "" : ", without the last snapshot",
+                    (System.nanoTime() - startNanos) / 1e9,
+                    hasLastSnapshot ? "" : ", without the last snapshot",
                     vpn.live().statistics().snapshots(),
                     (double) (usedBytes() - usedClosed) / count);
-            subscribe(vpn, count);
+            measureSubscribe(vpn, count);
         } finally {
-            again.close(Duration.ofSeconds(30));
+            restarted.close(Duration.ofSeconds(30));
         }
     }
 
@@ -249,24 +249,24 @@ public final class LiveBenchmark {
     }
 
     /** Measures the time from a subscribe call to the receipt of the snapshot, for one subscription at a time. */
-    private void subscribe(MessageVpn vpn, int count) throws Exception {
+    private void measureSubscribe(MessageVpn vpn, int count) throws Exception {
         Random random = new Random(42);
         Window window = Window.after(Duration.ZERO, Duration.ofHours(1));
-        long[][] nanos = new long[1][SUBSCRIBES];
-        for (int warm = 0; warm < 2; warm++) {
-            for (int i = 0; i < SUBSCRIBES; i++) {
-                long began = System.nanoTime();
-                snapshot(vpn, subject(random.nextInt(count)));
-                nanos[0][i] = System.nanoTime() - began;
+        long[][] nanos = new long[1][SUBSCRIPTIONS];
+        for (int pass = 0; pass < 2; pass++) {
+            for (int i = 0; i < SUBSCRIPTIONS; i++) {
+                long startNanos = System.nanoTime();
+                awaitSnapshot(vpn, subject(random.nextInt(count)));
+                nanos[0][i] = System.nanoTime() - startNanos;
             }
         }
-        Measured measured = Measured.of(window.perSecond(SUBSCRIBES), nanos);
+        LoadResult measured = LoadResult.of(window.perSecond(SUBSCRIPTIONS), nanos);
         out.printf(
                 "live-subjects  subscribe with snapshot: p50 %.0f µs, p99 %.0f µs of %d%n",
-                measured.p50Micros(), measured.p99Micros(), SUBSCRIBES);
+                measured.p50Micros(), measured.p99Micros(), SUBSCRIPTIONS);
     }
 
-    private static void snapshot(MessageVpn vpn, TopicName subject) throws InterruptedException {
+    private static void awaitSnapshot(MessageVpn vpn, TopicName subject) throws InterruptedException {
         Semaphore ready = new Semaphore(0);
         try (LiveSubscription stream = vpn.live()
                 .subscribe(

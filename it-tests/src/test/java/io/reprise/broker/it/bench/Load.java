@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.LongAdder;
  * @param window the measured period; the time before it is the warm-up
  */
 record Load(int threads, Window window) {
-    private static final int FIRST_ROOM = 1024;
+    private static final int INITIAL_CAPACITY = 1024;
 
     /** The work that one thread repeats. */
     interface Step extends AutoCloseable {
@@ -32,47 +32,47 @@ record Load(int threads, Window window) {
 
     /** Creates a thread's step. Called on that thread. */
     interface StepFactory {
-        Step make() throws Exception;
+        Step create() throws Exception;
     }
 
     /** Runs the load. If a step throws, the measurement fails with that exception. */
-    Measured run(ThreadFactory makesThreads, StepFactory factory) throws Exception {
+    LoadResult run(ThreadFactory threadFactory, StepFactory factory) throws Exception {
         LongAdder messages = new LongAdder();
-        List<Callable<long[]>> lines = new ArrayList<>(threads);
+        List<Callable<long[]>> tasks = new ArrayList<>(threads);
         for (int i = 0; i < threads; i++) {
-            lines.add(() -> repeat(factory, messages));
+            tasks.add(() -> repeat(factory, messages));
         }
         long[][] nanos = new long[threads][];
-        ExecutorService pool = Executors.newFixedThreadPool(threads, makesThreads);
+        ExecutorService pool = Executors.newFixedThreadPool(threads, threadFactory);
         try {
-            int line = 0;
-            for (Future<long[]> done : pool.invokeAll(lines)) {
-                nanos[line++] = done.get();
+            int index = 0;
+            for (Future<long[]> result : pool.invokeAll(tasks)) {
+                nanos[index++] = result.get();
             }
-        } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof Exception cause ? cause : failed;
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof Exception cause ? cause : failure;
         } finally {
             pool.shutdownNow();
         }
-        return Measured.of(window.perSecond(messages.sum()), nanos);
+        return LoadResult.of(window.perSecond(messages.sum()), nanos);
     }
 
-    private long[] repeat(StepFactory factory, LongAdder counted) throws Exception {
-        long[] nanos = new long[FIRST_ROOM];
+    private long[] repeat(StepFactory factory, LongAdder messageCount) throws Exception {
+        long[] nanos = new long[INITIAL_CAPACITY];
         int steps = 0;
-        try (Step step = factory.make()) {
-            long began = System.nanoTime();
-            while (began - window.toNanos() < 0) {
+        try (Step step = factory.create()) {
+            long startNanos = System.nanoTime();
+            while (startNanos - window.toNanos() < 0) {
                 int messages = step.run();
-                long ended = System.nanoTime();
-                if (window.contains(began) && window.contains(ended)) {
-                    counted.add(messages);
+                long endNanos = System.nanoTime();
+                if (window.contains(startNanos) && window.contains(endNanos)) {
+                    messageCount.add(messages);
                     if (steps == nanos.length) {
                         nanos = Arrays.copyOf(nanos, steps * 2);
                     }
-                    nanos[steps++] = ended - began;
+                    nanos[steps++] = endNanos - startNanos;
                 }
-                began = ended;
+                startNanos = endNanos;
             }
         }
         return Arrays.copyOf(nanos, steps);

@@ -17,7 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Runs the server-side part of a {@link Workloads workload}, and responds with a {@link Measured#line}. */
+/** Runs the server-side part of a {@link Workloads workload}, and responds with a {@link LoadResult#line}. */
 @WebServlet("/measure")
 public class MeasuringServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
@@ -33,7 +33,7 @@ public class MeasuringServlet extends HttpServlet {
     protected synchronized void doGet(HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
         try {
-            Measured measured = measure(request);
+            LoadResult measured = measure(request);
             response.setContentType("text/plain");
             response.getWriter().write(measured.line());
         } catch (Exception failure) {
@@ -41,24 +41,24 @@ public class MeasuringServlet extends HttpServlet {
         }
     }
 
-    private Measured measure(HttpServletRequest request) throws Exception {
+    private LoadResult measure(HttpServletRequest request) throws Exception {
         Window window = Window.after(
-                Duration.ofMillis(number(request, "warmUpMillis")), Duration.ofMillis(number(request, "windowMillis")));
-        Load load = new Load(number(request, "threads"), window);
+                Duration.ofMillis(intParameter(request, "warmUpMillis")), Duration.ofMillis(intParameter(request, "windowMillis")));
+        Load load = new Load(intParameter(request, "threads"), window);
         String destination = request.getParameter("destination");
-        int messages = number(request, "messages");
-        int bodyBytes = number(request, "bytes");
+        int messages = intParameter(request, "messages");
+        int bodyBytes = intParameter(request, "bytes");
         Callable<Sender> sender = () -> new Sender(factory, destination, messages, bodyBytes);
         String action = request.getParameter("action");
         return switch (action) {
             case "send" -> load.run(threads, sender::call);
             case "context" -> load.run(threads, () -> contextPerSend(destination, bodyBytes));
-            case "deliver" -> deliver(load, sender::call, number(request, "ahead"));
-            case "pace" -> pace(load, sender, number(request, "rate"));
-            case "fill" -> fill(sender.call(), number(request, "count"), window);
+            case "deliver" -> deliver(load, sender::call, intParameter(request, "ahead"));
+            case "pace" -> pace(load, sender, intParameter(request, "rate"));
+            case "fill" -> fill(sender.call(), intParameter(request, "count"), window);
             case "await" -> {
-                awaitDrained(Received.HERE, number(request, "count"));
-                yield Measured.NOTHING;
+                awaitDrained(ReceiveCounter.INSTANCE, intParameter(request, "count"));
+                yield LoadResult.EMPTY;
             }
             case "listen" -> listen(window);
             default -> throw new IllegalArgumentException("Unknown action " + action);
@@ -79,39 +79,39 @@ public class MeasuringServlet extends HttpServlet {
         };
     }
 
-    private Measured pace(Load load, Callable<Sender> sender, int perSecond) throws Exception {
+    private LoadResult pace(Load load, Callable<Sender> sender, int perSecond) throws Exception {
         long intervalNanos = TimeUnit.SECONDS.toNanos(load.threads()) / perSecond;
         deliver(load, () -> new PacedSender(sender.call(), intervalNanos), Integer.MAX_VALUE);
-        return Received.HERE.latencies();
+        return ReceiveCounter.INSTANCE.latencies();
     }
 
-    private static Measured fill(Sender sender, int count, Window window) throws JMSException {
-        Received.HERE.begin(window, Integer.MAX_VALUE);
+    private static LoadResult fill(Sender sender, int count, Window window) throws JMSException {
+        ReceiveCounter.INSTANCE.begin(window, Integer.MAX_VALUE);
         try (sender) {
             int sent = 0;
             while (sent < count) {
                 sent += sender.run();
             }
         }
-        if (Received.HERE.total() > 0) {
+        if (ReceiveCounter.INSTANCE.total() > 0) {
             throw new IllegalStateException("The bean received messages while its queue was paused");
         }
-        return Measured.NOTHING;
+        return LoadResult.EMPTY;
     }
 
     /** Counts the messages that the beans receive during the window, without sending any. */
-    private static Measured listen(Window window) {
-        Received.HERE.begin(window, Integer.MAX_VALUE);
+    private static LoadResult listen(Window window) {
+        ReceiveCounter.INSTANCE.begin(window, Integer.MAX_VALUE);
         while (window.toNanos() - System.nanoTime() > 0) {
             LockSupport.parkNanos(window.toNanos() - System.nanoTime());
         }
-        return new Measured(Received.HERE.perSecond(), 0, 0);
+        return new LoadResult(ReceiveCounter.INSTANCE.perSecond(), 0, 0);
     }
 
-    private Measured deliver(Load load, Load.StepFactory sender, int ahead) throws Exception {
-        Received received = Received.HERE;
-        received.begin(load.window(), ahead);
-        Measured senders = load.run(threads, () -> new LimitedSender(sender.make(), received));
+    private LoadResult deliver(Load load, Load.StepFactory sender, int maxAhead) throws Exception {
+        ReceiveCounter received = ReceiveCounter.INSTANCE;
+        received.begin(load.window(), maxAhead);
+        LoadResult senders = load.run(threads, () -> new LimitedSender(sender.create(), received));
         awaitDrained(received, received.sent());
         return senders.withPerSecond(received.perSecond());
     }
@@ -120,7 +120,7 @@ public class MeasuringServlet extends HttpServlet {
      * Waits until the beans have received as many messages as were sent. Nothing crashes here, so the counts must be
      * equal.
      */
-    private static void awaitDrained(Received received, long sent) {
+    private static void awaitDrained(ReceiveCounter received, long sent) {
         long deadline = System.nanoTime() + DRAIN_NANOS;
         while (received.total() < sent && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(1_000_000);
@@ -130,7 +130,7 @@ public class MeasuringServlet extends HttpServlet {
         }
     }
 
-    private static int number(HttpServletRequest request, String name) {
+    private static int intParameter(HttpServletRequest request, String name) {
         return Integer.parseInt(request.getParameter(name));
     }
 }

@@ -43,7 +43,7 @@ final class MqttBenchmark {
     private MqttBenchmark() {}
 
     static void run(BenchOptions options, Path folder) throws Exception {
-        if (ROWS.stream().noneMatch(row -> options.wants(row.name()))) {
+        if (ROWS.stream().noneMatch(row -> options.selects(row.name()))) {
             return;
         }
         try (EmbeddedMariaDb database =
@@ -51,7 +51,7 @@ final class MqttBenchmark {
                 WildFlyServer server = WildFlyServer.create(ServerSettings.in(folder.resolve("mqtt-server"))
                         .withDatabase(database)
                         .withJavaOptions(BenchOptions.serverJavaOptions())
-                        .withProperties(BenchOptions.engineKeys())
+                        .withProperties(BenchOptions.engineProperties())
                         .withProperties(Listeners.onFreePort("mqtt"))
                         .withUser(USER));
                 RabbitServer classic = new RabbitServer();
@@ -77,7 +77,7 @@ final class MqttBenchmark {
         Report report = new Report("RabbitMQ");
         for (int round = options.firstRound(); round <= options.rounds(); round++) {
             for (Row row :
-                    ROWS.stream().filter(each -> options.wants(each.name())).toList()) {
+                    ROWS.stream().filter(each -> options.selects(each.name())).toList()) {
                 for (Target target : targets) {
                     Sample sample = measure(target, row, options.warmUp(), options.window());
                     sample.print(round, row.name(), target.name());

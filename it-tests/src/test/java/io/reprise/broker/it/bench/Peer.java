@@ -8,7 +8,7 @@ enum Peer {
     REPRISE("java:/jms/RepriseConnectionFactory", "broker-ear.ear#broker-rar.rar"),
     ARTEMIS("java:/JmsXA", "activemq-ra.rar"),
     /** An adapter without a broker; its application sends nothing. */
-    MACHINERY("java:/JmsXA", MachineryArchive.NAME);
+    BROKERLESS("java:/JmsXA", BrokerlessAdapterArchive.NAME);
 
     private final String connectionFactory;
     private final String adapter;
@@ -57,7 +57,7 @@ enum Peer {
                         ArtemisSetup.jndiName(queue),
                         "maxSession",
                         String.valueOf(sessions));
-            case MACHINERY -> Map.of("sessions", String.valueOf(sessions));
+            case BROKERLESS -> Map.of("sessions", String.valueOf(sessions));
         };
     }
 }

@@ -3,7 +3,7 @@ package io.reprise.broker.it.bench;
 import io.reprise.broker.it.process.ChildProcess;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.process.FreePort;
-import io.reprise.broker.it.process.ProcessOrder;
+import io.reprise.broker.it.process.ProcessSpec;
 import io.reprise.broker.it.server.ApplicationUser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,14 +61,14 @@ final class RabbitServer implements AutoCloseable {
                 home.resolve("data").toString(),
                 "RABBITMQ_LOG_BASE",
                 home.toString());
-        run(new ProcessOrder(
+        run(new ProcessSpec(
                 "epmd",
                 List.of("epmd", "-d"),
                 home,
                 environment,
                 home.resolve("epmd.log"),
                 line -> line.contains("epmd running")));
-        run(new ProcessOrder(
+        run(new ProcessSpec(
                 "RabbitMQ",
                 List.of("rabbitmq-server"),
                 home,
@@ -81,7 +81,7 @@ final class RabbitServer implements AutoCloseable {
         return port;
     }
 
-    private void run(ProcessOrder order) {
+    private void run(ProcessSpec order) {
         ChildProcess process = ChildProcess.start(order);
         processes.push(process);
         if (process.awaitReady(LIMIT) != ChildProcess.Readiness.READY) {

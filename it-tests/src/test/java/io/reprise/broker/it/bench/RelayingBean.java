@@ -29,6 +29,6 @@ public class RelayingBean implements MessageListener {
         } catch (JMSException failure) {
             throw new EJBException(failure);
         }
-        Received.HERE.add();
+        ReceiveCounter.INSTANCE.add();
     }
 }

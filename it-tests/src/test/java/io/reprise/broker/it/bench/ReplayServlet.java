@@ -25,7 +25,7 @@ public class ReplayServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
     private static final int BODY_BYTES = 1024;
     private static final int PER_TRANSACTION = 100;
-    private static final long LIMIT_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final long TIMEOUT_NANOS = Duration.ofMinutes(5).toNanos();
 
     @Resource(name = "jms/factory")
     private transient ConnectionFactory factory;
@@ -37,14 +37,14 @@ public class ReplayServlet extends HttpServlet {
         } catch (JMSException failure) {
             throw new ServletException(failure);
         }
-        Received.HERE.begin(Window.after(Duration.ZERO, Duration.ofNanos(LIMIT_NANOS)), Integer.MAX_VALUE);
+        ReceiveCounter.INSTANCE.begin(Window.after(Duration.ZERO, Duration.ofNanos(TIMEOUT_NANOS)), Integer.MAX_VALUE);
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        Received received = Received.HERE;
+        ReceiveCounter received = ReceiveCounter.INSTANCE;
         long count = count(request);
-        long deadline = System.nanoTime() + LIMIT_NANOS;
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (received.total() < count && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(1_000_000);
         }
@@ -53,7 +53,7 @@ public class ReplayServlet extends HttpServlet {
             throw new IllegalStateException(count + " are in the log, received " + received.total());
         }
         response.setContentType("text/plain");
-        response.getWriter().write(new Measured(count / seconds, 0, 0).line());
+        response.getWriter().write(new LoadResult(count / seconds, 0, 0).line());
     }
 
     private void publish(String topic, int count) throws JMSException {

@@ -35,25 +35,25 @@ final class Report {
         add(name, unit, peer == Peer.REPRISE, value);
     }
 
-    void add(String name, String unit, boolean ofReprise, double value) {
-        series(name, unit, ofReprise).add(value);
+    void add(String name, String unit, boolean isReprise, double value) {
+        series(name, unit, isReprise).add(value);
     }
 
-    void addRate(String name, String workload, boolean ofReprise, Sample sample) {
+    void addRate(String name, String workload, boolean isReprise, Sample sample) {
         workloads.put(name, workload);
-        series(name, RATE, ofReprise).add(sample.perSecond(), sample);
+        series(name, RATE, isReprise).add(sample.perSecond(), sample);
     }
 
-    void addLatency(String name, String workload, boolean ofReprise, Sample sample) {
+    void addLatency(String name, String workload, boolean isReprise, Sample sample) {
         workloads.put(name + "-p50", workload + ": median, µs");
         workloads.put(name + "-p99", workload + ": 99th percentile, µs");
-        series(name + "-p50", "µs", ofReprise).add(sample.measured().p50Micros(), sample);
-        series(name + "-p99", "µs", ofReprise).add(sample.measured().p99Micros(), sample);
+        series(name + "-p50", "µs", isReprise).add(sample.measured().p50Micros(), sample);
+        series(name + "-p99", "µs", isReprise).add(sample.measured().p99Micros(), sample);
     }
 
-    private Series series(String name, String unit, boolean ofReprise) {
-        Row row = rows.computeIfAbsent(name, none -> new Row(name, unit, new Series(), new Series()));
-        return ofReprise ? row.reprise() : row.other();
+    private Series series(String name, String unit, boolean isReprise) {
+        Row row = rows.computeIfAbsent(name, unused -> new Row(name, unit, new Series(), new Series()));
+        return isReprise ? row.reprise() : row.other();
     }
 
     boolean isEmpty() {
@@ -94,7 +94,7 @@ final class Report {
     }
 
     private static String cpu(Series series) {
-        return series.typical()
+        return series.medianSample()
                 .map(sample -> String.format(Locale.ROOT, "%,.0f µs; %s", sample.cpuPerMessage(), sample.shares()))
                 .orElse("");
     }
@@ -119,7 +119,7 @@ final class Report {
     private static String text(Series series) {
         return series.isEmpty()
                 ? ""
-                : String.format(Locale.ROOT, "%,.0f (%,.0f–%,.0f)", series.median(), series.least(), series.most());
+                : String.format(Locale.ROOT, "%,.0f (%,.0f–%,.0f)", series.median(), series.min(), series.max());
     }
 
     private static String number(double value) {

@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** One measurement and the CPU time that it used. */
-record Sample(Measured measured, CpuTime cpu) {
+record Sample(LoadResult measured, CpuTime cpu) {
     /** Runs a measurement that lasts at least until the end of the window. */
-    static Sample during(Window window, Callable<Measured> measurement) throws Exception {
+    static Sample during(Window window, Callable<LoadResult> measurement) throws Exception {
         CompletableFuture<CpuTime> cpu = CpuTime.during(window);
         return new Sample(measurement.call(), cpu.get());
     }
@@ -20,7 +20,7 @@ record Sample(Measured measured, CpuTime cpu) {
         processing.call();
         long nanos = System.nanoTime() - before.elapsed();
         return new Sample(
-                new Measured(messages * 1e9 / nanos, 0, 0), CpuTime.now().since(before));
+                new LoadResult(messages * 1e9 / nanos, 0, 0), CpuTime.now().since(before));
     }
 
     double perSecond() {

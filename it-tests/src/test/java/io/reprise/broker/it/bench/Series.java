@@ -17,7 +17,7 @@ final class Series {
     }
 
     /** The sample with the median rate. */
-    Optional<Sample> typical() {
+    Optional<Sample> medianSample() {
         return samples.stream()
                 .sorted(Comparator.comparingDouble(Sample::perSecond))
                 .skip(samples.size() / 2)
@@ -38,11 +38,11 @@ final class Series {
         return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
 
-    double least() {
+    double min() {
         return values.stream().mapToDouble(Double::doubleValue).min().orElse(0);
     }
 
-    double most() {
+    double max() {
         return values.stream().mapToDouble(Double::doubleValue).max().orElse(0);
     }
 }

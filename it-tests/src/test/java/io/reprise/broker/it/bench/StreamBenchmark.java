@@ -1,7 +1,7 @@
 package io.reprise.broker.it.bench;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.reprise.broker.it.bench.SubjectLoad.Quality;
+import io.reprise.broker.it.bench.SubjectLoad.PublishQos;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -21,9 +21,9 @@ final class StreamBenchmark {
     static final String ROW = "live-streams";
 
     private static final int SUBJECTS = 100;
-    private static final double DELIVERIES_A_SECOND = 1_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(5);
+    private static final double DELIVERIES_PER_SECOND = 1_000;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     /** An allowance for the other files that the client or the server has open. */
     private static final int OTHER_FILES = 2_000;
@@ -76,10 +76,10 @@ final class StreamBenchmark {
 
     /** Runs the same load on a few streams, so that the server's code is loaded and compiled before the measurement. */
     private void warmUp() throws Exception {
-        try (SubjectStreams few = server.openStreams(subjects, subjects)) {
-            awaitLive(few);
-            for (Quality quality : Quality.values()) {
-                deliver("warm-up", few, quality);
+        try (SubjectStreams streams = server.openStreams(subjects, subjects)) {
+            awaitLive(streams);
+            for (PublishQos qos : PublishQos.values()) {
+                deliver("warm-up", streams, qos);
             }
         }
     }
@@ -87,10 +87,10 @@ final class StreamBenchmark {
     private void measure() throws Exception {
         long bytesBefore = server.usedBytes();
         int threadsBefore = server.threads();
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         try (SubjectStreams streams = server.openStreams(options.streams(), subjects)) {
             awaitLive(streams);
-            double seconds = (System.nanoTime() - began) / 1e9;
+            double seconds = (System.nanoTime() - startNanos) / 1e9;
             out.printf(
                     Locale.ROOT,
                     "%s  %d streams on %d subjects live in %.1f s; %.1f KB of the server's heap a stream; its threads %d before, %d after; load %.1f%n",
@@ -103,36 +103,36 @@ final class StreamBenchmark {
                     server.threads(),
                     systemLoad());
             for (int round = 1; round <= options.rounds(); round++) {
-                for (Quality quality : Quality.values()) {
-                    note(quality, deliver("round " + round, streams, quality));
+                for (PublishQos qos : PublishQos.values()) {
+                    record(qos, deliver("round " + round, streams, qos));
                 }
             }
             out.printf("%s  %d threads of the server at the end%n", ROW, server.threads());
         }
     }
 
-    private void note(Quality quality, Measured measured) {
-        String row = quality == Quality.GUARANTEED ? ROW : ROW + "-standard";
+    private void record(PublishQos qos, LoadResult measured) {
+        String row = qos == PublishQos.GUARANTEED ? ROW : ROW + "-standard";
         report.add(row + "-p50", "µs", Peer.REPRISE, measured.p50Micros());
         report.add(row + "-p99", "µs", Peer.REPRISE, measured.p99Micros());
     }
 
-    private Measured deliver(String round, SubjectStreams streams, Quality quality) throws Exception {
-        long before = askedSoFar(streams.size());
-        load.run(quality, DELIVERIES_A_SECOND * subjects / streams.size(), options.window());
-        long asked = askedSoFar(streams.size()) - before;
-        StreamFigures figures = streams.figures();
-        boolean complete = holdsInTime(() -> figures.received() >= asked);
-        long[] nanos = figures.take();
-        Measured measured = Measured.of(nanos.length / (double) options.window().toSeconds(), new long[][] {nanos});
+    private LoadResult deliver(String round, SubjectStreams streams, PublishQos qos) throws Exception {
+        long before = expectedDeliveries(streams.size());
+        load.run(qos, DELIVERIES_PER_SECOND * subjects / streams.size(), options.window());
+        long expected = expectedDeliveries(streams.size()) - before;
+        StreamMetrics metrics = streams.metrics();
+        boolean complete = awaitCondition(() -> metrics.received() >= expected);
+        long[] nanos = metrics.takeLatencies();
+        LoadResult measured = LoadResult.of(nanos.length / (double) options.window().toSeconds(), new long[][] {nanos});
         out.printf(
                 Locale.ROOT,
                 "%s  %s  %-10s %d deliveries asked (%.0f/s), %d received; p50 %.0f µs, p99 %.0f µs, most %.0f µs; load %.1f%n",
                 round,
                 ROW,
-                quality.name().toLowerCase(Locale.ROOT),
-                asked,
-                asked / (double) options.window().toSeconds(),
+                qos.name().toLowerCase(Locale.ROOT),
+                expected,
+                expected / (double) options.window().toSeconds(),
                 nanos.length,
                 measured.p50Micros(),
                 measured.p99Micros(),
@@ -145,27 +145,27 @@ final class StreamBenchmark {
     /**
      * Returns the number of deliveries that all messages published so far should cause on the given number of streams.
      */
-    private long askedSoFar(int streams) {
-        long asked = 0;
+    private long expectedDeliveries(int streams) {
+        long expected = 0;
         for (int subject = 0; subject < subjects; subject++) {
-            int listening = streams / subjects + (subject < streams % subjects ? 1 : 0);
-            asked += load.published(subject) * listening;
+            int subscribers = streams / subjects + (subject < streams % subjects ? 1 : 0);
+            expected += load.published(subject) * subscribers;
         }
-        return asked;
+        return expected;
     }
 
     private void awaitLive(SubjectStreams streams) {
-        boolean live = holdsInTime(() -> streams.figures().live() == streams.size());
+        boolean live = awaitCondition(() -> streams.metrics().live() == streams.size());
         if (!live) {
             out.printf(
                     "%s  only %d of %d streams are live%n",
-                    ROW, streams.figures().live(), streams.size());
+                    ROW, streams.metrics().live(), streams.size());
         }
         check(streams, live);
     }
 
     private static void check(SubjectStreams streams, boolean complete) {
-        List<String> faults = streams.figures().faults();
+        List<String> faults = streams.metrics().faults();
         if (!complete || !faults.isEmpty()) {
             throw new IllegalStateException("%s: %s; %d faults, the first of them %s"
                     .formatted(
@@ -176,11 +176,11 @@ final class StreamBenchmark {
         }
     }
 
-    private static boolean holdsInTime(BooleanSupplier condition) {
+    private static boolean awaitCondition(BooleanSupplier condition) {
         try {
-            Awaitility.await().atMost(PATIENCE).pollInterval(LOOK_EVERY).until(condition::getAsBoolean);
+            Awaitility.await().atMost(TIMEOUT).pollInterval(POLL_INTERVAL).until(condition::getAsBoolean);
             return true;
-        } catch (ConditionTimeoutException late) {
+        } catch (ConditionTimeoutException timeout) {
             return condition.getAsBoolean();
         }
     }

@@ -20,9 +20,9 @@ final class StreamReader implements AutoCloseable {
     }
 
     static StreamReader start(String name) throws IOException {
-        StreamReader made = new StreamReader(name);
-        made.thread.start();
-        return made;
+        StreamReader reader = new StreamReader(name);
+        reader.thread.start();
+        return reader;
     }
 
     /** Adds a stream to read. May be called from any thread. */
@@ -37,10 +37,10 @@ final class StreamReader implements AutoCloseable {
             while (selector.isOpen()) {
                 selector.select(this::read);
             }
-        } catch (ClosedSelectorException over) {
+        } catch (ClosedSelectorException closed) {
             // close() ends the loop this way.
-        } catch (IOException broken) {
-            selector.keys().forEach(key -> ((SubjectStream) key.attachment()).ended(broken.toString()));
+        } catch (IOException failure) {
+            selector.keys().forEach(key -> ((SubjectStream) key.attachment()).ended(failure.toString()));
         }
     }
 
@@ -52,9 +52,9 @@ final class StreamReader implements AutoCloseable {
                 throw new IOException("the server closed it");
             }
             stream.accept(buffer.flip());
-        } catch (IOException | RuntimeException broken) {
+        } catch (IOException | RuntimeException failure) {
             key.cancel();
-            stream.ended(broken.toString());
+            stream.ended(failure.toString());
         }
     }
 

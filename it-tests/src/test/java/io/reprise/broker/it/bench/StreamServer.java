@@ -16,10 +16,10 @@ import org.jboss.dmr.ModelNode;
 
 /** A server that runs only Reprise, configured for many live subscribers. Not thread-safe. */
 final class StreamServer implements AutoCloseable {
-    private static final Duration READY_LIMIT = Duration.ofMinutes(2);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     /** Closed connections count towards the limit until the server notices that they are closed. */
-    private static final int CONNECTIONS_TO_SPARE = 1_000;
+    private static final int SPARE_CONNECTIONS = 1_000;
 
     private static final ApplicationUser USER =
             ApplicationUser.withGeneratedPassword("bench", "reprise-client", "reprise-monitor");
@@ -37,15 +37,15 @@ final class StreamServer implements AutoCloseable {
         WildFlyServer server = WildFlyServer.create(ServerSettings.in(folder.resolve("stream-server"))
                 .withDatabase(database)
                 .withJavaOptions("-Xms2g", "-Xmx2g")
-                .withProperties(BenchOptions.engineKeys())
-                .withProperty("reprise.web.maxConnections", Integer.toString(options.streams() + CONNECTIONS_TO_SPARE))
+                .withProperties(BenchOptions.engineProperties())
+                .withProperty("reprise.web.maxConnections", Integer.toString(options.streams() + SPARE_CONNECTIONS))
                 .withUser(USER));
         StreamServer started = new StreamServer(database, server);
         boolean done = false;
         try {
             server.start();
             server.management().deploy(BrokerEar.file());
-            new RepriseClient(server.httpUri(), USER.name(), USER.password()).awaitReady(READY_LIMIT);
+            new RepriseClient(server.httpUri(), USER.name(), USER.password()).awaitReady(READY_TIMEOUT);
             done = true;
             return started;
         } finally {
@@ -66,7 +66,7 @@ final class StreamServer implements AutoCloseable {
     /** Returns the server's heap usage after garbage collection. */
     long usedBytes() {
         for (int i = 0; i < 2; i++) {
-            server.management().call(Operations.createOperation("gc", machine("memory")));
+            server.management().call(Operations.createOperation("gc", platformMbean("memory")));
         }
         return attribute("memory", "heap-memory-usage").get("used").asLong();
     }
@@ -76,10 +76,10 @@ final class StreamServer implements AutoCloseable {
     }
 
     private ModelNode attribute(String type, String name) {
-        return server.management().call(Operations.createReadAttributeOperation(machine(type), name));
+        return server.management().call(Operations.createReadAttributeOperation(platformMbean(type), name));
     }
 
-    private static ModelNode machine(String type) {
+    private static ModelNode platformMbean(String type) {
         return Operations.createAddress("core-service", "platform-mbean", "type", type);
     }
 

@@ -22,18 +22,18 @@ final class SubjectLoad {
     }
 
     /** The quality of service of published messages. */
-    enum Quality {
+    enum PublishQos {
         GUARANTEED,
         STANDARD
     }
 
     /** Publishes at the given total rate for the given duration, and returns when the last publish has completed. */
-    void run(Quality quality, double perSecond, Duration length) throws Exception {
+    void run(PublishQos qos, double perSecond, Duration duration) throws Exception {
         int threads = Math.min(PUBLISHERS, published.length());
         long intervalNanos = (long) (threads * 1e9 / perSecond);
         AtomicInteger next = new AtomicInteger();
-        new Load(threads, Window.after(Duration.ZERO, length))
-                .run(Thread::new, () -> new Publisher(next.getAndIncrement(), threads, quality, intervalNanos));
+        new Load(threads, Window.after(Duration.ZERO, duration))
+                .run(Thread::new, () -> new Publisher(next.getAndIncrement(), threads, qos, intervalNanos));
     }
 
     /** Returns the number of messages published to a subject so far. */
@@ -43,26 +43,26 @@ final class SubjectLoad {
 
     private final class Publisher implements Load.Step {
         private final int first;
-        private final int step;
-        private final Quality quality;
+        private final int stride;
+        private final PublishQos qos;
         private final long intervalNanos;
         private int subject;
-        private long due;
+        private long dueNanos;
 
-        Publisher(int first, int step, Quality quality, long intervalNanos) {
+        Publisher(int first, int stride, PublishQos qos, long intervalNanos) {
             this.first = first;
-            this.step = step;
-            this.quality = quality;
+            this.stride = stride;
+            this.qos = qos;
             this.intervalNanos = intervalNanos;
-            this.subject = whereTheLastRunEnded();
-            this.due = System.nanoTime() + intervalNanos * first / step;
+            this.subject = resumeSubject();
+            this.dueNanos = System.nanoTime() + intervalNanos * first / stride;
         }
 
         /** Resumes after the previous run's last subject, so that short runs also reach every subject. */
-        private int whereTheLastRunEnded() {
-            for (int own = first; own < published.length(); own += step) {
-                if (published.get(own) < published.get(first)) {
-                    return own;
+        private int resumeSubject() {
+            for (int candidate = first; candidate < published.length(); candidate += stride) {
+                if (published.get(candidate) < published.get(first)) {
+                    return candidate;
                 }
             }
             return first;
@@ -70,14 +70,14 @@ final class SubjectLoad {
 
         @Override
         public int run() {
-            long early = due - System.nanoTime();
-            while (early > 0) {
-                LockSupport.parkNanos(early);
-                early = due - System.nanoTime();
+            long waitNanos = dueNanos - System.nanoTime();
+            while (waitNanos > 0) {
+                LockSupport.parkNanos(waitNanos);
+                waitNanos = dueNanos - System.nanoTime();
             }
             publish(SubjectStreams.subject(subject), published.incrementAndGet(subject));
-            due += intervalNanos;
-            subject += step;
+            dueNanos += intervalNanos;
+            subject += stride;
             if (subject >= published.length()) {
                 subject = first;
             }
@@ -86,7 +86,7 @@ final class SubjectLoad {
 
         private void publish(String topic, long number) {
             String content = SubjectStream.content(number, System.nanoTime());
-            switch (quality) {
+            switch (qos) {
                 case GUARANTEED -> client.publish(topic, content);
                 case STANDARD -> client.publishStandard(topic, content);
             }

@@ -14,16 +14,16 @@ final class SubjectStream {
 
     private final ChunkedLines lines = new ChunkedLines();
     private final String name;
-    private final StreamFigures figures;
+    private final StreamMetrics metrics;
     private String event = "";
     private String data = "";
-    private boolean hasBegun;
+    private boolean hasPosition;
     private long lastSeq;
     private long lastNumber;
 
-    SubjectStream(String name, StreamFigures figures) {
+    SubjectStream(String name, StreamMetrics metrics) {
         this.name = name;
-        this.figures = figures;
+        this.metrics = metrics;
     }
 
     /** Returns a message's content: its number within the subject, and its publish time. */
@@ -37,54 +37,54 @@ final class SubjectStream {
      * @throws IOException if the response is not a stream, or the stream has ended
      */
     void accept(ByteBuffer bytes) throws IOException {
-        lines.accept(bytes, this::line);
+        lines.accept(bytes, this::onLine);
     }
 
     /** Records the end of the stream as a fault. */
-    void ended(String why) {
-        figures.fault(name + " ended: " + why);
+    void ended(String reason) {
+        metrics.fault(name + " ended: " + reason);
     }
 
-    private void line(String line) {
+    private void onLine(String line) {
         if (line.startsWith(EVENT)) {
             event = line.substring(EVENT.length());
         } else if (line.startsWith(DATA)) {
             data = line.substring(DATA.length());
         } else if (line.isEmpty() && !event.isEmpty()) {
-            happened();
+            onEvent();
             event = "";
         }
     }
 
-    private void happened() {
+    private void onEvent() {
         switch (event) {
-            case "SNAPSHOT" -> begin();
-            case "LIVE" -> figures.becameLive();
-            case "UPDATE" -> update();
-            default -> figures.fault(name + " said " + event);
+            case "SNAPSHOT" -> rememberPosition();
+            case "LIVE" -> metrics.becameLive();
+            case "UPDATE" -> onUpdate();
+            default -> metrics.fault(name + " said " + event);
         }
     }
 
-    private void begin() {
-        lastSeq = number(field("\"seq\":"));
-        lastNumber = number(field("\"content\":\""));
-        hasBegun = true;
+    private void rememberPosition() {
+        lastSeq = leadingNumber(field("\"seq\":"));
+        lastNumber = leadingNumber(field("\"content\":\""));
+        hasPosition = true;
     }
 
-    private void update() {
+    private void onUpdate() {
         String content = field("\"content\":\"");
-        long nanos = number(content.substring(content.indexOf(' ') + 1));
-        figures.received(System.nanoTime() - nanos);
-        long seq = number(field("\"seq\":"));
-        long number = number(content);
+        long nanos = leadingNumber(content.substring(content.indexOf(' ') + 1));
+        metrics.received(System.nanoTime() - nanos);
+        long seq = leadingNumber(field("\"seq\":"));
+        long number = leadingNumber(content);
         long expectedSeq = data.contains("\"qos\":\"GUARANTEED\"") ? lastSeq + 1 : lastSeq;
-        if (hasBegun && seq != expectedSeq) {
-            figures.fault(name + " got seq " + seq + " after " + lastSeq);
+        if (hasPosition && seq != expectedSeq) {
+            metrics.fault(name + " got seq " + seq + " after " + lastSeq);
         }
         if (number != lastNumber + 1) {
-            figures.fault(name + " got message " + number + " after " + lastNumber);
+            metrics.fault(name + " got message " + number + " after " + lastNumber);
         }
-        begin();
+        rememberPosition();
     }
 
     private String field(String key) {
@@ -96,7 +96,7 @@ final class SubjectStream {
     }
 
     /** Parses the number at the start of the text. */
-    private static long number(String text) {
+    private static long leadingNumber(String text) {
         int end = 0;
         while (end < text.length() && Character.isDigit(text.charAt(end))) {
             end++;

@@ -17,7 +17,7 @@ import java.util.List;
 final class SubjectStreams implements AutoCloseable {
     private static final int READERS = 2;
 
-    private final StreamFigures figures = new StreamFigures();
+    private final StreamMetrics metrics = new StreamMetrics();
     private final List<SocketChannel> channels = new ArrayList<>();
     private final List<StreamReader> readers = new ArrayList<>();
 
@@ -29,22 +29,22 @@ final class SubjectStreams implements AutoCloseable {
 
     /** Requests all streams. They become live asynchronously. */
     static SubjectStreams open(URI server, String user, String password, int streams, int subjects) throws IOException {
-        SubjectStreams made = new SubjectStreams();
+        SubjectStreams opened = new SubjectStreams();
         boolean done = false;
         try {
             for (int i = 0; i < READERS; i++) {
-                made.readers.add(StreamReader.start("streams-" + i));
+                opened.readers.add(StreamReader.start("streams-" + i));
             }
             String credentials =
                     Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
             for (int i = 0; i < streams; i++) {
-                made.add(i, server, subject(i % subjects), credentials);
+                opened.add(i, server, subject(i % subjects), credentials);
             }
             done = true;
-            return made;
+            return opened;
         } finally {
             if (!done) {
-                made.close();
+                opened.close();
             }
         }
     }
@@ -59,11 +59,11 @@ final class SubjectStreams implements AutoCloseable {
         while (bytes.hasRemaining()) {
             channel.write(bytes);
         }
-        readers.get(number % READERS).add(channel, new SubjectStream("stream " + number + " on " + subject, figures));
+        readers.get(number % READERS).add(channel, new SubjectStream("stream " + number + " on " + subject, metrics));
     }
 
-    StreamFigures figures() {
-        return figures;
+    StreamMetrics metrics() {
+        return metrics;
     }
 
     int size() {

@@ -40,7 +40,7 @@ final class SustainedRun {
     private static Sample load(BenchServer server, BenchOptions options, Duration length) throws Exception {
         return Sample.during(
                 Window.after(Duration.ZERO, length),
-                () -> server.ask(
+                () -> server.measureInServer(
                         Peer.REPRISE,
                         "deliver&ahead=" + options.ahead(),
                         Traffic.to(BenchBean.STANDARD),

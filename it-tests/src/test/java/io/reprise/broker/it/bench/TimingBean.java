@@ -11,7 +11,7 @@ public class TimingBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
         try {
-            Received.HERE.addTimed(((BytesMessage) message).readLong());
+            ReceiveCounter.INSTANCE.addTimed(((BytesMessage) message).readLong());
         } catch (JMSException failure) {
             throw new EJBException(failure);
         }

@@ -97,10 +97,10 @@ final class Workloads {
         int count = (int) Math.ceil(Math.min(MAX_BACKLOG, wanted) / traffic.messagesPerCommit())
                 * traffic.messagesPerCommit();
         server.setPaused(peer, bean.queue(), true);
-        ask(peer, "fill&count=" + count, traffic);
+        measureInServer(peer, "fill&count=" + count, traffic);
         Sample sample = Sample.of(count, () -> {
             server.setPaused(peer, bean.queue(), false);
-            ask(peer, "await&count=" + count, traffic);
+            measureInServer(peer, "await&count=" + count, traffic);
             return Awaitility.await("the last commits")
                     .pollInterval(Duration.ofMillis(1))
                     .until(() -> server.depth(peer, bean.queue()), depth -> depth == 0);
@@ -109,20 +109,20 @@ final class Workloads {
         return sample;
     }
 
-    Sample logged(BenchRow.Measurement measurement) throws Exception {
+    Sample withReplayLog(BenchRow.Measurement measurement) throws Exception {
         return server.withReplayLog(UNTRIMMED_LOG_MB, () -> measurement.run(this));
     }
 
     /** Replays messages that were never on the bean's queue. */
     Sample replay(BenchBean bean) throws Exception {
         String path = "replay?topic=" + LOGGED_TOPIC + "&count=" + options.replayed();
-        return logged(on -> {
+        return withReplayLog(on -> {
             server.call(peer, "POST", path);
             server.client().subscribe(bean.queue(), LOGGED_TOPIC);
             server.client().startReplay(bean.queue(), Map.of());
             CpuTime before = CpuTime.now();
             Sample sample = new Sample(
-                    Measured.parse(server.call(peer, "GET", path)),
+                    LoadResult.parse(server.call(peer, "GET", path)),
                     CpuTime.now().since(before));
             server.client().unsubscribe(bean.queue(), LOGGED_TOPIC);
             server.client().awaitDrained(bean.queue(), Duration.ofMinutes(1));
@@ -130,8 +130,8 @@ final class Workloads {
         });
     }
 
-    Sample machinery(BenchBean bean) throws Exception {
-        return server.withMachinery(bean, () -> timed(Peer.MACHINERY, "listen", Traffic.to(bean)));
+    Sample brokerless(BenchBean bean) throws Exception {
+        return server.withBrokerlessAdapter(bean, () -> timed(Peer.BROKERLESS, "listen", Traffic.to(bean)));
     }
 
     Sample database(int messagesPerRow) throws Exception {
@@ -144,13 +144,13 @@ final class Workloads {
     }
 
     private Sample timed(Peer application, String action, Traffic traffic) throws Exception {
-        return Sample.during(Window.after(options.warmUp(), options.window()), () -> ask(application, action, traffic));
+        return Sample.during(Window.after(options.warmUp(), options.window()), () -> measureInServer(application, action, traffic));
     }
 
-    private Measured ask(Peer application, String action, Traffic traffic) throws Exception {
+    private LoadResult measureInServer(Peer application, String action, Traffic traffic) throws Exception {
         usedQueues.addAll(
                 traffic.destination().equals(Sender.TOPIC) ? BenchRow.FAN_OUT_QUEUES : List.of(traffic.destination()));
-        return server.ask(application, action, traffic, options.warmUp(), options.window());
+        return server.measureInServer(application, action, traffic, options.warmUp(), options.window());
     }
 
     private void requireMessages(String queue) {

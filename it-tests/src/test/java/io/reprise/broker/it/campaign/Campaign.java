@@ -14,7 +14,7 @@ import java.util.Random;
  * The sizes of long-running tests. The {@code campaign} profile sets them through system properties, and the defaults
  * give the short forms that every build runs.
  *
- * <p>Results are printed, and appended as table rows to {@code target/campaign/results.md}. The latest results are in
+ * <p>Results are printed, and appended as table rows to {@code randomMessageCount/campaign/results.md}. The latest results are in
  * docs/campaigns.md.
  */
 public final class Campaign {
@@ -39,12 +39,12 @@ public final class Campaign {
     }
 
     /** Returns the number of messages in the replay log. */
-    public static int logged() {
+    public static int replayLogMessages() {
         return Integer.getInteger("campaign.logged", 50_000);
     }
 
     /** Returns the number of messages published while replays start and are cancelled. */
-    public static int seamMessages() {
+    public static int messagesDuringReplays() {
         return Integer.getInteger("campaign.seam", 8_000);
     }
 
@@ -53,8 +53,8 @@ public final class Campaign {
         return Integer.getInteger("campaign.subjectMessages", 400);
     }
 
-    /** Returns the minimum number of replays that start while {@link #seamMessages} are published. */
-    public static int seamStarts() {
+    /** Returns the minimum number of replays that start while {@link #messagesDuringReplays} are published. */
+    public static int minReplayStarts() {
         return Integer.getInteger("campaign.seamStarts", 12);
     }
 
@@ -84,19 +84,19 @@ public final class Campaign {
     }
 
     /** Returns a random, log-uniformly distributed number of messages, up to {@link #messagesPerRound}. */
-    public static int target(Random random) {
+    public static int randomMessageCount(Random random) {
         return (int) Math.exp(random.nextDouble() * Math.log(messagesPerRound()));
     }
 
     /** Prints a progress line with the time of day. */
-    public static void say(String line) {
+    public static void log(String line) {
         System.out.println("campaign: " + LocalTime.now(ZoneId.systemDefault()).withNano(0) + " " + line);
     }
 
     /** Prints a row of the results table, and appends it to the results file. */
-    public static void result(String what, int rounds, String seed, String outcome) {
-        String row = "| " + what + " | " + rounds + " | " + seed + " | " + outcome + " |";
-        say(row);
+    public static void recordResult(String scenario, int rounds, String seed, String outcome) {
+        String row = "| " + scenario + " | " + rounds + " | " + seed + " | " + outcome + " |";
+        log(row);
         try {
             Files.createDirectories(RESULTS.getParent());
             Files.writeString(RESULTS, row + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);

@@ -50,10 +50,10 @@ final class AckRecord implements AutoCloseable {
         write('r', first, last);
     }
 
-    private void write(char what, int first, int last) throws IOException {
+    private void write(char outcome, int first, int last) throws IOException {
         StringBuilder lines = new StringBuilder();
         for (int number = first; number <= last; number++) {
-            lines.append(String.format(Locale.ROOT, "%c %07d%n", what, number));
+            lines.append(String.format(Locale.ROOT, "%c %07d%n", outcome, number));
         }
         ByteBuffer bytes = ByteBuffer.wrap(lines.toString().getBytes(StandardCharsets.US_ASCII));
         while (bytes.hasRemaining()) {
@@ -84,7 +84,7 @@ final class AckRecord implements AutoCloseable {
     }
 
     /** The numbers of a publisher's messages, by outcome. */
-    record Known(Set<Integer> acknowledged, Set<Integer> unknown, Set<Integer> rolledBack) {
+    record SendOutcomes(Set<Integer> acknowledged, Set<Integer> unknown, Set<Integer> rolledBack) {
 
         /** Returns the highest recorded number, or 0 if there is none. */
         int last() {
@@ -95,20 +95,20 @@ final class AckRecord implements AutoCloseable {
     }
 
     /** Reads a publisher's record, and ignores a line that a kill truncated. */
-    static Known read(String publisher) throws IOException {
-        Known known = new Known(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    static SendOutcomes read(String publisher) throws IOException {
+        SendOutcomes outcomes = new SendOutcomes(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
         List<String> lines = Files.exists(path(publisher)) ? Files.readAllLines(path(publisher)) : List.of();
         for (String line : lines) {
             if (line.length() == LINE_BYTES - 1) {
                 int number = Integer.parseInt(line.substring(2));
                 switch (line.charAt(0)) {
-                    case 'a' -> known.acknowledged().add(number);
-                    case 'r' -> known.rolledBack().add(number);
-                    default -> known.unknown().add(number);
+                    case 'a' -> outcomes.acknowledged().add(number);
+                    case 'r' -> outcomes.rolledBack().add(number);
+                    default -> outcomes.unknown().add(number);
                 }
             }
         }
-        return known;
+        return outcomes;
     }
 
     private static Path path(String publisher) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class BacklogIT {
 
     private static final int HEAP_MB = 512;
-    private static final long OPEN_LIMIT_MILLIS = 10_000;
+    private static final long MAX_OPEN_MILLIS = 10_000;
 
     private static TestSchema database;
     private final int count = Campaign.backlog();
@@ -30,39 +30,39 @@ class BacklogIT {
 
     @BeforeEach
     void fillAndKill() throws Exception {
-        try (JavaProcess filling = start("fill")) {
-            filling.awaitLine(BacklogProcess.FILLED);
+        try (JavaProcess filler = start("fill")) {
+            filler.awaitLine(BacklogProcess.FILLED);
         }
     }
 
     @Test
-    void oneDupsOkSessionDrainsItInOrder() throws Exception {
+    void oneDupsOkSessionDrainsRecoveredBacklogInOrder() throws Exception {
         drain("drainInOrder", "by one Dups-ok session, in order");
     }
 
     @Test
-    void transactedSessionsDrainItAndEachMessageComesOnce() throws Exception {
+    void transactedSessionsReceiveEachRecoveredMessageOnce() throws Exception {
         drain("drainTransacted", "by 8 transacted sessions, each message once");
     }
 
-    private void drain(String way, String what) throws Exception {
-        List<String> output = HeapProcess.run(start(way));
+    private void drain(String command, String description) throws Exception {
+        List<String> output = HeapLimitedProcess.run(start(command));
 
-        long openMillis = HeapProcess.figure(output, BacklogProcess.OPEN_MILLIS);
+        long openMillis = HeapLimitedProcess.metric(output, BacklogProcess.OPEN_MILLIS);
         if (Campaign.assertsTimes()) {
             assertThat(openMillis)
                     .as("milliseconds to open %d messages after a kill", count)
-                    .isLessThan(OPEN_LIMIT_MILLIS);
+                    .isLessThan(MAX_OPEN_MILLIS);
         }
-        Campaign.result(
+        Campaign.recordResult(
                 "backlog of " + count + ", " + HEAP_MB + " MB of heap",
                 1,
                 "",
-                "opened after a kill in " + openMillis + " ms, drained " + what + ", "
-                        + HeapProcess.figure(output, BacklogProcess.DRAINED) + "/s");
+                "opened after a kill in " + openMillis + " ms, drained " + description + ", "
+                        + HeapLimitedProcess.metric(output, BacklogProcess.DRAINED) + "/s");
     }
 
-    private JavaProcess start(String what) throws IOException {
-        return HeapProcess.start(HEAP_MB, BacklogProcess.class, what, database, count);
+    private JavaProcess start(String command) throws IOException {
+        return HeapLimitedProcess.start(HEAP_MB, BacklogProcess.class, command, database, count);
     }
 }

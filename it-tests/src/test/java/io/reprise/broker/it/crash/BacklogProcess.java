@@ -38,7 +38,7 @@ final class BacklogProcess {
     private static final int PER_TRANSACTION = 500;
     private static final int RECEIVED_PER_TRANSACTION = 50;
     private static final int SESSIONS = 8;
-    private static final long QUIET_MILLIS = 30_000;
+    private static final long RECEIVE_TIMEOUT_MILLIS = 30_000;
 
     private final EmbeddedBroker broker;
     private final Queue queue;
@@ -53,7 +53,7 @@ final class BacklogProcess {
     public static void main(String[] args) throws Exception {
         long start = System.nanoTime();
         EmbeddedBroker broker = EmbeddedBroker.start(args[1], args[2], args[3]);
-        say(OPEN_MILLIS + (System.nanoTime() - start) / 1_000_000);
+        print(OPEN_MILLIS + (System.nanoTime() - start) / 1_000_000);
         BacklogProcess process = new BacklogProcess(broker, Integer.parseInt(args[4]));
         try {
             switch (args[0]) {
@@ -90,7 +90,7 @@ final class BacklogProcess {
             }
         }
         requireDepth(count);
-        say(FILLED);
+        print(FILLED);
         // Wait to be killed. Standard input ends if the parent process exits first.
         while (System.in.read() >= 0) {}
     }
@@ -103,13 +103,13 @@ final class BacklogProcess {
             connection.start();
             long start = System.nanoTime();
             for (int expected = 0; expected < count; expected++) {
-                Message message = consumer.receive(QUIET_MILLIS);
+                Message message = consumer.receive(RECEIVE_TIMEOUT_MILLIS);
                 int number = message == null ? -1 : message.getIntProperty(NUMBER);
                 if (number != expected) {
                     throw new IllegalStateException("Message " + number + " came where " + expected + " was due");
                 }
             }
-            sayDrained(start);
+            printDrainRate(start);
         }
         requireDepth(0);
     }
@@ -128,7 +128,7 @@ final class BacklogProcess {
             for (Future<Void> receiver : threads.invokeAll(receivers)) {
                 receiver.get();
             }
-            sayDrained(start);
+            printDrainRate(start);
         } finally {
             threads.shutdownNow();
         }
@@ -148,7 +148,7 @@ final class BacklogProcess {
             while (received.get() < count) {
                 Message message = consumer.receive(100);
                 if (message != null) {
-                    note(seen, message.getIntProperty(NUMBER));
+                    markSeen(seen, message.getIntProperty(NUMBER));
                     received.incrementAndGet();
                     uncommitted++;
                 }
@@ -162,7 +162,7 @@ final class BacklogProcess {
         return null;
     }
 
-    private static void note(BitSet seen, int number) {
+    private static void markSeen(BitSet seen, int number) {
         synchronized (seen) {
             seen.set(number);
         }
@@ -177,11 +177,11 @@ final class BacklogProcess {
         }
     }
 
-    private void sayDrained(long start) {
-        say(DRAINED + count * 1_000_000_000L / (System.nanoTime() - start));
+    private void printDrainRate(long start) {
+        print(DRAINED + count * 1_000_000_000L / (System.nanoTime() - start));
     }
 
-    private static void say(String line) {
+    private static void print(String line) {
         System.out.println(line);
         System.out.flush();
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** One-phase and two-phase beans on two nodes and three Galera members, through a series of faults. See docs/campaigns.md. */
 @Tag("campaign")
 class ClusterCampaignIT {
-    private static final Duration RESUME_LIMIT = Duration.ofSeconds(10);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
     private final long seed = Campaign.seed();
     private final Random random = new Random(seed);
@@ -39,7 +39,7 @@ class ClusterCampaignIT {
             }
         }
         assertThat(duringReplay).as("faults during the replay").isPositive();
-        assertThat(Collections.max(pauses)).as("the longest pause").isLessThanOrEqualTo(RESUME_LIMIT);
+        assertThat(Collections.max(pauses)).as("the longest pause").isLessThanOrEqualTo(MAX_PAUSE);
     }
 
     private List<ClusterFault> faults() {
@@ -52,17 +52,17 @@ class ClusterCampaignIT {
     private void run(ClusterFault fault, ClusterStack stack, ClusterLoad load) throws IOException {
         ClusterNode owner = stack.owner();
         ClusterNode holder = holder(fault, owner, stack.other(owner));
-        CrashPoint.Moment moment =
-                random.nextBoolean() ? CrashPoint.Moment.LAST_PREPARE : CrashPoint.Moment.FIRST_COMMIT;
+        CrashPoint.CommitPhase moment =
+                random.nextBoolean() ? CrashPoint.CommitPhase.LAST_PREPARE : CrashPoint.CommitPhase.FIRST_COMMIT;
         stack.holdTransaction(holder, moment);
         duringReplay += stack.isReplaying() ? 1 : 0;
-        Campaign.say("fault %d of seed %d: %s; %s owns, %s is at %s"
+        Campaign.log("fault %d of seed %d: %s; %s owns, %s is at %s"
                 .formatted(pauses.size() + 1, seed, fault, owner.name(), holder.name(), moment));
 
         Duration pause = fault.run(stack, load, Duration.ofMillis(2_000 + random.nextInt(4_000)));
 
         pauses.add(pause);
-        Campaign.say(fault + " paused the service for " + pause.toMillis() + " ms");
+        Campaign.log(fault + " paused the service for " + pause.toMillis() + " ms");
     }
 
     /** A redeployment would wait for a suspended transaction of its own node. */
@@ -75,7 +75,7 @@ class ClusterCampaignIT {
 
     private void report(Ledger ledger) {
         List<Long> millis = pauses.stream().map(Duration::toMillis).sorted().toList();
-        Campaign.result(
+        Campaign.recordResult(
                 "cluster faults",
                 pauses.size(),
                 "" + seed,

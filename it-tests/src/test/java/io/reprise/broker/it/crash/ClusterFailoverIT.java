@@ -25,7 +25,7 @@ class ClusterFailoverIT {
                 ClusterNode owner = stack.owner();
                 ClusterNode survivor = stack.other(owner);
                 stack.startReplay();
-                stack.holdTransaction(owner, CrashPoint.Moment.LAST_PREPARE);
+                stack.holdTransaction(owner, CrashPoint.CommitPhase.LAST_PREPARE);
 
                 owner.server().kill();
 
@@ -40,7 +40,7 @@ class ClusterFailoverIT {
                 owner.restart();
                 load.start(owner);
                 load.awaitService(List.of(owner));
-                Campaign.result(
+                Campaign.recordResult(
                         "cluster failover",
                         1,
                         "" + Campaign.seed(),

@@ -70,12 +70,12 @@ record ClusterFault(Kind kind, Target target) {
      * @param minDuration the shortest time for which a freeze or cut-off lasts
      * @return the longest pause on the nodes that the fault did not hit, including during the repair
      */
-    Duration run(ClusterStack stack, ClusterLoad load, Duration least) throws IOException {
+    Duration run(ClusterStack stack, ClusterLoad load, Duration minDuration) throws IOException {
         ClusterNode victim = target == Target.OWNER ? stack.owner() : stack.other(stack.owner());
         boolean hitsNode = target == Target.OWNER || target == Target.OTHER_NODE;
         List<ClusterNode> survivors = hitsNode ? List.of(stack.other(victim)) : stack.nodes();
         load.takeLongestPause(stack.nodes());
-        long endNanos = System.nanoTime() + (kind == Kind.KILL || kind == Kind.REDEPLOY ? 0 : least.toNanos());
+        long endNanos = System.nanoTime() + (kind == Kind.KILL || kind == Kind.REDEPLOY ? 0 : minDuration.toNanos());
 
         Runnable repair = hitsNode
                 ? inject(victim, load)

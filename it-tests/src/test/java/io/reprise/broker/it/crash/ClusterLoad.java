@@ -77,7 +77,7 @@ final class ClusterLoad implements AutoCloseable {
     }
 
     void stop(ClusterNode node) {
-        on(node).publishers().stop();
+        loadOf(node).publishers().stop();
     }
 
     /** Stops all publishers and returns the names of all that ever ran. */
@@ -91,15 +91,15 @@ final class ClusterLoad implements AutoCloseable {
         long sinceMillis = System.currentTimeMillis();
         Map<ClusterNode, Long> before = serving.stream()
                 .collect(Collectors.toMap(
-                        node -> node, node -> on(node).publishers().acknowledged()));
+                        node -> node, node -> loadOf(node).publishers().acknowledged()));
         before.forEach((node, sent) -> Awaitility.await("service on " + node.name())
-                .atMost(CrashStack.LONG)
+                .atMost(CrashStack.TIMEOUT)
                 .untilAsserted(() -> {
                     if (sampling.isDone()) {
                         sampling.get();
                     }
-                    assertThat(on(node).sends().value()).as("confirmed sends").isGreaterThan(sent + FRESH_MESSAGES);
-                    assertThat(on(node).commits().value())
+                    assertThat(loadOf(node).sends().value()).as("confirmed sends").isGreaterThan(sent + FRESH_MESSAGES);
+                    assertThat(loadOf(node).commits().value())
                             .as("time of the last committed row")
                             .isGreaterThan(sinceMillis);
                 }));
@@ -108,14 +108,14 @@ final class ClusterLoad implements AutoCloseable {
     /** The longest time since the last call in which one of the nodes had no send confirmed, or no bean transaction committed. */
     Duration takeLongestPause(List<ClusterNode> serving) {
         return Duration.ofNanos(serving.stream()
-                .map(this::on)
+                .map(this::loadOf)
                 .flatMap(load -> Stream.of(load.sends(), load.commits()))
                 .mapToLong(Progress::takeLongestNanos)
                 .max()
                 .orElseThrow());
     }
 
-    private NodeLoad on(ClusterNode node) {
+    private NodeLoad loadOf(ClusterNode node) {
         return Objects.requireNonNull(nodes.get(node));
     }
 

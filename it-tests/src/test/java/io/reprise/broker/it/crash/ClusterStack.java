@@ -74,7 +74,7 @@ final class ClusterStack implements AutoCloseable {
         backlog = backlogMessages;
         replayed = replayedMessages;
         CrashStack.createEffectTable(applicationDatabase);
-        Campaign.say("starting the nodes");
+        Campaign.log("starting the nodes");
         cluster.start();
         ClusterNode owner = owner();
         RepriseClient client = owner.client();
@@ -84,11 +84,11 @@ final class ClusterStack implements AutoCloseable {
         client.createQueue(BACKLOG, Map.of());
         client.subscribe(BACKLOG, BACKLOG);
         cluster.deploy(LoadArchive.create().addClasses(Replayed.class, Relay.class, Relayed.class));
-        client.awaitConsumers(Relay.QUEUE, 2, CrashStack.LONG);
-        client.awaitConsumers(Relayed.QUEUE, 2, CrashStack.LONG);
-        client.awaitConsumers(Work.QUEUE, 2, CrashStack.LONG);
-        client.awaitConsumers(Next.QUEUE, 2, CrashStack.LONG);
-        Campaign.say("filling the backlog");
+        client.awaitConsumers(Relay.QUEUE, 2, CrashStack.TIMEOUT);
+        client.awaitConsumers(Relayed.QUEUE, 2, CrashStack.TIMEOUT);
+        client.awaitConsumers(Work.QUEUE, 2, CrashStack.TIMEOUT);
+        client.awaitConsumers(Next.QUEUE, 2, CrashStack.TIMEOUT);
+        Campaign.log("filling the backlog");
         Publishers.fill(owner.server().httpUri(), BACKLOG, backlog, 100);
         client.createReplayLog(REPLAY_LOG, Map.of("maxSpoolUsage", 1_000));
         Publishers.fill(owner.server().httpUri(), Replayed.TOPIC, replayed, 10_000);
@@ -120,7 +120,7 @@ final class ClusterStack implements AutoCloseable {
     /** The owner of the default VPN, according to the database. */
     ClusterNode owner() {
         String name = Awaitility.await("the owner's row")
-                .atMost(CrashStack.LONG)
+                .atMost(CrashStack.TIMEOUT)
                 .ignoreExceptions()
                 .until(this::readOwner, Objects::nonNull);
         return nodes().stream()
@@ -143,10 +143,10 @@ final class ClusterStack implements AutoCloseable {
     }
 
     /** Suspends a bean's transaction on the node during its two-phase commit, until {@link #releaseTransaction}. */
-    void holdTransaction(ClusterNode node, CrashPoint.Moment moment) throws IOException {
+    void holdTransaction(ClusterNode node, CrashPoint.CommitPhase moment) throws IOException {
         Files.createFile(LoadFolder.holdRequest(node.name(), moment));
         Awaitility.await("a transaction at " + moment)
-                .atMost(CrashStack.LONG)
+                .atMost(CrashStack.TIMEOUT)
                 .until(() -> Files.exists(LoadFolder.held()));
     }
 
@@ -159,7 +159,7 @@ final class ClusterStack implements AutoCloseable {
         Files.createFile(LoadFolder.finishing());
         RepriseClient client = owner().client();
         Awaitility.await("all work to be settled")
-                .atMost(CrashStack.LONG)
+                .atMost(CrashStack.TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> {
                     assertThat(client.statistics(Replayed.QUEUE))
@@ -167,7 +167,7 @@ final class ClusterStack implements AutoCloseable {
                     assertThat(List.of(Relay.QUEUE, Relayed.QUEUE)).allMatch(queue -> client.depth(queue) == 0);
                     for (ClusterNode node : nodes()) {
                         Path log = folder.resolve("server").resolve(node.name()).resolve("data/tx-object-store");
-                        CrashStack.assertSettled(client, applicationDatabase, new Decisions(log).left());
+                        CrashStack.assertSettled(client, applicationDatabase, new TransactionDecisions(log).pending());
                     }
                 });
         Ledger ledger = Ledger.withoutLastResources(applicationDatabase);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class CrashIT {
 
     /** The number of messages that must be acknowledged after the database restarts, before it is killed again. */
-    private static final int PROOF_OF_LIFE = 20;
+    private static final int MESSAGES_AFTER_RESTART = 20;
 
     private static CrashStack stack;
 
@@ -37,62 +37,62 @@ class CrashIT {
 
     @Test
     @Tag("bench")
-    void everyAcknowledgedMessageIsDoneOnceWhenTheServerIsKilled() throws Exception {
+    void everyAcknowledgedMessageIsProcessedOnceWhenServerIsKilled() throws Exception {
         long seed = Campaign.seed();
         Random random = new Random(seed);
         List<String> publishers = new ArrayList<>();
         Ledger ledger = new Ledger(stack.applicationDatabase());
 
         for (int round = 1; round <= Campaign.rounds(); round++) {
-            int target = Campaign.target(random);
-            Campaign.say("server kill " + round + " of seed " + seed + " after " + target + " messages");
+            int target = Campaign.randomMessageCount(random);
+            Campaign.log("server kill " + round + " of seed " + seed + " after " + target + " messages");
             Publishers load = Publishers.start(stack.server().httpUri(), "s" + round, random, true);
             publishers.addAll(load.names());
             load.awaitAcknowledged(target);
 
             stack.killServer();
 
-            load.awaitCut();
-            stack.startServerAgain();
+            load.awaitRequestsEnded();
+            stack.restartServer();
             // In about half of the rounds, the next load starts while recovery from the kill is still running.
             if (random.nextBoolean() || round == Campaign.rounds()) {
                 stack.awaitSettled();
-                ledger = checked(publishers);
+                ledger = verifyPublishers(publishers);
             }
         }
 
-        CountCheck counts = stack.checkCounts();
-        Campaign.result(
+        DeliveryCountCheck counts = stack.checkCounts();
+        Campaign.recordResult(
                 "kill -9 of the server", Campaign.rounds(), "" + seed, ledger.summary() + "; " + counts.summary());
     }
 
     @Test
-    void everyAcknowledgedMessageIsDoneOnceWhenTheDatabaseIsKilled() throws Exception {
+    void everyAcknowledgedMessageIsProcessedOnceWhenDatabaseIsKilled() throws Exception {
         long seed = Campaign.seed();
         Random random = new Random(seed);
         Publishers load = Publishers.start(stack.server().httpUri(), "d", random, false);
         Duration longest = Duration.ZERO;
 
         for (int round = 1; round <= Campaign.rounds(); round++) {
-            int target = Campaign.target(random);
-            Campaign.say("database kill " + round + " of seed " + seed + " after " + target + " messages");
+            int target = Campaign.randomMessageCount(random);
+            Campaign.log("database kill " + round + " of seed " + seed + " after " + target + " messages");
             load.awaitAcknowledged(load.acknowledged() + target);
 
             stack.database().kill();
 
             long before = load.acknowledged();
             stack.database().start();
-            long up = System.nanoTime();
-            load.awaitAcknowledged(before + PROOF_OF_LIFE);
-            Duration back = Duration.ofNanos(System.nanoTime() - up);
-            longest = back.compareTo(longest) > 0 ? back : longest;
+            long restartNanos = System.nanoTime();
+            load.awaitAcknowledged(before + MESSAGES_AFTER_RESTART);
+            Duration resumeTime = Duration.ofNanos(System.nanoTime() - restartNanos);
+            longest = resumeTime.compareTo(longest) > 0 ? resumeTime : longest;
         }
 
         load.stop();
         stack.awaitSettled();
-        Ledger ledger = checked(load.names());
+        Ledger ledger = verifyPublishers(load.names());
         stack.checkCounts();
-        Campaign.result(
+        Campaign.recordResult(
                 "kill -9 of the broker's database",
                 Campaign.rounds(),
                 "" + seed,
@@ -100,38 +100,38 @@ class CrashIT {
     }
 
     @Test
-    void aTransactionOfThreeResourcesIsWholeOrNotThereWhenTheServerDiesBetweenPrepareAndCommit() throws Exception {
+    void threeResourceTransactionIsAtomicWhenServerHaltsBetweenPrepareAndCommit() throws Exception {
         long seed = Campaign.seed();
         Random random = new Random(seed);
         Ledger ledger = new Ledger(stack.applicationDatabase());
-        CrashPoint.Moment[] moments = CrashPoint.Moment.values();
+        CrashPoint.CommitPhase[] moments = CrashPoint.CommitPhase.values();
         int rounds = Math.max(Campaign.rounds(), moments.length);
 
         for (int round = 1; round <= rounds; round++) {
-            CrashPoint.Moment moment = moments[round % moments.length];
+            CrashPoint.CommitPhase moment = moments[round % moments.length];
             int crashAt = 1 + random.nextInt(30);
             String publisher = "x" + round;
-            Campaign.say("crash " + round + " of seed " + seed + " at " + moment + " of message " + crashAt);
+            Campaign.log("crash " + round + " of seed " + seed + " at " + moment + " of message " + crashAt);
             Files.createFile(LoadFolder.armed());
 
             var call = Publishers.publishFixed(stack.server().httpUri(), publisher, 30, crashAt, moment);
 
-            stack.awaitServerEnd("the server to halt at " + moment);
-            call.handle((answer, failure) -> true).join();
-            stack.startServerAgain();
+            stack.awaitServerHalt("the server to halt at " + moment);
+            call.handle((response, failure) -> true).join();
+            stack.restartServer();
             stack.awaitSettled();
             ledger.check(publisher, 1, 3);
         }
 
-        CountCheck counts = stack.checkCounts();
-        Campaign.result(
+        DeliveryCountCheck counts = stack.checkCounts();
+        Campaign.recordResult(
                 "the server dies between prepare and commit",
                 rounds,
                 "" + seed,
                 ledger.summary() + "; " + counts.summary());
     }
 
-    private static Ledger checked(List<String> publishers) throws Exception {
+    private static Ledger verifyPublishers(List<String> publishers) throws Exception {
         Ledger ledger = new Ledger(stack.applicationDatabase());
         for (String publisher : publishers) {
             ledger.check(publisher, Publishers.batch(publisher), 1);

@@ -22,7 +22,7 @@ import javax.transaction.xa.Xid;
 class CrashPoint implements XAResource {
 
     /** The point at which a transaction with three resources is interrupted. */
-    enum Moment {
+    enum CommitPhase {
         /**
          * All other resources are prepared, and the transaction manager has not decided. The transaction must roll
          * back.
@@ -36,36 +36,36 @@ class CrashPoint implements XAResource {
         LAST_COMMIT
     }
 
-    private static final int HALTED = 137;
+    private static final int HALT_EXIT_CODE = 137;
 
-    private final Moment moment;
+    private final CommitPhase phase;
 
-    private CrashPoint(Moment moment) {
-        this.moment = moment;
+    private CrashPoint(CommitPhase phase) {
+        this.phase = phase;
     }
 
-    static CrashPoint at(Moment moment) {
-        return switch (moment) {
-            case FIRST_COMMIT -> new First();
-            case MIDDLE_COMMIT -> new CrashPoint(moment);
-            case LAST_PREPARE, LAST_COMMIT -> new Last(moment);
+    static CrashPoint at(CommitPhase phase) {
+        return switch (phase) {
+            case FIRST_COMMIT -> new FirstResource();
+            case MIDDLE_COMMIT -> new CrashPoint(phase);
+            case LAST_PREPARE, LAST_COMMIT -> new LastResource(phase);
         };
     }
 
     /** Returns an instance for recovery. It never halts, because no crash is armed during recovery. */
     static CrashPoint forRecovery() {
-        return new CrashPoint(Moment.MIDDLE_COMMIT);
+        return new CrashPoint(CommitPhase.MIDDLE_COMMIT);
     }
 
-    private static final class First extends CrashPoint implements StartXAResource {
-        First() {
-            super(Moment.FIRST_COMMIT);
+    private static final class FirstResource extends CrashPoint implements StartXAResource {
+        FirstResource() {
+            super(CommitPhase.FIRST_COMMIT);
         }
     }
 
-    private static final class Last extends CrashPoint implements EndXAResource {
-        Last(Moment moment) {
-            super(moment);
+    private static final class LastResource extends CrashPoint implements EndXAResource {
+        LastResource(CommitPhase phase) {
+            super(phase);
         }
     }
 
@@ -76,13 +76,13 @@ class CrashPoint implements XAResource {
         } catch (IOException failure) {
             throw (XAException) new XAException(XAException.XA_RBROLLBACK).initCause(failure);
         }
-        haltIf(moment == Moment.LAST_PREPARE);
+        haltIf(phase == CommitPhase.LAST_PREPARE);
         return XA_OK;
     }
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
-        haltIf(moment != Moment.LAST_PREPARE);
+        haltIf(phase != CommitPhase.LAST_PREPARE);
         forget(xid);
     }
 
@@ -133,32 +133,32 @@ class CrashPoint implements XAResource {
 
     /** Returns the resource to enlist if the test has asked this node to suspend a transaction. */
     static Optional<CrashPoint> forHold() {
-        return Stream.of(Moment.LAST_PREPARE, Moment.FIRST_COMMIT)
+        return Stream.of(CommitPhase.LAST_PREPARE, CommitPhase.FIRST_COMMIT)
                 .map(CrashPoint::at)
                 .filter(point -> Files.exists(point.holdRequest()))
                 .findFirst();
     }
 
     private Path holdRequest() {
-        return LoadFolder.holdRequest(System.getProperty("jboss.node.name"), moment);
+        return LoadFolder.holdRequest(System.getProperty("jboss.node.name"), phase);
     }
 
     /** Concurrent transactions wait too. This resource has no name, so recovery could not finish one killed just after its commit. */
     private void holdIfRequested() {
-        if (holdRequest().toFile().renameTo(LoadFolder.held().toFile()) || moment != Moment.MIDDLE_COMMIT) {
+        if (holdRequest().toFile().renameTo(LoadFolder.held().toFile()) || phase != CommitPhase.MIDDLE_COMMIT) {
             while (Files.exists(LoadFolder.held())) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
             }
         }
     }
 
-    private void haltIf(boolean here) {
-        if (here) {
+    private void haltIf(boolean atCrashPhase) {
+        if (atCrashPhase) {
             holdIfRequested();
         }
         try {
-            if (here && Files.deleteIfExists(LoadFolder.armed())) {
-                Runtime.getRuntime().halt(HALTED);
+            if (atCrashPhase && Files.deleteIfExists(LoadFolder.armed())) {
+                Runtime.getRuntime().halt(HALT_EXIT_CODE);
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

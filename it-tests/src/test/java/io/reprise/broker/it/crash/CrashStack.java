@@ -36,17 +36,17 @@ import org.awaitility.Awaitility;
 final class CrashStack implements AutoCloseable {
 
     /** A timeout that is generous enough for any step on a busy machine. */
-    static final Duration LONG = Duration.ofMinutes(5);
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final Path FOLDER = Path.of("target", "it", "crash").toAbsolutePath();
-    private static final Decisions DECISIONS = new Decisions(FOLDER.resolve("server/data/tx-object-store"));
+    private static final TransactionDecisions DECISIONS = new TransactionDecisions(FOLDER.resolve("server/data/tx-object-store"));
     private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword(
             "admin", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
 
     private final EmbeddedMariaDb database;
     private final EmbeddedMariaDb applicationDatabase;
     private final WildFlyServer server;
-    private final Map<Long, Long> ends = new HashMap<>();
+    private final Map<Long, Long> endTimes = new HashMap<>();
 
     private CrashStack(EmbeddedMariaDb database, EmbeddedMariaDb applicationDatabase, WildFlyServer server) {
         this.database = database;
@@ -60,8 +60,8 @@ final class CrashStack implements AutoCloseable {
         Files.createDirectories(FOLDER.resolve("load"));
         System.setProperty(LoadFolder.PROPERTY, FOLDER.resolve("load").toString());
         EmbeddedMariaDb database = EmbeddedMariaDb.start(MariaDbSettings.temporary(FOLDER.resolve("database")));
-        Path rows = FOLDER.resolve("application-database");
-        EmbeddedMariaDb applicationDatabase = EmbeddedMariaDb.start(MariaDbSettings.temporary(rows));
+        Path applicationFolder = FOLDER.resolve("application-database");
+        EmbeddedMariaDb applicationDatabase = EmbeddedMariaDb.start(MariaDbSettings.temporary(applicationFolder));
         WildFlyServer server =
                 WildFlyServer.create(settings(FOLDER, applicationDatabase).withDatabase(database));
         CrashStack stack = new CrashStack(database, applicationDatabase, server);
@@ -70,7 +70,7 @@ final class CrashStack implements AutoCloseable {
             createEffectTable(applicationDatabase);
             server.start();
             server.management().deploy(BrokerEar.file());
-            stack.client().awaitReady(LONG);
+            stack.client().awaitReady(TIMEOUT);
             server.management().deploy(LoadArchive.create());
             stack.awaitConsumers();
             started = true;
@@ -123,20 +123,20 @@ final class CrashStack implements AutoCloseable {
 
     /** Kills the server, and records the time. */
     void killServer() {
-        ends.put(server.pid(), System.currentTimeMillis());
+        endTimes.put(server.pid(), System.currentTimeMillis());
         server.kill();
     }
 
     /** Waits until the server has halted itself. */
-    void awaitServerEnd(String why) {
+    void awaitServerHalt(String description) {
         long pid = server.pid();
-        Awaitility.await(why).atMost(LONG).until(() -> !server.isRunning());
-        ends.put(pid, CountCheck.BY_ITSELF);
+        Awaitility.await(description).atMost(TIMEOUT).until(() -> !server.isRunning());
+        endTimes.put(pid, DeliveryCountCheck.SELF_HALTED);
     }
 
     /** Checks every delivery count against the deliveries that the beans recorded. */
-    CountCheck checkCounts() throws IOException {
-        return new CountCheck(ends, Work.SESSIONS + Next.SESSIONS).run();
+    DeliveryCountCheck checkCounts() throws IOException {
+        return new DeliveryCountCheck(endTimes, Work.SESSIONS + Next.SESSIONS).run();
     }
 
     RepriseClient client() {
@@ -144,44 +144,44 @@ final class CrashStack implements AutoCloseable {
     }
 
     /** Starts the server after a kill or halt, and waits until the broker and the beans are ready. */
-    void startServerAgain() {
+    void restartServer() {
         server.start();
-        client().awaitReady(LONG);
+        client().awaitReady(TIMEOUT);
         awaitConsumers();
     }
 
     private void awaitConsumers() {
-        client().awaitConsumers(Work.QUEUE, 1, LONG);
-        client().awaitConsumers(Next.QUEUE, 1, LONG);
+        client().awaitConsumers(Work.QUEUE, 1, TIMEOUT);
+        client().awaitConsumers(Next.QUEUE, 1, TIMEOUT);
     }
 
     /** Waits until every message is processed and no transaction is in doubt. */
     void awaitSettled() {
         boolean settled = false;
         try {
-            awaitNothingLeft();
+            awaitDrainedAndResolved();
             settled = true;
         } finally {
             if (!settled && server.isRunning()) {
-                server.printThreads();
-                Campaign.say("not settled; the transaction manager has " + Decisions.describe(server.management()));
+                server.dumpThreads();
+                Campaign.log("not settled; the transaction manager has " + TransactionDecisions.describe(server.management()));
             }
         }
     }
 
-    private void awaitNothingLeft() {
-        client().awaitDrained(Work.QUEUE, LONG);
-        client().awaitDrained(Next.QUEUE, LONG);
+    private void awaitDrainedAndResolved() {
+        client().awaitDrained(Work.QUEUE, TIMEOUT);
+        client().awaitDrained(Next.QUEUE, TIMEOUT);
         // Empty queues are not enough: an in-doubt message may still be redelivered and forwarded.
         Awaitility.await("nothing to be in doubt")
-                .atMost(LONG)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
-                .untilAsserted(this::nothingIsLeft);
+                .untilAsserted(this::assertDrainedAndResolved);
     }
 
-    private void nothingIsLeft() throws IOException, SQLException {
+    private void assertDrainedAndResolved() throws IOException, SQLException {
         assertThat(database.isRunning()).isTrue();
-        assertSettled(client(), applicationDatabase, DECISIONS.left());
+        assertSettled(client(), applicationDatabase, DECISIONS.pending());
     }
 
     /** Asserts that the queues are empty, and that no resource or transaction manager has an unfinished transaction. */
@@ -197,7 +197,7 @@ final class CrashStack implements AutoCloseable {
         assertThat(client.preparedBranches())
                 .as("branches prepared in the broker")
                 .isZero();
-        assertThat(count(applicationDatabase, "XA RECOVER"))
+        assertThat(countRows(applicationDatabase, "XA RECOVER"))
                 .as("branches prepared in the database")
                 .isZero();
         assertThat(PreparedFile.all()).as("branches of the crashing resource").isEmpty();
@@ -205,7 +205,7 @@ final class CrashStack implements AutoCloseable {
     }
 
     /** Returns the number of rows that a query returns. */
-    private static long count(EmbeddedMariaDb applicationDatabase, String sql) throws SQLException {
+    private static long countRows(EmbeddedMariaDb applicationDatabase, String sql) throws SQLException {
         try (Connection connection = applicationDatabase.connect();
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {

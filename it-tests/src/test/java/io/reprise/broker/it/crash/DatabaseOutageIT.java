@@ -42,7 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DatabaseOutageIT {
     private static final Path FOLDER = Path.of("target", "it", "database-outage");
-    private static final Decisions DECISIONS = new Decisions(FOLDER.resolve("data/tx-object-store"));
+    private static final TransactionDecisions DECISIONS = new TransactionDecisions(FOLDER.resolve("data/tx-object-store"));
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final String FAILED_SCAN = "ARJUNA016027";
     private static final String ALARM = "commit-outcome-unknown";
@@ -77,7 +77,7 @@ class DatabaseOutageIT {
         server.management()
                 .deploy(ShrinkWrap.create(WebArchive.class, "outage.war")
                         .addClasses(CommitServlet.class, Loop.class, IdleSubscriber.class));
-        client.awaitConsumers(Loop.QUEUE, 1, CrashStack.LONG);
+        client.awaitConsumers(Loop.QUEUE, 1, CrashStack.TIMEOUT);
     }
 
     @AfterAll
@@ -92,7 +92,7 @@ class DatabaseOutageIT {
         if (!database.isRunning()) {
             database.start();
         }
-        client.awaitReady(CrashStack.LONG);
+        client.awaitReady(CrashStack.TIMEOUT);
         linesBefore += newLines().size();
     }
 
@@ -109,7 +109,7 @@ class DatabaseOutageIT {
 
         assertThat(commit.join()).isEqualTo("committed");
         assertThat(client.depth(CommitServlet.QUEUE)).isEqualTo(depth + 1);
-        assertThat(DECISIONS.left()).isEmpty();
+        assertThat(DECISIONS.pending()).isEmpty();
         assertThat(logged.size()).as("lines logged").isLessThan(MAX_LINES);
     }
 
@@ -124,12 +124,12 @@ class DatabaseOutageIT {
         eventually().until(() -> newLines().stream().anyMatch(line -> line.matches(".*unavailable for 6\\d s.*")));
         assertThat(newLines()).noneMatch(line -> line.contains("IJ000604"));
         endOutage();
-        assertThat(DECISIONS.left()).hasSize(1);
+        assertThat(DECISIONS.pending()).hasSize(1);
 
         String detail = client.alarms(ALARM).get(0);
         runCli(detail.substring(detail.indexOf("jboss-cli.sh")));
 
-        assertThat(DECISIONS.left()).isEmpty();
+        assertThat(DECISIONS.pending()).isEmpty();
         eventually().until(() -> client.alarms(ALARM).isEmpty());
     }
 
@@ -148,7 +148,7 @@ class DatabaseOutageIT {
             eventually().atMost(STOP_TIMEOUT).until(() -> !server.isRunning());
         } finally {
             if (server.isRunning()) {
-                server.printThreads();
+                server.dumpThreads();
             }
         }
     }

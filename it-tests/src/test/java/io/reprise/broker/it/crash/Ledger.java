@@ -21,7 +21,7 @@ final class Ledger {
     private final EmbeddedMariaDb database;
     private long acknowledged;
     private long unknown;
-    private long done;
+    private long processed;
     private long repeated;
     private boolean lastResources = true;
 
@@ -38,15 +38,15 @@ final class Ledger {
 
     /** Asserts that each of the replayed messages, numbered from 1, was processed exactly once. */
     void checkReplayed(int count) throws SQLException {
-        Map<Integer, Integer> times = rows(Replayed.TOPIC, Replayed.STEP);
-        assertThat(IntStream.rangeClosed(1, count).filter(number -> times.getOrDefault(number, 0) != 1))
+        Map<Integer, Integer> countsByNumber = countRowsByNumber(Replayed.TOPIC, Replayed.STEP);
+        assertThat(IntStream.rangeClosed(1, count).filter(number -> countsByNumber.getOrDefault(number, 0) != 1))
                 .as("replayed messages that were missed or repeated")
                 .isEmpty();
     }
 
     /** Asserts that the one-phase bean forwarded every third message exactly once. */
     void checkRelayed(String publisher) throws SQLException {
-        checkSentOn(publisher, rows(publisher, Work.STEP).keySet(), Relayed.STEP);
+        checkForwarded(publisher, countRowsByNumber(publisher, Work.STEP).keySet(), Relayed.STEP);
     }
 
     private boolean mayRepeat(int number) {
@@ -61,80 +61,80 @@ final class Ledger {
      * @param step the difference between consecutive message numbers
      */
     void check(String publisher, int batch, int step) throws IOException, SQLException {
-        AckRecord.Known known = AckRecord.read(publisher);
-        Map<Integer, Integer> work = rows(publisher, Work.STEP);
+        AckRecord.SendOutcomes outcomes = AckRecord.read(publisher);
+        Map<Integer, Integer> processedCounts = countRowsByNumber(publisher, Work.STEP);
 
-        Set<Integer> missing = new TreeSet<>(known.acknowledged());
-        missing.removeAll(work.keySet());
+        Set<Integer> missing = new TreeSet<>(outcomes.acknowledged());
+        missing.removeAll(processedCounts.keySet());
         assertThat(missing)
                 .as("acknowledged messages of %s that are missing", publisher)
                 .isEmpty();
 
-        assertThat(known.rolledBack().stream().filter(work::containsKey))
+        assertThat(outcomes.rolledBack().stream().filter(processedCounts::containsKey))
                 .as("messages of %s that arrived although their transaction was rolled back", publisher)
                 .isEmpty();
 
-        Set<Integer> invented = new TreeSet<>(work.keySet());
-        invented.removeAll(known.acknowledged());
-        invented.removeAll(known.unknown());
+        Set<Integer> unsent = new TreeSet<>(processedCounts.keySet());
+        unsent.removeAll(outcomes.acknowledged());
+        unsent.removeAll(outcomes.unknown());
         // One call may have been in progress at the kill, so its outcome is unknown.
-        invented.removeIf(number -> number > known.last() && number <= known.last() + batch * step);
-        assertThat(invented).as("messages of %s that nobody sent", publisher).isEmpty();
+        unsent.removeIf(number -> number > outcomes.last() && number <= outcomes.last() + batch * step);
+        assertThat(unsent).as("messages of %s that nobody sent", publisher).isEmpty();
 
-        checkRepeated(publisher, work);
-        checkWhole(publisher, work.keySet(), batch);
-        checkSentOn(publisher, work.keySet(), Next.STEP);
-        acknowledged += known.acknowledged().size();
-        unknown += known.unknown().size();
-        done += work.size();
+        checkDuplicates(publisher, processedCounts);
+        checkAtomic(publisher, processedCounts.keySet(), batch);
+        checkForwarded(publisher, processedCounts.keySet(), Next.STEP);
+        acknowledged += outcomes.acknowledged().size();
+        unknown += outcomes.unknown().size();
+        processed += processedCounts.size();
     }
 
     /**
      * Asserts that no message was processed twice, unless the database was the last resource. A last resource has no
      * prepared state, so a kill between its commit and the transaction manager's decision repeats the message.
      */
-    private void checkRepeated(String publisher, Map<Integer, Integer> work) {
-        Set<Integer> twice = work.entrySet().stream()
+    private void checkDuplicates(String publisher, Map<Integer, Integer> processedCounts) {
+        Set<Integer> duplicates = processedCounts.entrySet().stream()
                 .filter(entry -> entry.getValue() > 1)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(TreeSet::new));
-        repeated += twice.size();
-        twice.removeIf(this::mayRepeat);
-        assertThat(twice).as("messages of %s that were done twice", publisher).isEmpty();
+        repeated += duplicates.size();
+        duplicates.removeIf(this::mayRepeat);
+        assertThat(duplicates).as("messages of %s that were done twice", publisher).isEmpty();
     }
 
-    private static void checkWhole(String publisher, Set<Integer> numbers, int batch) {
-        Map<Integer, Long> parts =
+    private static void checkAtomic(String publisher, Set<Integer> numbers, int batch) {
+        Map<Integer, Long> transactionSizes =
                 numbers.stream().collect(Collectors.groupingBy(n -> (n - 1) / batch, Collectors.counting()));
-        assertThat(parts)
+        assertThat(transactionSizes)
                 .as("transactions of %s", publisher)
-                .allSatisfy((transaction, part) -> assertThat(part).isEqualTo(batch));
+                .allSatisfy((transaction, size) -> assertThat(size).isEqualTo(batch));
     }
 
-    private void checkSentOn(String publisher, Set<Integer> numbers, String step) throws SQLException {
-        Map<Integer, Integer> next = rows(publisher, step);
+    private void checkForwarded(String publisher, Set<Integer> numbers, String step) throws SQLException {
+        Map<Integer, Integer> forwardedCounts = countRowsByNumber(publisher, step);
         Set<Integer> expected =
                 numbers.stream().filter(number -> number % 3 == 0).collect(Collectors.toCollection(TreeSet::new));
-        assertThat(next.keySet())
+        assertThat(forwardedCounts.keySet())
                 .as("messages of %s that were sent on", publisher)
                 .containsExactlyInAnyOrderElementsOf(expected);
-        Set<Integer> twice = next.entrySet().stream()
+        Set<Integer> duplicates = forwardedCounts.entrySet().stream()
                 .filter(entry -> entry.getValue() > 1)
                 .map(Map.Entry::getKey)
                 .filter(number -> !mayRepeat(number))
                 .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(twice)
+        assertThat(duplicates)
                 .as("messages of %s that were sent on twice", publisher)
                 .isEmpty();
     }
 
     String summary() {
-        return acknowledged + " acknowledged, " + unknown + " of unknown outcome, " + done + " done, none missing, "
+        return acknowledged + " acknowledged, " + unknown + " of unknown outcome, " + processed + " done, none missing, "
                 + repeated + (lastResources ? " repeated by a last resource" : " repeated");
     }
 
-    private Map<Integer, Integer> rows(String publisher, String step) throws SQLException {
-        Map<Integer, Integer> times = new TreeMap<>();
+    private Map<Integer, Integer> countRowsByNumber(String publisher, String step) throws SQLException {
+        Map<Integer, Integer> countsByNumber = new TreeMap<>();
         try (Connection connection = database.connect();
                 PreparedStatement select = connection.prepareStatement(
                         "SELECT number, COUNT(*) FROM effect WHERE publisher = ? AND step = ? GROUP BY number")) {
@@ -142,10 +142,10 @@ final class Ledger {
             select.setString(2, step);
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {
-                    times.put(rows.getInt(1), rows.getInt(2));
+                    countsByNumber.put(rows.getInt(1), rows.getInt(2));
                 }
             }
         }
-        return times;
+        return countsByNumber;
     }
 }

@@ -10,7 +10,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 final class LoadArchive {
 
     /** Makes the application wait for the broker's deployment at boot (WILDFLY.md 18). */
-    private static final String AFTER_THE_BROKER = """
+    private static final String DEPENDS_ON_BROKER_XML = """
             <jboss xmlns="urn:jboss:1.0">
                 <jboss-deployment-dependencies xmlns="urn:jboss:deployment-dependencies:1.0">
                     <dependency name="%s"/>
@@ -22,7 +22,7 @@ final class LoadArchive {
 
     static WebArchive create() {
         return ShrinkWrap.create(WebArchive.class, "load.war")
-                .addClasses(AckRecord.class, AckRecord.Known.class)
+                .addClasses(AckRecord.class, AckRecord.SendOutcomes.class)
                 .addClass(CrashPoint.class)
                 .addClasses(CrashPoint.class.getDeclaredClasses())
                 .addClass(CrashPointRecovery.class)
@@ -31,7 +31,7 @@ final class LoadArchive {
                 .addClasses(Presentation.class, Presentation.ThreadLines.class)
                 .addClasses(LoadSwitch.class, EffectTable.class, Work.class, Next.class, PreparedFile.class)
                 .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
-                .addAsManifestResource(new StringAsset(AFTER_THE_BROKER), "jboss-all.xml")
+                .addAsManifestResource(new StringAsset(DEPENDS_ON_BROKER_XML), "jboss-all.xml")
                 .setManifest(new StringAsset("Manifest-Version: 1.0\nDependencies: org.jboss.jts\n"));
     }
 }

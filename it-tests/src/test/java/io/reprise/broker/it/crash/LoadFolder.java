@@ -23,8 +23,8 @@ final class LoadFolder {
     }
 
     /** Asks a node to suspend one transaction in the given phase. */
-    static Path holdRequest(String node, CrashPoint.Moment moment) {
-        return path().resolve("hold-" + node + "-" + moment);
+    static Path holdRequest(String node, CrashPoint.CommitPhase phase) {
+        return path().resolve("hold-" + node + "-" + phase);
     }
 
     /** Exists while a transaction is suspended. Deleting it lets the transaction continue. */

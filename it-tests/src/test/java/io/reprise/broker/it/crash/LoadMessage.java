@@ -39,8 +39,8 @@ record LoadMessage(String publisher, int number, String body, boolean lastResour
         return message;
     }
 
-    static void askForCrash(Message message, CrashPoint.Moment moment) throws JMSException {
-        message.setStringProperty(CRASH_POINT, moment.name());
+    static void requestCrash(Message message, CrashPoint.CommitPhase phase) throws JMSException {
+        message.setStringProperty(CRASH_POINT, phase.name());
     }
 
     static LoadMessage of(Message message) throws JMSException {
@@ -61,7 +61,7 @@ record LoadMessage(String publisher, int number, String body, boolean lastResour
     }
 
     /** Every third message is forwarded. */
-    boolean isSentOn() {
+    boolean isForwarded() {
         return number % 3 == 0;
     }
 

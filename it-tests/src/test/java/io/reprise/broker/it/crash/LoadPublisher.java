@@ -25,7 +25,7 @@ public class LoadPublisher {
     /** The system property with the pause after each message. It keeps a long run from outpacing the beans. */
     static final String PAUSE_MILLIS = "crash.pauseMillis";
 
-    private static final long REST_MILLIS = 20;
+    private static final long BACKOFF_MILLIS = 20;
     private static final int FILL_BYTES_PER_COMMIT = 100_000;
 
     @Resource(lookup = "java:/jms/RepriseConnectionFactory")
@@ -41,15 +41,15 @@ public class LoadPublisher {
         try (AckRecord record = AckRecord.open(publisher)) {
             for (int first = 1; !loadSwitch.isOff(); first += batch) {
                 int last = first + batch - 1;
-                long pauseMillis = REST_MILLIS;
+                long pauseMillis = BACKOFF_MILLIS;
                 try {
-                    if (sent(publisher, first, last, random, lastResources)) {
+                    if (trySend(publisher, first, last, random, lastResources)) {
                         record.acknowledged(first, last);
                         pauseMillis = batch * Long.getLong(PAUSE_MILLIS, 0);
                     } else {
                         record.unknown(first, last);
                     }
-                } catch (RollbackException refused) {
+                } catch (RollbackException rejection) {
                     record.rolledBack(first, last);
                 }
                 loadSwitch.awaitOff(pauseMillis);
@@ -60,7 +60,7 @@ public class LoadPublisher {
     }
 
     /** Publishes a fixed number of messages, one of which requests a crash. */
-    void publishFixed(String publisher, int count, int crashAt, CrashPoint.Moment moment) throws IOException {
+    void publishFixed(String publisher, int count, int crashAt, CrashPoint.CommitPhase phase) throws IOException {
         Random random = new Random(count);
         try (AckRecord record = AckRecord.open(publisher);
                 JMSContext context = connections.createContext()) {
@@ -70,7 +70,7 @@ public class LoadPublisher {
                 TextMessage message =
                         LoadMessage.next(publisher, 3 * number, random, false).toMessage(context);
                 if (number == crashAt) {
-                    LoadMessage.askForCrash(message, moment);
+                    LoadMessage.requestCrash(message, phase);
                 }
                 context.createProducer().send(context.createTopic(topic(publisher)), message);
                 record.acknowledged(3 * number, 3 * number);
@@ -99,28 +99,28 @@ public class LoadPublisher {
         } catch (Exception failure) {
             throw new IllegalStateException("Cannot fill " + topic, failure);
         } finally {
-            rollBackWhatIsLeft();
+            rollBackIfActive();
         }
     }
 
-    private boolean sent(String publisher, int first, int last, Random random, boolean lastResources)
+    private boolean trySend(String publisher, int first, int last, Random random, boolean lastResources)
             throws RollbackException {
-        boolean together = last > first;
+        boolean transacted = last > first;
         try {
-            if (together) {
+            if (transacted) {
                 transaction.begin();
             }
             send(publisher, first, last, random, lastResources);
-            if (together) {
+            if (transacted) {
                 transaction.commit();
             }
             return true;
-        } catch (JMSRuntimeException | JMSException | NotSupportedException | SystemException refused) {
+        } catch (JMSRuntimeException | JMSException | NotSupportedException | SystemException rejection) {
             return false;
-        } catch (jakarta.transaction.HeuristicMixedException | jakarta.transaction.HeuristicRollbackException refused) {
+        } catch (jakarta.transaction.HeuristicMixedException | jakarta.transaction.HeuristicRollbackException rejection) {
             return false;
         } finally {
-            rollBackWhatIsLeft();
+            rollBackIfActive();
         }
     }
 
@@ -133,7 +133,7 @@ public class LoadPublisher {
         }
     }
 
-    private void rollBackWhatIsLeft() {
+    private void rollBackIfActive() {
         try {
             if (transaction.getStatus() != Status.STATUS_NO_TRANSACTION) {
                 transaction.rollback();

@@ -45,7 +45,7 @@ public class LoadServlet extends HttpServlet {
                         request.getParameter("publisher"),
                         Integer.parseInt(request.getParameter("count")),
                         Integer.parseInt(request.getParameter("crashAt")),
-                        CrashPoint.Moment.valueOf(request.getParameter("moment")));
+                        CrashPoint.CommitPhase.valueOf(request.getParameter("moment")));
         }
     }
 }

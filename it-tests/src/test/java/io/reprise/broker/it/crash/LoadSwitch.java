@@ -23,7 +23,7 @@ public class LoadSwitch {
     }
 
     /** Waits until the switch is off or the timeout expires. Publishers use this to pause between sends. */
-    void awaitOff(long atMostMillis) throws InterruptedException {
-        stopped.await(atMostMillis, TimeUnit.MILLISECONDS);
+    void awaitOff(long timeoutMillis) throws InterruptedException {
+        stopped.await(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 }

@@ -28,7 +28,7 @@ public class Next implements MessageListener {
     @Override
     public void onMessage(Message message) {
         try {
-            Presentation.note(message);
+            Presentation.record(message);
             effects.add(LoadMessage.of(message), STEP, message.getIntProperty("JMSXDeliveryCount"));
         } catch (JMSException failure) {
             throw new IllegalStateException(failure);

@@ -29,7 +29,7 @@ record Presentation(String id, int count, long millis) {
     /** The deliveries that one thread of one process recorded, in order. */
     record ThreadLines(long pid, List<Presentation> lines) {}
 
-    static void note(Message message) throws JMSException {
+    static void record(Message message) throws JMSException {
         Presentation presentation = new Presentation(
                 message.getJMSMessageID(), message.getIntProperty("JMSXDeliveryCount"), System.currentTimeMillis());
         ByteBuffer line =

@@ -54,9 +54,9 @@ final class Publishers {
      * Publishes a fixed number of messages, one of which crashes the server. The response may therefore never arrive.
      */
     static CompletableFuture<HttpResponse<String>> publishFixed(
-            URI server, String publisher, int count, int crashAt, CrashPoint.Moment moment) {
+            URI server, String publisher, int count, int crashAt, CrashPoint.CommitPhase phase) {
         return new Publishers(server, publisher)
-                .call("fixed?publisher=" + publisher + "&count=" + count + "&crashAt=" + crashAt + "&moment=" + moment);
+                .call("fixed?publisher=" + publisher + "&count=" + count + "&crashAt=" + crashAt + "&moment=" + phase);
     }
 
     /** Publishes numbered messages as fast as possible, and returns when all are stored. */
@@ -81,15 +81,15 @@ final class Publishers {
 
     /** Returns the number of messages acknowledged so far. */
     long acknowledged() {
-        long all = 0;
+        long total = 0;
         for (String name : names()) {
             try {
-                all += AckRecord.acknowledgedCount(name);
+                total += AckRecord.acknowledgedCount(name);
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }
         }
-        return all;
+        return total;
     }
 
     void awaitAcknowledged(long count) {
@@ -104,8 +104,8 @@ final class Publishers {
     }
 
     /** Waits, after a kill of the server, until every request has completed or failed. */
-    void awaitCut() {
-        calls.forEach(call -> call.handle((answer, failure) -> true)
+    void awaitRequestsEnded() {
+        calls.forEach(call -> call.handle((response, failure) -> true)
                 .orTimeout(1, TimeUnit.MINUTES)
                 .join());
     }
@@ -128,9 +128,9 @@ final class Publishers {
         }
     }
 
-    private void await(String what, BooleanSupplier condition) {
-        Awaitility.await(what)
-                .atMost(CrashStack.LONG)
+    private void await(String description, BooleanSupplier condition) {
+        Awaitility.await(description)
+                .atMost(CrashStack.TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> {

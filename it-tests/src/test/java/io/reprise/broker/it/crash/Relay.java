@@ -32,7 +32,7 @@ public class Relay implements MessageListener {
     public void onMessage(Message message) {
         try {
             LoadMessage work = LoadMessage.of(message);
-            if (work.isSentOn()) {
+            if (work.isForwarded()) {
                 try (JMSContext context = connections.createContext()) {
                     context.createProducer().send(context.createQueue(Relayed.QUEUE), work.toMessage(context));
                 }

@@ -43,23 +43,23 @@ public class Work implements MessageListener {
     @Override
     public void onMessage(Message message) {
         try {
-            Presentation.note(message);
+            Presentation.record(message);
             LoadMessage work = LoadMessage.of(message);
             String crashPoint = LoadMessage.crashPoint(message);
             if (!crashPoint.isEmpty() && Files.exists(LoadFolder.armed())) {
-                enlist(CrashPoint.at(CrashPoint.Moment.valueOf(crashPoint)));
+                enlist(CrashPoint.at(CrashPoint.CommitPhase.valueOf(crashPoint)));
             }
             effects.add(work, STEP, message.getIntProperty("JMSXDeliveryCount"));
-            if (work.isSentOn()) {
+            if (work.isForwarded()) {
                 CrashPoint.forHold().ifPresent(this::enlist);
-                sendOn(work);
+                forward(work);
             }
         } catch (JMSException failure) {
             throw new IllegalStateException(failure);
         }
     }
 
-    private void sendOn(LoadMessage work) throws JMSException {
+    private void forward(LoadMessage work) throws JMSException {
         try (JMSContext context = connections.createContext()) {
             context.createProducer().send(context.createQueue(Next.QUEUE), work.toMessage(context));
         }

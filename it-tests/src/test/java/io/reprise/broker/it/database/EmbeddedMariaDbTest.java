@@ -24,7 +24,7 @@ class EmbeddedMariaDbTest {
     private Path folder;
 
     @Test
-    void runsWithTheSettingsTheLogAsksFor() throws SQLException {
+    void startsWithSettingsThatTheLogRequires() throws SQLException {
         try (EmbeddedMariaDb database = EmbeddedMariaDb.start(MariaDbSettings.kept(folder))) {
             try (Connection connection = database.connect()) {
 
@@ -40,18 +40,18 @@ class EmbeddedMariaDbTest {
     }
 
     @Test
-    void makesItsDataOutsideTheSystemsTemporaryFolderToo() throws Exception {
-        Path elsewhere = Path.of("target", "it", "database").toAbsolutePath();
-        FileTree.delete(elsewhere);
+    void startsWithDataOutsideSystemTemporaryFolder() throws Exception {
+        Path dataFolder = Path.of("target", "it", "database").toAbsolutePath();
+        FileTree.delete(dataFolder);
 
-        try (EmbeddedMariaDb database = EmbeddedMariaDb.start(MariaDbSettings.temporary(elsewhere))) {
+        try (EmbeddedMariaDb database = EmbeddedMariaDb.start(MariaDbSettings.temporary(dataFolder))) {
 
             assertThat(database.isRunning()).isTrue();
         }
     }
 
     @Test
-    void keepsWhatWasCommittedOverAKillAndARestartOnTheSamePort() throws SQLException {
+    void restartAfterKillKeepsCommittedDataAndPort() throws SQLException {
         try (EmbeddedMariaDb database = EmbeddedMariaDb.start(MariaDbSettings.kept(folder))) {
             int port = database.port();
             long pid = database.pid();
@@ -69,7 +69,7 @@ class EmbeddedMariaDbTest {
     }
 
     @Test
-    void keepsItsDataForTheNextOneOnTheFolder() throws SQLException {
+    void newInstanceOnSameFolderFindsEarlierData() throws SQLException {
         try (EmbeddedMariaDb first = EmbeddedMariaDb.start(MariaDbSettings.kept(folder))) {
             insertOneRow(first);
         }
@@ -81,7 +81,7 @@ class EmbeddedMariaDbTest {
     }
 
     @Test
-    void leavesNothingOfATemporaryOne() {
+    void closingTemporaryDatabaseRemovesFolderAndProcess() {
         EmbeddedMariaDb database = EmbeddedMariaDb.start(MariaDbSettings.temporary(folder.resolve("t")));
         long pid = database.pid();
 
@@ -92,7 +92,7 @@ class EmbeddedMariaDbTest {
     }
 
     @Test
-    void stopsThoughItIsPaused() {
+    void closeStopsPausedDatabase() {
         EmbeddedMariaDb database = EmbeddedMariaDb.start(MariaDbSettings.kept(folder));
         database.pause();
 
@@ -102,9 +102,9 @@ class EmbeddedMariaDbTest {
     }
 
     @Test
-    void namesABusyPortInOneLine() throws Exception {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            int port = taken.getLocalPort();
+    void busyPortFailsWithOneLineNamingThePort() throws Exception {
+        try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            int port = occupied.getLocalPort();
 
             assertThatThrownBy(() ->
                             EmbeddedMariaDb.start(MariaDbSettings.kept(folder).onPort(port)))
@@ -115,7 +115,7 @@ class EmbeddedMariaDbTest {
     }
 
     @Test
-    void namesTheProcessThatUsesTheDataFolder() {
+    void dataFolderInUseFailsNamingTheOtherProcess() {
         try (EmbeddedMariaDb first = EmbeddedMariaDb.start(MariaDbSettings.kept(folder))) {
 
             assertThatThrownBy(() -> EmbeddedMariaDb.start(MariaDbSettings.kept(folder)))
@@ -126,7 +126,7 @@ class EmbeddedMariaDbTest {
     }
 
     @Test
-    void namesADataFolderThatHoldsNoDatabase() throws Exception {
+    void folderWithoutDatabaseFailsNamingTheFolder() throws Exception {
         Files.createDirectories(folder.resolve("data"));
         Files.writeString(folder.resolve("data").resolve("letter.txt"), "Dear all");
 
@@ -140,7 +140,7 @@ class EmbeddedMariaDbTest {
     }
 
     @Test
-    void namesADataFolderWhoseDataWasDamaged() throws Exception {
+    void damagedDataFailsNamingTheFolder() throws Exception {
         EmbeddedMariaDb.start(MariaDbSettings.kept(folder)).close();
         Files.write(folder.resolve("data").resolve("ibdata1"), new byte[16_384]);
 
@@ -152,7 +152,7 @@ class EmbeddedMariaDbTest {
     }
 
     @Test
-    void namesAMissingLibrary() throws IOException {
+    void missingSharedLibraryFailsNamingTheLibrary() throws IOException {
         Path programs = Files.createDirectories(
                 folder.resolve("cache").resolve("mariadb-11.4.5").resolve("bin"));
         Files.createFile(programs.resolveSibling("complete"));
@@ -185,17 +185,17 @@ class EmbeddedMariaDbTest {
     private static int rows(EmbeddedMariaDb database) throws SQLException {
         try (Connection connection = database.connect();
                 Statement statement = connection.createStatement();
-                ResultSet found = statement.executeQuery("SELECT COUNT(*) FROM kept")) {
-            found.next();
-            return found.getInt(1);
+                ResultSet result = statement.executeQuery("SELECT COUNT(*) FROM kept")) {
+            result.next();
+            return result.getInt(1);
         }
     }
 
     private static String variable(Connection connection, String name) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet found = statement.executeQuery("SHOW GLOBAL VARIABLES LIKE '" + name + "'")) {
-            found.next();
-            return found.getString(2);
+                ResultSet result = statement.executeQuery("SHOW GLOBAL VARIABLES LIKE '" + name + "'")) {
+            result.next();
+            return result.getString(2);
         }
     }
 }

@@ -16,14 +16,14 @@ class EarthquakeTest {
 
     @ParameterizedTest
     @CsvSource({"-0.8,micro", "1.99,micro", "2,minor", "3.99,minor", "4,light", "4.99,light", "5,strong", "6.4,strong"})
-    void hasAClassByItsMagnitude(double magnitude, String expected) {
+    void topicEndsWithMagnitudeClass(double magnitude, String expected) {
         Earthquake event = new Earthquake("us", "earthquake", magnitude, "somewhere", "{}");
 
         assertThat(event.topic()).isEqualTo("quakes/us/earthquake/" + expected);
     }
 
     @Test
-    void keepsASpaceInItsTopic() {
+    void topicKeepsSpaceInEventType() {
         Earthquake event = Earthquake.parse(
                 "{\"net\": \"uw\", \"type\": \"quarry blast\", \"mag\": 1.5, \"place\": \"5km N of Here\"}");
 
@@ -31,11 +31,11 @@ class EarthquakeTest {
     }
 
     @Test
-    void isStrongInThirtyNineOfTheWeeksEvents() throws IOException {
+    void sampleWeekHasThirtyNineStrongEvents() throws IOException {
         List<Earthquake> week = week();
 
         assertThat(week).hasSize(DemonstrationResult.EVENTS);
-        assertThat(week.stream().filter(it -> it.topic().matches("quakes/[^/]*/earthquake/strong")))
+        assertThat(week.stream().filter(event -> event.topic().matches("quakes/[^/]*/earthquake/strong")))
                 .hasSize(DemonstrationResult.STRONG);
     }
 

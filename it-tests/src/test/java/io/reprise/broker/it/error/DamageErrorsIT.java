@@ -3,9 +3,9 @@ package io.reprise.broker.it.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
-import io.reprise.broker.it.fixture.OwnServer;
+import io.reprise.broker.it.fixture.DedicatedServer;
 import io.reprise.broker.model.error.ErrorCode;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -28,22 +28,22 @@ class DamageErrorsIT {
     private static final String REST = "rest/v1/default/QUEUE/";
 
     /** Selects the entry that contains a message id. */
-    private static final String ENTRY = " WHERE vpn = 'default' AND ? BETWEEN first_msg_id AND last_msg_id";
+    private static final String WHERE_ENTRY_OF_MESSAGE = " WHERE vpn = 'default' AND ? BETWEEN first_msg_id AND last_msg_id";
 
-    private static OwnServer own;
+    private static DedicatedServer dedicated;
 
     @BeforeAll
     static void start() {
-        own = OwnServer.start("damage");
+        dedicated = DedicatedServer.start("damage");
     }
 
     @AfterAll
     static void stop() {
-        own.close();
+        dedicated.close();
     }
 
     @Test
-    void aDamagedBodyIsToldOfItsMessageAloneAndTheOthersAreDelivered() throws SQLException {
+    void damagedBodyFailsOnlyItsMessageAndOthersAreDelivered() throws SQLException {
         ok(api().json(
                         "PUT",
                         CONFIG + "replayLogs/all",
@@ -53,15 +53,15 @@ class DamageErrorsIT {
         JsonObject broken = messages(MONITOR + "queues/bodies/msgs")
                 .getValuesAs(JsonObject.class)
                 .get(1);
-        own.server().kill();
+        dedicated.server().kill();
         damage("body", broken.getInt("msgId"));
-        own.server().start();
-        own.awaitReady();
+        dedicated.server().start();
+        dedicated.awaitReady();
 
-        Answer told = api().get(MONITOR + "replayLogs/all/msgs/" + broken.getInt("msgId"));
+        ApiResponse errorResponse = api().get(MONITOR + "replayLogs/all/msgs/" + broken.getInt("msgId"));
 
-        assertThat(told.status()).as(told.text()).isEqualTo(500);
-        assertThat(told.text())
+        assertThat(errorResponse.status()).as(errorResponse.text()).isEqualTo(500);
+        assertThat(errorResponse.text())
                 .contains("\"code\":89", "body of message " + broken.getInt("msgId"), "does not match its checksum")
                 .doesNotContain("Exception", "at io.reprise");
         assertThat(messages(MONITOR + "replayLogs/all/msgs")).hasSize(3);
@@ -72,22 +72,22 @@ class DamageErrorsIT {
     }
 
     @Test
-    void aDamagedHeadKeepsItsVpnDownUntilTheLossIsAccepted() throws SQLException {
+    void damagedEntryHeadKeepsVpnDownUntilLossIsAccepted() throws SQLException {
         ok(api().json("PUT", CONFIG + "queues/heads", "{'ingressEnabled':true,'egressEnabled':true}"));
         ok(send("heads", "lost"));
         ok(send("heads", "kept"));
         JsonObject lost = messages(MONITOR + "queues/heads/msgs")
                 .getValuesAs(JsonObject.class)
                 .get(0);
-        own.server().kill();
+        dedicated.server().kill();
         damage("head", lost.getInt("msgId"));
-        own.server().startEvenWithErrors();
+        dedicated.server().startEvenWithErrors();
 
         await("health to name it")
-                .atMost(OwnServer.LONG)
+                .atMost(DedicatedServer.TIMEOUT)
                 .until(() -> api().get("health").text().contains("checksum does not match"));
-        Answer ready = api().get("health/ready");
-        Answer refused = send("heads", "refused");
+        ApiResponse ready = api().get("health/ready");
+        ApiResponse refused = send("heads", "refused");
 
         assertThat(ready.status()).isEqualTo(503);
         assertThat(refused.status()).isEqualTo(503);
@@ -102,22 +102,22 @@ class DamageErrorsIT {
                 .isEqualTo(lost.getInt("msgId"));
         assertThat(api().json("PUT", REPAIR, "{'acceptLoss':true}").data().getInt("lostMsgCount"))
                 .isEqualTo(1);
-        own.server().kill();
-        own.server().start();
-        own.awaitReady();
+        dedicated.server().kill();
+        dedicated.server().start();
+        dedicated.awaitReady();
         assertThat(receiveAll("heads")).contains("\"kept\"").doesNotContain("refused", "\"lost\"");
     }
 
     private static Api api() {
-        return own.api();
+        return dedicated.api();
     }
 
-    private static Answer send(String queue, String text) {
+    private static ApiResponse send(String queue, String text) {
         return api().post(REST + queue, text, "Content-Type", "text/plain");
     }
 
-    private static void ok(Answer answer) {
-        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    private static void ok(ApiResponse response) {
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
     }
 
     private static JsonArray messages(String path) {
@@ -126,16 +126,16 @@ class DamageErrorsIT {
 
     /** Polls a queue three times with a new consumer, and returns the concatenated responses. */
     private static String receiveAll(String queue) {
-        Answer made = api().json("POST", REST + queue + "/consumers", "{}");
-        assertThat(made.status()).as(made.text()).isEqualTo(201);
-        String consumer = REST + queue + "/consumers/" + made.json().getString("consumerId");
-        StringBuilder got = new StringBuilder();
+        ApiResponse created = api().json("POST", REST + queue + "/consumers", "{}");
+        assertThat(created.status()).as(created.text()).isEqualTo(201);
+        String consumer = REST + queue + "/consumers/" + created.json().getString("consumerId");
+        StringBuilder responses = new StringBuilder();
         for (int i = 0; i < 3; i++) {
-            got.append(api().json("POST", consumer + "/messages", "{'wait':'PT5S'}")
+            responses.append(api().json("POST", consumer + "/messages", "{'wait':'PT5S'}")
                     .text());
         }
         api().delete(consumer);
-        return got.toString();
+        return responses.toString();
     }
 
     /** Corrupts the last byte of a column in the entry that contains a message. */
@@ -146,8 +146,8 @@ class DamageErrorsIT {
     }
 
     private static byte[] read(String column, long msgId) throws SQLException {
-        try (Connection connection = own.database().connect();
-                PreparedStatement query = connection.prepareStatement("SELECT " + column + " FROM log_entry" + ENTRY)) {
+        try (Connection connection = dedicated.database().connect();
+                PreparedStatement query = connection.prepareStatement("SELECT " + column + " FROM log_entry" + WHERE_ENTRY_OF_MESSAGE)) {
             query.setLong(1, msgId);
             try (ResultSet rows = query.executeQuery()) {
                 assertThat(rows.next()).isTrue();
@@ -157,9 +157,9 @@ class DamageErrorsIT {
     }
 
     private static void write(String column, long msgId, byte[] value) throws SQLException {
-        try (Connection connection = own.database().connect();
+        try (Connection connection = dedicated.database().connect();
                 PreparedStatement update =
-                        connection.prepareStatement("UPDATE log_entry SET " + column + " = ?" + ENTRY)) {
+                        connection.prepareStatement("UPDATE log_entry SET " + column + " = ?" + WHERE_ENTRY_OF_MESSAGE)) {
             update.setBytes(1, value);
             update.setLong(2, msgId);
             assertThat(update.executeUpdate()).isEqualTo(1);

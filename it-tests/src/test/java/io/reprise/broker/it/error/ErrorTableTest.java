@@ -21,7 +21,7 @@ class ErrorTableTest {
     private static final String OUTAGE =
             "takes a database that is gone, a start or another broker: OutageErrorsIT, where chance says which of them";
 
-    private static final Map<ErrorCode, String> NOT_BY_REQUESTS = new EnumMap<>(Map.ofEntries(
+    private static final Map<ErrorCode, String> EXEMPTIONS = new EnumMap<>(Map.ofEntries(
             Map.entry(
                     ErrorCode.SUBSCRIPTION_LIMIT,
                     "takes 5,000,000 subscriptions; RoutingTable's own tests set a limit"),
@@ -66,16 +66,16 @@ class ErrorTableTest {
             Map.entry(ErrorCode.REPLAY_NOT_ACTIVE_FLOW, MESSAGING)));
 
     @Test
-    void hasEachErrorOfTheCatalogueOnce() {
+    void everyErrorCodeIsEitherProvokedOrExempted() {
         Set<ErrorCode> provoked =
-                Provocation.all().stream().map(Provocation::code).collect(Collectors.toSet());
+                ErrorCase.all().stream().map(ErrorCase::code).collect(Collectors.toSet());
 
         Set<ErrorCode> missing = new HashSet<>(Set.of(ErrorCode.values()));
         missing.removeAll(provoked);
-        missing.removeAll(NOT_BY_REQUESTS.keySet());
+        missing.removeAll(EXEMPTIONS.keySet());
         assertThat(missing)
                 .as("provoke it over HTTP in Provocation.all(), or say in this class why requests can't")
                 .isEmpty();
-        assertThat(provoked).doesNotContainAnyElementsOf(NOT_BY_REQUESTS.keySet());
+        assertThat(provoked).doesNotContainAnyElementsOf(EXEMPTIONS.keySet());
     }
 }

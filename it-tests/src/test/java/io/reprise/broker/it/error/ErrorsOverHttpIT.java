@@ -2,7 +2,7 @@ package io.reprise.broker.it.error;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.BrokerState;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import java.util.List;
@@ -17,41 +17,41 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @RunAsClient
 class ErrorsOverHttpIT extends ManagementSuite {
-    static List<Provocation> provocations() {
-        return Provocation.all();
+    static List<ErrorCase> provocations() {
+        return ErrorCase.all();
     }
 
     @AfterAll
     static void deleteVpn() {
-        Provocation.deleteVpn();
+        ErrorCase.deleteVpn();
     }
 
     @ParameterizedTest
     @MethodSource("provocations")
-    void refusesInTheWordsOfTheCatalogueAndDoesNothing(Provocation provocation) {
-        Provocation.createVpn();
-        provocation.before().run();
+    void errorResponseMatchesCatalogueAndChangesNothing(ErrorCase errorCase) {
+        ErrorCase.createVpn();
+        errorCase.setUp().run();
         String before = BrokerState.read();
 
-        Answer answer = provocation.request().get();
+        ApiResponse response = errorCase.request().get();
 
-        if (provocation.semp()) {
-            assertThat(answer.sempError())
-                    .as(answer.text())
-                    .isEqualTo(provocation.code().sempHttpStatus() + " "
-                            + provocation.code().semp().code() + " "
-                            + provocation.code().semp());
-            assertThat(answer.sempText()).contains(provocation.text());
+        if (errorCase.semp()) {
+            assertThat(response.sempError())
+                    .as(response.text())
+                    .isEqualTo(errorCase.code().sempHttpStatus() + " "
+                            + errorCase.code().semp().code() + " "
+                            + errorCase.code().semp());
+            assertThat(response.sempText()).contains(errorCase.text());
         } else {
-            assertThat(answer.problem())
-                    .as(answer.text())
-                    .isEqualTo(provocation.code().httpStatus() + " "
-                            + provocation.code().slug());
-            assertThat(answer.json().getString("detail")).contains(provocation.text());
-            assertThat(answer.json().getString("title"))
-                    .isEqualTo(provocation.code().text());
-            assertThat(answer.header("Retry-After").isEmpty())
-                    .isEqualTo(!provocation.code().retryable());
+            assertThat(response.problem())
+                    .as(response.text())
+                    .isEqualTo(errorCase.code().httpStatus() + " "
+                            + errorCase.code().slug());
+            assertThat(response.json().getString("detail")).contains(errorCase.text());
+            assertThat(response.json().getString("title"))
+                    .isEqualTo(errorCase.code().text());
+            assertThat(response.header("Retry-After").isEmpty())
+                    .isEqualTo(!errorCase.code().retryable());
         }
         assertThat(BrokerState.read()).isEqualTo(before);
     }

@@ -5,7 +5,7 @@ import static io.reprise.broker.it.fixture.Api.depth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.suite.SharedBroker;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @RunAsClient
 @Tag("system")
 class HttpOutageIT extends ManagementSuite {
-    private static final Duration LONG = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @AfterEach
     void startDatabase() {
@@ -33,34 +33,34 @@ class HttpOutageIT extends ManagementSuite {
     }
 
     @Test
-    void answersTemporaryErrorsWhileTheDatabaseIsGoneAndThenWorksAgain() {
+    void outageCausesTemporaryErrorsAndBrokerRecoversAfterwards() {
         Api.createQueue("outage");
         as("client").post("rest/v1/default/QUEUE/outage", "before");
 
         SharedDatabase.server().kill();
-        List<CompletableFuture<Answer>> during = IntStream.range(0, 4)
+        List<CompletableFuture<ApiResponse>> sendsDuringOutage = IntStream.range(0, 4)
                 .mapToObj(i -> CompletableFuture.supplyAsync(
                         () -> as("client").post("rest/v1/default/QUEUE/outage", "during")))
                 .toList();
         await("readiness to say so")
-                .atMost(LONG)
+                .atMost(TIMEOUT)
                 .until(() -> as("monitor").get("health/ready").status() == 503);
-        Answer live = Api.with("").get("health/live");
-        Answer change = as("admin").json("PUT", Api.QUEUES + "/impossible", "{}");
+        ApiResponse liveness = Api.withCredentials("").get("health/live");
+        ApiResponse change = as("admin").json("PUT", Api.QUEUES + "/impossible", "{}");
         SharedDatabase.server().start();
-        SharedBroker.client().awaitReady(LONG);
-        List<Answer> answers = during.stream().map(CompletableFuture::join).toList();
-        Answer after = as("client").post("rest/v1/default/QUEUE/outage", "after");
+        SharedBroker.client().awaitReady(TIMEOUT);
+        List<ApiResponse> responses = sendsDuringOutage.stream().map(CompletableFuture::join).toList();
+        ApiResponse after = as("client").post("rest/v1/default/QUEUE/outage", "after");
 
-        assertThat(live.status()).isEqualTo(200);
+        assertThat(liveness.status()).isEqualTo(200);
         assertThat(change.status()).as(change.text()).isIn(503, 504);
         assertThat(change.sempError()).contains("NOT_ALLOWED");
-        assertThat(answers)
+        assertThat(responses)
                 .allSatisfy(
-                        answer -> assertThat(answer.status()).as(answer.text()).isIn(200, 503, 504));
+                        response -> assertThat(response.status()).as(response.text()).isIn(200, 503, 504));
         assertThat(after.status()).as(after.text()).isEqualTo(200);
-        long stored = answers.stream().filter(answer -> answer.status() == 200).count();
-        long unknown = answers.stream().filter(answer -> answer.status() == 504).count();
+        long stored = responses.stream().filter(response -> response.status() == 200).count();
+        long unknown = responses.stream().filter(response -> response.status() == 504).count();
         assertThat(depth("outage")).isBetween(2 + stored, 2 + stored + unknown);
     }
 }

@@ -15,37 +15,37 @@ import java.util.Set;
  * @param headers the headers, without the generated {@code Host} and {@code Content-Length}
  */
 record MutatedRequest(String verb, String target, Map<String, String> headers, byte[] body) {
-    private static final int SHOWN = 300;
-    private static final Set<String> FRAMING =
+    private static final int MAX_SHOWN_CHARS = 300;
+    private static final Set<String> FRAMING_HEADERS =
             Set.of("Content-Length", "Transfer-Encoding", "Connection", "Upgrade", "Expect");
 
-    MutatedRequest withVerb(String other) {
-        return new MutatedRequest(other, target, headers, body);
+    MutatedRequest withVerb(String newVerb) {
+        return new MutatedRequest(newVerb, target, headers, body);
     }
 
-    MutatedRequest withTarget(String other) {
-        return new MutatedRequest(verb, other, headers, body);
+    MutatedRequest withTarget(String newTarget) {
+        return new MutatedRequest(verb, newTarget, headers, body);
     }
 
     MutatedRequest withHeader(String name, String value) {
-        Map<String, String> more = new LinkedHashMap<>(headers);
-        more.put(name, value);
-        return new MutatedRequest(verb, target, more, body);
+        Map<String, String> newHeaders = new LinkedHashMap<>(headers);
+        newHeaders.put(name, value);
+        return new MutatedRequest(verb, target, newHeaders, body);
     }
 
-    MutatedRequest withBody(byte[] other) {
-        return new MutatedRequest(verb, target, headers, other);
+    MutatedRequest withBody(byte[] newBody) {
+        return new MutatedRequest(verb, target, headers, newBody);
     }
 
     /** Returns whether the request has framing or connection headers, whose values may be wrong. */
-    boolean isOddlyFramed() {
-        return headers.keySet().stream().anyMatch(FRAMING::contains);
+    boolean hasFramingHeaders() {
+        return headers.keySet().stream().anyMatch(FRAMING_HEADERS::contains);
     }
 
     /**
      * Returns whether the normalized path is outside the broker's web application, so that another handler responds.
      */
-    boolean leavesTheBroker() {
+    boolean isOutsideBrokerApplication() {
         String path = target.split("[?#]", 2)[0].replaceAll("(?i)%2e", ".");
         Deque<String> segments = new ArrayDeque<>();
         for (String segment : path.split("/")) {
@@ -78,6 +78,6 @@ record MutatedRequest(String verb, String target, Map<String, String> headers, b
         Map<String, String> shown = new LinkedHashMap<>(headers);
         shown.remove("Authorization");
         String text = verb + " " + target + " " + shown + " " + new String(body, StandardCharsets.UTF_8);
-        return text.length() > SHOWN ? text.substring(0, SHOWN) + "… (" + text.length() + ")" : text;
+        return text.length() > MAX_SHOWN_CHARS ? text.substring(0, MAX_SHOWN_CHARS) + "… (" + text.length() + ")" : text;
     }
 }

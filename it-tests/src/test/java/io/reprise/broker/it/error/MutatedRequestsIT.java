@@ -9,7 +9,7 @@ import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiDocument;
 import io.reprise.broker.it.fixture.ApiOperation;
 import io.reprise.broker.it.fixture.BrokerState;
-import io.reprise.broker.it.fixture.ExampleStage;
+import io.reprise.broker.it.fixture.OpenApiExampleFixture;
 import io.reprise.broker.it.fixture.InboxBean;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class MutatedRequestsIT extends ManagementSuite {
     private static final int BATCH = 100;
 
     /** The test stops early at this number of faults. */
-    private static final int ENOUGH = 40;
+    private static final int MAX_FAULTS = 40;
 
     private static final int OK = 200;
 
@@ -43,11 +43,11 @@ class MutatedRequestsIT extends ManagementSuite {
      * Matches class names and stack trace lines, but not the topic and connect "exceptions" of ACL profiles. Runs in
      * linear time.
      */
-    private static final Pattern INSIDE = Pattern.compile(
+    private static final Pattern INTERNALS = Pattern.compile(
             "\\b\\w++(?:(?<=\\wException)(?<!TopicException|[cC]lientConnectException)|(?<=\\wError):)|at [\\w.$]+\\("
                     + "|\\b(?:org|io|com|java|jakarta)\\.[a-z]+\\.[\\w.]+[A-Z]|UT\\d{6}|RESTEASY\\d{6}|WFLY\\w+");
 
-    private final TreeMap<Integer, Integer> answers = new TreeMap<>();
+    private final TreeMap<Integer, Integer> statusCounts = new TreeMap<>();
     private final List<String> faults = new ArrayList<>();
     private final RawHttp http = new RawHttp(Api.root().getHost(), Api.root().getPort());
     private int requests;
@@ -56,25 +56,25 @@ class MutatedRequestsIT extends ManagementSuite {
     @AfterEach
     void clear() throws IOException {
         http.close();
-        ExampleStage.setAnew();
-        ExampleStage.clear();
+        OpenApiExampleFixture.reset();
+        OpenApiExampleFixture.clear();
     }
 
     @Test
-    void areRefusedInOrderAndChangeNothing() throws IOException {
+    void mutatedRequestsFailCleanlyAndRejectedOnesChangeNothing() throws IOException {
         int total = Campaign.mutations();
         long seed = Campaign.seed();
-        Campaign.say("mutated requests, seed " + seed);
+        Campaign.log("mutated requests, seed " + seed);
         Random random = new Random(seed);
         List<ApiOperation> operations = ApiDocument.operations().stream()
                 .filter(operation -> !operation.isStream())
                 .toList();
 
-        String end = "ended red";
+        String verdict = "ended red";
         try {
             while (requests < total) {
                 runBatch(batch(random, operations));
-                assertThat(faults.size()).as(String.join("\n", faults)).isLessThan(ENOUGH);
+                assertThat(faults.size()).as(String.join("\n", faults)).isLessThan(MAX_FAULTS);
             }
             assertThat(faults).isEmpty();
             assertThat(as("monitor").get("health/ready").status()).isEqualTo(OK);
@@ -82,19 +82,19 @@ class MutatedRequestsIT extends ManagementSuite {
                             .post("rest/v1/default/TOPIC/still/alive", "x")
                             .status())
                     .isEqualTo(OK);
-            end = "green";
+            verdict = "green";
         } finally {
-            Campaign.result(
+            Campaign.recordResult(
                     "mutated requests",
                     requests,
                     String.valueOf(seed),
-                    end + ", " + faults.size() + " faults; answers by status " + answers + ", " + compared
+                    verdict + ", " + faults.size() + " faults; answers by status " + statusCounts + ", " + compared
                             + " refused ones sent again between two exports that are equal");
         }
     }
 
     private List<MutatedRequest> batch(Random random, List<ApiOperation> operations) throws IOException {
-        Map<String, String> values = ExampleStage.setAnew();
+        Map<String, String> values = OpenApiExampleFixture.reset();
         Mutations mutations = new Mutations(random, values);
         List<MutatedRequest> batch = new ArrayList<>();
         for (int i = 0; i < BATCH; i++) {
@@ -110,18 +110,18 @@ class MutatedRequestsIT extends ManagementSuite {
     private void runBatch(List<MutatedRequest> batch) throws IOException {
         List<MutatedRequest> refused = new ArrayList<>();
         for (MutatedRequest request : batch) {
-            Reply reply = sent(request);
+            Reply reply = sendAndCheck(request);
             requests++;
-            answers.merge(reply.status(), 1, Integer::sum);
-            if (isRefusal(reply)) {
+            statusCounts.merge(reply.status(), 1, Integer::sum);
+            if (isRejection(reply)) {
                 refused.add(request);
             }
         }
-        ExampleStage.setAnew();
+        OpenApiExampleFixture.reset();
         String before = BrokerState.read();
         List<MutatedRequest> accepted = new ArrayList<>();
         for (MutatedRequest request : refused) {
-            if (!isRefusal(sent(request))) {
+            if (!isRejection(sendAndCheck(request))) {
                 accepted.add(request);
             }
         }
@@ -131,26 +131,26 @@ class MutatedRequestsIT extends ManagementSuite {
         }
     }
 
-    private static boolean isRefusal(Reply reply) {
+    private static boolean isRejection(Reply reply) {
         return reply.status() >= 400 || reply.status() == 0;
     }
 
-    private Reply sent(MutatedRequest request) throws IOException {
+    private Reply sendAndCheck(MutatedRequest request) throws IOException {
         Reply reply = http.send(request);
-        if (reply.status() >= 500 && !isDeliberate(reply) && !request.leavesTheBroker()
-                || tellsOfTheInside(reply, request)) {
+        if (reply.status() >= 500 && !isDeliberate(reply) && !request.isOutsideBrokerApplication()
+                || exposesInternals(reply, request)) {
             faults.add(request + " answered by " + reply);
         }
         return reply;
     }
 
     /** Ignores matches that an error merely quotes from the request, such as {@code publishTopXcException}. */
-    private static boolean tellsOfTheInside(Reply reply, MutatedRequest request) {
-        String asked = new String(request.bytes(), StandardCharsets.UTF_8);
-        return INSIDE.matcher(withoutActivations(reply.body()))
+    private static boolean exposesInternals(Reply reply, MutatedRequest request) {
+        String requestText = new String(request.bytes(), StandardCharsets.UTF_8);
+        return INTERNALS.matcher(withoutActivations(reply.body()))
                 .results()
                 .map(MatchResult::group)
-                .anyMatch(found -> !asked.contains(found));
+                .anyMatch(found -> !requestText.contains(found));
     }
 
     /** Removes the bean's class name, which legitimately appears in activation names. */

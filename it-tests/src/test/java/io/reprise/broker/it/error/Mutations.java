@@ -254,7 +254,7 @@ final class Mutations {
     /** Returns a request with one to three mutations. */
     MutatedRequest of(ApiOperation operation) {
         Map<String, String> headers = new LinkedHashMap<>();
-        String user = one(USERS);
+        String user = pick(USERS);
         if (!user.isEmpty()) {
             headers.put("Authorization", Api.as(user).authorization());
         }
@@ -267,36 +267,36 @@ final class Mutations {
                 headers,
                 operation.body(values).getBytes(StandardCharsets.UTF_8));
         for (int mutations = 1 + random.nextInt(3); mutations > 0; mutations--) {
-            request = mutated(operation, request);
+            request = mutate(operation, request);
         }
         return request;
     }
 
-    private MutatedRequest mutated(ApiOperation operation, MutatedRequest request) {
+    private MutatedRequest mutate(ApiOperation operation, MutatedRequest request) {
         boolean json = operation.mediaType().equals("application/json");
         return switch (random.nextInt(json ? 12 : 8)) {
-            case 0 -> request.withVerb(one(VERBS));
-            case 1, 2 -> request.withTarget(otherSegment(request.target()));
-            case 3, 4 -> request.withTarget(ApiOperation.with(request.target(), query(operation)));
-            case 5 -> request.withHeader("Content-Type", one(TYPES));
-            case 6, 7 -> request.withHeader(header(operation), one(HEADER_VALUES));
-            case 8 -> request.withBody(one(BODIES).getBytes(StandardCharsets.UTF_8));
-            case 9 -> request.withBody(damaged(request.body()));
-            default -> request.withBody(otherAttribute(operation).getBytes(StandardCharsets.UTF_8));
+            case 0 -> request.withVerb(pick(VERBS));
+            case 1, 2 -> request.withTarget(mutatePath(request.target()));
+            case 3, 4 -> request.withTarget(ApiOperation.withParameter(request.target(), query(operation)));
+            case 5 -> request.withHeader("Content-Type", pick(TYPES));
+            case 6, 7 -> request.withHeader(header(operation), pick(HEADER_VALUES));
+            case 8 -> request.withBody(pick(BODIES).getBytes(StandardCharsets.UTF_8));
+            case 9 -> request.withBody(corrupt(request.body()));
+            default -> request.withBody(mutateAttribute(operation).getBytes(StandardCharsets.UTF_8));
         };
     }
 
-    private String otherSegment(String target) {
+    private String mutatePath(String target) {
         String[] segments = target.split("/", -1);
         if (segments.length < 4) {
-            return target + "/" + one(SEGMENTS);
+            return target + "/" + pick(SEGMENTS);
         }
-        int which = 2 + random.nextInt(segments.length - 2);
+        int index = 2 + random.nextInt(segments.length - 2);
         return switch (random.nextInt(4)) {
-            case 0 -> target + "/" + one(SEGMENTS);
-            case 1 -> String.join("/", Arrays.copyOf(segments, which));
+            case 0 -> target + "/" + pick(SEGMENTS);
+            case 1 -> String.join("/", Arrays.copyOf(segments, index));
             default -> {
-                segments[which] = one(SEGMENTS);
+                segments[index] = pick(SEGMENTS);
                 yield String.join("/", segments);
             }
         };
@@ -305,18 +305,18 @@ final class Mutations {
     private String query(ApiOperation operation) {
         List<JsonObject> documented = operation.parameters("query");
         return documented.isEmpty() || random.nextBoolean()
-                ? one(QUERIES)
-                : one(documented).getString("name") + "=" + Api.encoded(one(VALUES));
+                ? pick(QUERIES)
+                : pick(documented).getString("name") + "=" + Api.encoded(pick(VALUES));
     }
 
     private String header(ApiOperation operation) {
         List<JsonObject> documented = operation.parameters("header");
         return documented.isEmpty() || random.nextBoolean()
-                ? one(HEADERS)
-                : one(documented).getString("name");
+                ? pick(HEADERS)
+                : pick(documented).getString("name");
     }
 
-    private byte[] damaged(byte[] body) {
+    private byte[] corrupt(byte[] body) {
         byte[] result = body.length == 0 ? new byte[1 + random.nextInt(20)] : body.clone();
         for (int i = 0; i < 1 + random.nextInt(3); i++) {
             result[random.nextInt(result.length)] = (byte) random.nextInt();
@@ -325,12 +325,12 @@ final class Mutations {
     }
 
     /** Returns the example body with a random value for one documented or unknown attribute. */
-    private String otherAttribute(ApiOperation operation) {
+    private String mutateAttribute(ApiOperation operation) {
         List<String> attributes = ApiDocument.attributes(operation);
-        String attribute = attributes.isEmpty() || random.nextInt(8) == 0 ? "unheardOf" : one(attributes);
+        String attribute = attributes.isEmpty() || random.nextInt(8) == 0 ? "unheardOf" : pick(attributes);
         Map<String, String> members = new LinkedHashMap<>();
         example(operation).forEach((name, value) -> members.put(name, value.toString()));
-        members.put(attribute, one(VALUES));
+        members.put(attribute, pick(VALUES));
         return members.entrySet().stream()
                 .map(member -> "\"" + member.getKey() + "\":" + member.getValue())
                 .collect(Collectors.joining(",", "{", "}"));
@@ -343,7 +343,7 @@ final class Mutations {
         }
     }
 
-    private <T> T one(List<T> of) {
-        return of.get(random.nextInt(of.size()));
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.EmbeddedBroker;
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
-import io.reprise.broker.it.fixture.OwnServer;
+import io.reprise.broker.it.fixture.DedicatedServer;
 import io.reprise.broker.model.error.ErrorCode;
 import jakarta.json.JsonObject;
 import java.sql.Connection;
@@ -39,7 +39,7 @@ class OutageErrorsIT {
     private static final String REST = "rest/v1/default/";
 
     /** The error codes which mean that the failure is temporary and that the request had no effect. */
-    private static final Set<String> REFUSED = slugs(
+    private static final Set<String> TEMPORARY_ERRORS = slugs(
             ErrorCode.VPN_DOWN,
             ErrorCode.VPN_STARTING,
             ErrorCode.DATABASE_UNAVAILABLE,
@@ -50,9 +50,9 @@ class OutageErrorsIT {
     private static final String UNKNOWN = ErrorCode.OUTCOME_UNKNOWN.slug();
 
     /** Runs each request on its own thread, because some wait for the publish timeout before they fail. */
-    private static final Executor EACH_ITS_OWN = task -> new Thread(task, "asks").start();
+    private static final Executor THREAD_PER_TASK = task -> new Thread(task, "asks").start();
 
-    private static OwnServer own;
+    private static DedicatedServer dedicated;
 
     private static Set<String> slugs(ErrorCode... codes) {
         return Arrays.stream(codes).map(ErrorCode::slug).collect(Collectors.toSet());
@@ -60,77 +60,77 @@ class OutageErrorsIT {
 
     @BeforeAll
     static void start() {
-        own = OwnServer.start("outage");
+        dedicated = DedicatedServer.start("outage");
     }
 
     @AfterAll
     static void stop() {
-        own.close();
+        dedicated.close();
     }
 
     @Test
-    void whileTheDatabaseIsGoneWhatWouldChangeIsRefusedAndHasNotHappened() {
+    void changesDuringDatabaseOutageAreRejectedAndHaveNoEffect() {
         String consumer = prepare();
-        own.database().kill();
+        dedicated.database().kill();
         await("readiness to say so")
-                .atMost(OwnServer.LONG)
+                .atMost(DedicatedServer.TIMEOUT)
                 .until(() -> api().get("health/ready").status() == 503);
 
-        Map<String, Answer> answers = askAll(consumer);
+        Map<String, ApiResponse> responses = sendAllChanges(consumer);
 
-        own.database().start();
-        own.awaitReady();
-        assertRefused(answers, Set.of("receive"));
-        assertNothingHappened(answers, consumer);
+        dedicated.database().start();
+        dedicated.awaitReady();
+        assertRefused(responses, Set.of("receive"));
+        assertNothingHappened(responses, consumer);
     }
 
     @Test
-    void duringAStartWithoutADatabaseEverythingIsRefusedUntilThereIsOne() {
+    void serverStartedWithoutDatabaseRejectsChangesUntilDatabaseIsUp() {
         String consumer = prepare();
-        own.server().stop();
-        own.database().stop();
-        own.server().startEvenWithErrors();
+        dedicated.server().stop();
+        dedicated.database().stop();
+        dedicated.server().startEvenWithErrors();
 
-        Answer live = api().get("health/live");
-        Answer ready = api().get("health/ready");
-        Map<String, Answer> answers = askAll(consumer);
+        ApiResponse live = api().get("health/live");
+        ApiResponse ready = api().get("health/ready");
+        Map<String, ApiResponse> responses = sendAllChanges(consumer);
 
-        own.database().start();
-        own.awaitReady();
+        dedicated.database().start();
+        dedicated.awaitReady();
         assertThat(live.status()).isEqualTo(200);
         assertThat(ready.status()).isEqualTo(503);
-        assertRefused(answers, Set.of("receive", "settle"));
-        assertThat(code(answers.get("send"))).isIn("vpn-starting", "vpn-down");
-        assertNothingHappened(answers, "");
+        assertRefused(responses, Set.of("receive", "settle"));
+        assertThat(code(responses.get("send"))).isIn("vpn-starting", "vpn-down");
+        assertNothingHappened(responses, "");
     }
 
     @Test
-    void aServerThatWasPausedAndOvertakenRefusesEverythingAndServesAgainAfterwards() throws SQLException {
+    void fencedServerRejectsChangesAndServesAgainOnceOtherBrokerStops() throws SQLException {
         String consumer = prepare();
-        own.server().pause();
-        endConnections();
-        Map<String, Answer> answers;
+        dedicated.server().pause();
+        killConnections();
+        Map<String, ApiResponse> responses;
         try (EmbeddedBroker other = EmbeddedBroker.start(
-                own.database().jdbcUrl(), own.database().user(), own.database().password())) {
+                dedicated.database().jdbcUrl(), dedicated.database().user(), dedicated.database().password())) {
             assertThat(other.administration().vpn()).isNotNull();
-            own.server().resume();
-            answers = askAll(consumer);
+            dedicated.server().resume();
+            responses = sendAllChanges(consumer);
             // Until it stands by, the server may report only that it no longer serves the VPN.
-            await("it to stand by").atMost(OwnServer.LONG).until(() -> saysItSteppedDown(bind()));
+            await("it to stand by").atMost(DedicatedServer.TIMEOUT).until(() -> reportsSteppedDown(bind()));
             assertThat(api().get("health/ready").status()).isEqualTo(503);
-            Map<String, Answer> again = askAgain();
-            assertThat(again.values()).allMatch(OutageErrorsIT::saysItSteppedDown);
-            answers.putAll(again);
+            Map<String, ApiResponse> laterResponses = sendAndBind();
+            assertThat(laterResponses.values()).allMatch(OutageErrorsIT::reportsSteppedDown);
+            responses.putAll(laterResponses);
         }
 
-        own.awaitReady();
-        answers.remove("create VPN"); // No other broker owns a new VPN.
-        assertRefused(answers, Set.of("receive", "settle"));
-        assertNothingHappened(answers, "");
+        dedicated.awaitReady();
+        responses.remove("create VPN"); // No other broker owns a new VPN.
+        assertRefused(responses, Set.of("receive", "settle"));
+        assertNothingHappened(responses, "");
     }
 
     private static Api api() {
-        return own.api();
+        return dedicated.api();
     }
 
     /** Creates the queues that the requests use, and returns a consumer that holds one unsettled message. */
@@ -142,9 +142,9 @@ class OutageErrorsIT {
             ok(api().json("PUT", VPN + "/queues/" + queue, "{'ingressEnabled':true,'egressEnabled':true}"));
         }
         ok(api().post(REST + "QUEUE/held", "one", "Content-Type", "text/plain"));
-        Answer made = api().json("POST", REST + "QUEUE/held/consumers", "{'idleTimeout':'PT1H','prefetch':'none'}");
-        assertThat(made.status()).as(made.text()).isEqualTo(201);
-        String consumer = REST + "QUEUE/held/consumers/" + made.json().getString("consumerId");
+        ApiResponse created = api().json("POST", REST + "QUEUE/held/consumers", "{'idleTimeout':'PT1H','prefetch':'none'}");
+        assertThat(created.status()).as(created.text()).isEqualTo(201);
+        String consumer = REST + "QUEUE/held/consumers/" + created.json().getString("consumerId");
         assertThat(api().json("POST", consumer + "/messages", "{}").text()).contains("\"body\":\"one\"");
         // Sent after the first message was presented, so that its delivery count is stored too.
         ok(api().post(REST + "QUEUE/kept", "stays", "Content-Type", "text/plain"));
@@ -152,106 +152,106 @@ class OutageErrorsIT {
     }
 
     /** Sends one state-changing request of each kind concurrently, and returns the responses by name. */
-    private static Map<String, Answer> askAll(String consumer) {
-        Map<String, Supplier<Answer>> asked = new LinkedHashMap<>();
-        asked.put("send", () -> api().post(REST + "QUEUE/sent", "during"));
-        asked.put("send large", () -> api().post(REST + "QUEUE/chunked", "x".repeat(400_000)));
-        asked.put("settle", () -> api().json("POST", consumer + "/settlements", "{'accept':['1']}"));
-        asked.put("receive", () -> api().json("POST", consumer + "/messages", "{'wait':'PT0S'}"));
-        asked.put("create queue", () -> api().json("POST", VPN + "/queues", "{'queueName':'impossible'}"));
-        asked.put("change queue", () -> api().json("PATCH", VPN + "/queues/kept", "{'maxBindCount':7}"));
-        asked.put("delete queue", () -> api().delete(VPN + "/queues/kept"));
-        asked.put("create VPN", () -> api().json("PUT", "SEMP/v2/config/msgVpns/impossible", "{}"));
-        asked.put(
+    private static Map<String, ApiResponse> sendAllChanges(String consumer) {
+        Map<String, Supplier<ApiResponse>> requests = new LinkedHashMap<>();
+        requests.put("send", () -> api().post(REST + "QUEUE/sent", "during"));
+        requests.put("send large", () -> api().post(REST + "QUEUE/chunked", "x".repeat(400_000)));
+        requests.put("settle", () -> api().json("POST", consumer + "/settlements", "{'accept':['1']}"));
+        requests.put("receive", () -> api().json("POST", consumer + "/messages", "{'wait':'PT0S'}"));
+        requests.put("create queue", () -> api().json("POST", VPN + "/queues", "{'queueName':'impossible'}"));
+        requests.put("change queue", () -> api().json("PATCH", VPN + "/queues/kept", "{'maxBindCount':7}"));
+        requests.put("delete queue", () -> api().delete(VPN + "/queues/kept"));
+        requests.put("create VPN", () -> api().json("PUT", "SEMP/v2/config/msgVpns/impossible", "{}"));
+        requests.put(
                 "delete messages",
                 () -> api().json("PUT", "SEMP/v2/action/msgVpns/default/queues/kept/deleteMsgs", "{}"));
-        Map<String, CompletableFuture<Answer>> asking = new LinkedHashMap<>();
-        asked.forEach((name, ask) -> asking.put(name, CompletableFuture.supplyAsync(ask, EACH_ITS_OWN)));
-        Map<String, Answer> answers = new LinkedHashMap<>();
-        asking.forEach((name, answer) -> answers.put(name, answer.join()));
-        return answers;
+        Map<String, CompletableFuture<ApiResponse>> pending = new LinkedHashMap<>();
+        requests.forEach((name, request) -> pending.put(name, CompletableFuture.supplyAsync(request, THREAD_PER_TASK)));
+        Map<String, ApiResponse> responses = new LinkedHashMap<>();
+        pending.forEach((name, response) -> responses.put(name, response.join()));
+        return responses;
     }
 
-    private static Map<String, Answer> askAgain() {
+    private static Map<String, ApiResponse> sendAndBind() {
         return Map.of("send again", api().post(REST + "QUEUE/sent", "again"), "bind", bind());
     }
 
-    private static Answer bind() {
+    private static ApiResponse bind() {
         return api().json("POST", REST + "QUEUE/sent/consumers", "{}");
     }
 
-    private static boolean saysItSteppedDown(Answer answer) {
-        return answer.text().contains(ErrorCode.STEPPED_DOWN.slug());
+    private static boolean reportsSteppedDown(ApiResponse response) {
+        return response.text().contains(ErrorCode.STEPPED_DOWN.slug());
     }
 
-    private static void ok(Answer answer) {
-        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    private static void ok(ApiResponse response) {
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
     }
 
     /** Returns the error code of a problem document, or an empty string for another response. */
-    private static String code(Answer answer) {
-        JsonObject json = answer.json();
+    private static String code(ApiResponse response) {
+        JsonObject json = response.json();
         return json.getString("code", "");
     }
 
-    private static void assertRefused(Map<String, Answer> answers, Set<String> mayDoOtherwise) {
-        List<String> said = new ArrayList<>();
-        answers.forEach((name, answer) ->
-                said.add(name + ": " + answer.status() + " " + answer.header("Retry-After") + " " + answer.text()));
-        answers.forEach((name, answer) -> {
-            if (!mayDoOtherwise.contains(name)) {
-                assertThat(answer.status()).as(String.join("\n", said)).isIn(503, 504);
+    private static void assertRefused(Map<String, ApiResponse> responses, Set<String> exempt) {
+        List<String> descriptions = new ArrayList<>();
+        responses.forEach((name, response) ->
+                descriptions.add(name + ": " + response.status() + " " + response.header("Retry-After") + " " + response.text()));
+        responses.forEach((name, response) -> {
+            if (!exempt.contains(name)) {
+                assertThat(response.status()).as(String.join("\n", descriptions)).isIn(503, 504);
             }
-            assertThat(answer.status()).as(String.join("\n", said)).isNotEqualTo(500);
-            assertThat(answer.header("Retry-After").isEmpty())
-                    .as(name + " in " + said)
-                    .isEqualTo(answer.status() != 503);
-            if (answer.header("Content-Type").startsWith("application/problem+json")
-                    && !mayDoOtherwise.contains(name)) {
-                assertThat(code(answer)).as(answer.text()).isIn(answer.status() == 503 ? REFUSED : Set.of(UNKNOWN));
+            assertThat(response.status()).as(String.join("\n", descriptions)).isNotEqualTo(500);
+            assertThat(response.header("Retry-After").isEmpty())
+                    .as(name + " in " + descriptions)
+                    .isEqualTo(response.status() != 503);
+            if (response.header("Content-Type").startsWith("application/problem+json")
+                    && !exempt.contains(name)) {
+                assertThat(code(response)).as(response.text()).isIn(response.status() == 503 ? TEMPORARY_ERRORS : Set.of(UNKNOWN));
             }
         });
     }
 
-    private static void assertNothingHappened(Map<String, Answer> answers, String consumer) {
-        assertThat(depth("sent")).isBetween(0, unknown(answers, "send") + unknown(answers, "send again"));
-        assertThat(depth("chunked")).isBetween(0, unknown(answers, "send large"));
-        boolean deletionUnknown = unknown(answers, "delete queue") + unknown(answers, "delete messages") > 0;
+    private static void assertNothingHappened(Map<String, ApiResponse> responses, String consumer) {
+        assertThat(depth("sent")).isBetween(0, unknownOutcomes(responses, "send") + unknownOutcomes(responses, "send again"));
+        assertThat(depth("chunked")).isBetween(0, unknownOutcomes(responses, "send large"));
+        boolean deletionUnknown = unknownOutcomes(responses, "delete queue") + unknownOutcomes(responses, "delete messages") > 0;
         if (!deletionUnknown) {
             assertThat(depth("kept")).isEqualTo(1);
         }
-        if (unknown(answers, "change queue") == 0 && !deletionUnknown) {
+        if (unknownOutcomes(responses, "change queue") == 0 && !deletionUnknown) {
             assertThat(api().get(VPN + "/queues/kept").data().getInt("maxBindCount"))
                     .isNotEqualTo(7);
         }
-        if (unknown(answers, "create queue") == 0) {
+        if (unknownOutcomes(responses, "create queue") == 0) {
             assertThat(api().get(VPN + "/queues/impossible").status()).isEqualTo(400);
         }
-        if (answers.containsKey("create VPN") && unknown(answers, "create VPN") == 0) {
+        if (responses.containsKey("create VPN") && unknownOutcomes(responses, "create VPN") == 0) {
             assertThat(api().get("SEMP/v2/config/msgVpns/impossible").status()).isEqualTo(400);
         }
-        if (answers.get("settle").status() == 200 || unknown(answers, "settle") > 0) {
+        if (responses.get("settle").status() == 200 || unknownOutcomes(responses, "settle") > 0) {
             return;
         }
         if (!consumer.isEmpty()) {
             api().delete(consumer);
         }
-        assertComesAgain();
+        assertRedelivered();
     }
 
     /** Asserts that the unacknowledged message is delivered again, marked as redelivered. */
-    private static void assertComesAgain() {
+    private static void assertRedelivered() {
         assertThat(depth("held")).isEqualTo(1);
-        Answer made = api().json("POST", REST + "QUEUE/held/consumers", "{}");
-        String consumer = REST + "QUEUE/held/consumers/" + made.json().getString("consumerId");
-        Answer again = api().json("POST", consumer + "/messages", "{'wait':'PT1M'}");
-        assertThat(again.text()).contains("\"body\":\"one\"", "\"deliveryCount\":2", "\"redelivered\":true");
+        ApiResponse created = api().json("POST", REST + "QUEUE/held/consumers", "{}");
+        String consumer = REST + "QUEUE/held/consumers/" + created.json().getString("consumerId");
+        ApiResponse redelivery = api().json("POST", consumer + "/messages", "{'wait':'PT1M'}");
+        assertThat(redelivery.text()).contains("\"body\":\"one\"", "\"deliveryCount\":2", "\"redelivered\":true");
         api().delete(consumer);
     }
 
-    private static int unknown(Map<String, Answer> answers, String name) {
-        Answer answer = answers.get(name);
-        return answer != null && answer.status() == 504 ? 1 : 0;
+    private static int unknownOutcomes(Map<String, ApiResponse> responses, String name) {
+        ApiResponse response = responses.get(name);
+        return response != null && response.status() == 504 ? 1 : 0;
     }
 
     private static int depth(String queue) {
@@ -261,18 +261,18 @@ class OutageErrorsIT {
     /**
      * Simulates the loss of the paused server's machine by killing its database connections, which releases its locks.
      */
-    private static void endConnections() throws SQLException {
-        try (Connection connection = own.database().connect();
+    private static void killConnections() throws SQLException {
+        try (Connection connection = dedicated.database().connect();
                 Statement statement = connection.createStatement()) {
-            List<Long> others = new ArrayList<>();
+            List<Long> connectionIds = new ArrayList<>();
             try (ResultSet rows = statement.executeQuery(
                     "SELECT ID FROM information_schema.PROCESSLIST WHERE USER = 'reprise' AND ID <> CONNECTION_ID()")) {
                 while (rows.next()) {
-                    others.add(rows.getLong(1));
+                    connectionIds.add(rows.getLong(1));
                 }
             }
-            for (long other : others) {
-                statement.execute("KILL " + other);
+            for (long connectionId : connectionIds) {
+                statement.execute("KILL " + connectionId);
             }
         }
     }

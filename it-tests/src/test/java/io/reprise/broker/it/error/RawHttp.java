@@ -46,41 +46,41 @@ final class RawHttp implements AutoCloseable {
      * gets its own connection, whose output is shut down to mark the request's end.
      */
     Reply send(MutatedRequest request) throws IOException {
-        if (request.isOddlyFramed()) {
+        if (request.hasFramingHeaders()) {
             close();
         }
         boolean fresh = socket == null;
         try {
             Reply reply = exchange(request);
-            if (request.isOddlyFramed()) {
+            if (request.hasFramingHeaders()) {
                 close();
             }
             return reply;
-        } catch (SocketTimeoutException silent) {
-            throw new AssertionError("no answer within " + TIMEOUT_MILLIS + " ms: " + request, silent);
-        } catch (IOException brokenOff) {
+        } catch (SocketTimeoutException timeout) {
+            throw new AssertionError("no answer within " + TIMEOUT_MILLIS + " ms: " + request, timeout);
+        } catch (IOException failure) {
             close();
             return fresh ? Reply.CLOSED : send(request);
         }
     }
 
     private Reply exchange(MutatedRequest request) throws IOException {
-        Socket open = socket;
-        InputStream answers = in;
-        if (open == null || answers == null) {
-            open = new Socket(host, port);
-            open.setSoTimeout(TIMEOUT_MILLIS);
-            open.setTcpNoDelay(true);
-            answers = new BufferedInputStream(open.getInputStream());
-            socket = open;
-            in = answers;
+        Socket connection = socket;
+        InputStream input = in;
+        if (connection == null || input == null) {
+            connection = new Socket(host, port);
+            connection.setSoTimeout(TIMEOUT_MILLIS);
+            connection.setTcpNoDelay(true);
+            input = new BufferedInputStream(connection.getInputStream());
+            socket = connection;
+            in = input;
         }
-        open.getOutputStream().write(request.bytes());
-        open.getOutputStream().flush();
-        if (request.isOddlyFramed()) {
-            open.shutdownOutput();
+        connection.getOutputStream().write(request.bytes());
+        connection.getOutputStream().flush();
+        if (request.hasFramingHeaders()) {
+            connection.shutdownOutput();
         }
-        Reply reply = read(request.verb(), answers);
+        Reply reply = read(request.verb(), input);
         if (reply.header("Connection").equalsIgnoreCase("close")) {
             close();
         }
@@ -88,9 +88,9 @@ final class RawHttp implements AutoCloseable {
     }
 
     private static Reply read(String verb, InputStream in) throws IOException {
-        String statusLine = line(in);
+        String statusLine = readLine(in);
         Map<String, String> headers = new HashMap<>();
-        for (String header = line(in); !header.isEmpty(); header = line(in)) {
+        for (String header = readLine(in); !header.isEmpty(); header = readLine(in)) {
             int colon = header.indexOf(':');
             headers.put(
                     header.substring(0, colon).toLowerCase(Locale.ROOT),
@@ -101,27 +101,27 @@ final class RawHttp implements AutoCloseable {
             return read(verb, in);
         }
         boolean empty = verb.equals("HEAD") || status == 204 || status == 304;
-        return new Reply(status, headers, empty ? "" : new String(body(in, headers), StandardCharsets.UTF_8));
+        return new Reply(status, headers, empty ? "" : new String(readBody(in, headers), StandardCharsets.UTF_8));
     }
 
-    private static byte[] body(InputStream in, Map<String, String> headers) throws IOException {
+    private static byte[] readBody(InputStream in, Map<String, String> headers) throws IOException {
         if (headers.getOrDefault("transfer-encoding", "").equalsIgnoreCase("chunked")) {
             ByteArrayOutputStream body = new ByteArrayOutputStream();
             for (int size = chunkSize(in); size > 0; size = chunkSize(in)) {
                 body.write(in.readNBytes(size));
-                line(in);
+                readLine(in);
             }
-            line(in);
+            readLine(in);
             return body.toByteArray();
         }
         return in.readNBytes(Integer.parseInt(headers.getOrDefault("content-length", "0")));
     }
 
     private static int chunkSize(InputStream in) throws IOException {
-        return Integer.parseInt(line(in).split(";")[0].trim(), 16);
+        return Integer.parseInt(readLine(in).split(";")[0].trim(), 16);
     }
 
-    private static String line(InputStream in) throws IOException {
+    private static String readLine(InputStream in) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0) {

@@ -33,7 +33,7 @@ class UnavailableServerIT {
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Set<String> answers = ConcurrentHashMap.newKeySet();
+    private final Set<String> responses = ConcurrentHashMap.newKeySet();
     private volatile boolean publishing = true;
 
     @Test
@@ -64,7 +64,7 @@ class UnavailableServerIT {
                 publishing = false;
             }
             publisher.join();
-            assertThat(answers).containsExactlyInAnyOrder("stored", "503 1 application/problem+json");
+            assertThat(responses).containsExactlyInAnyOrder("stored", "503 1 application/problem+json");
         }
     }
 
@@ -73,9 +73,9 @@ class UnavailableServerIT {
         assertThat(send(server, "GET", "/reprise/health/ready").body())
                 .contains("\"code\":\"vpn-down\"", "\"retryable\":true");
         for (String context : List.of("/reprise", "")) {
-            HttpResponse<String> answer = send(server, "GET", context + "/SEMP/v2/monitor/msgVpns");
-            assertThat(summary(answer)).isEqualTo("503 1 application/json");
-            assertThat(answer.body()).contains("\"responseCode\":503");
+            HttpResponse<String> response = send(server, "GET", context + "/SEMP/v2/monitor/msgVpns");
+            assertThat(summary(response)).isEqualTo("503 1 application/json");
+            assertThat(response.body()).contains("\"responseCode\":503");
         }
     }
 
@@ -88,7 +88,7 @@ class UnavailableServerIT {
     private void keepPublishing(URI server) {
         while (publishing) {
             try {
-                answers.add(summary(send(server, "POST", TOPIC)));
+                responses.add(summary(send(server, "POST", TOPIC)));
             } catch (IOException notListening) {
                 LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
             } catch (InterruptedException e) {
@@ -97,12 +97,12 @@ class UnavailableServerIT {
         }
     }
 
-    private static String summary(HttpResponse<String> answer) {
-        return answer.statusCode() / 100 == 2
+    private static String summary(HttpResponse<String> response) {
+        return response.statusCode() / 100 == 2
                 ? "stored"
-                : answer.statusCode() + " "
-                        + answer.headers().firstValue("Retry-After").orElse("-") + " "
-                        + answer.headers().firstValue("Content-Type").orElse("-");
+                : response.statusCode() + " "
+                        + response.headers().firstValue("Retry-After").orElse("-") + " "
+                        + response.headers().firstValue("Content-Type").orElse("-");
     }
 
     private HttpResponse<String> send(URI server, String method, String path) throws IOException, InterruptedException {

@@ -3,7 +3,7 @@ package io.reprise.broker.it.management;
 import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import java.net.http.HttpRequest.BodyPublishers;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class DefinitionsIT extends ManagementSuite {
     private static final String VPN = "SEMP/v2/config/msgVpns/defined";
     private static final String DEFINITIONS = VPN + "/definitions";
-    private static final String SOME =
+    private static final String SAMPLE_DEFINITIONS =
             "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'defined','maxMsgSpoolUsage':50,"
                     + "'queues':[{'queueName':'a/b','deadMsgQueue':'z','egressEnabled':true,'ingressEnabled':true,"
                     + "'subscriptions':[{'subscriptionTopic':'a/>'}]},{'queueName':'z'}],"
@@ -29,49 +29,49 @@ class DefinitionsIT extends ManagementSuite {
 
     @AfterEach
     void deleteTheVpn() {
-        String nothing = "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'defined'}]}";
-        put("?prune=true&pruneMessages=true&onConflict=replace", nothing);
+        String emptyDocument = "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'defined'}]}";
+        put("?prune=true&pruneMessages=true&onConflict=replace", emptyDocument);
         as("admin").delete(VPN);
     }
 
-    private static Answer put(String query, String document) {
+    private static ApiResponse put(String query, String document) {
         return as("admin").json("PUT", DEFINITIONS + query, document);
     }
 
     @Test
-    void whatIsExportedAndWipedIsImportedTheSame() {
-        Answer imported = put("", SOME);
+    void exportImportedIntoEmptiedVpnRestoresSameDefinitions() {
+        ApiResponse imported = put("", SAMPLE_DEFINITIONS);
         assertThat(imported.status()).as(imported.text()).isEqualTo(200);
-        Answer export = as("monitor").get(DEFINITIONS);
+        ApiResponse export = as("monitor").get(DEFINITIONS);
         assertThat(export.text()).contains("\"queueName\": \"a/b\"", "\"publishTopicException\": \"s/>\"", "!a/b");
         as("client").post("rest/v1/defined/TOPIC/a/x", "m");
 
         String empty = "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'defined'}]}";
-        Answer unsaid = put("?prune=true&onConflict=replace", empty);
-        assertThat(unsaid.status()).isEqualTo(400);
-        assertThat(unsaid.sempText()).contains("deleting queue 'a/b': 1 messages", "deleting replay log 'log'");
+        ApiResponse withoutPruneMessages = put("?prune=true&onConflict=replace", empty);
+        assertThat(withoutPruneMessages.status()).isEqualTo(400);
+        assertThat(withoutPruneMessages.sempText()).contains("deleting queue 'a/b': 1 messages", "deleting replay log 'log'");
         assertThat(as("monitor").get(DEFINITIONS).text()).isEqualTo(export.text());
-        Answer wiped = put("?prune=true&pruneMessages=true&onConflict=replace", empty);
+        ApiResponse wiped = put("?prune=true&pruneMessages=true&onConflict=replace", empty);
         assertThat(wiped.status()).as(wiped.text()).isEqualTo(200);
         assertThat(as("monitor").get(DEFINITIONS).text()).doesNotContain("a/b", "\"te\"", "\"log\"", "\"p\"");
-        Answer again = as("admin")
+        ApiResponse reimported = as("admin")
                 .call("PUT", DEFINITIONS, BodyPublishers.ofString(export.text()), "Content-Type", "application/json");
 
-        assertThat(again.status()).as(again.text()).isEqualTo(200);
-        Answer after = as("monitor").get(DEFINITIONS);
+        assertThat(reimported.status()).as(reimported.text()).isEqualTo(200);
+        ApiResponse after = as("monitor").get(DEFINITIONS);
         assertThat(after.text()).isEqualTo(export.text());
         assertThat(after.header("ETag")).isEqualTo(export.header("ETag"));
     }
 
     @Test
-    void withSomethingWrongNothingIsDoneAndADryRunDoesNothing() {
+    void invalidDocumentAndDryRunChangeNothing() {
         put(
                 "",
                 "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'defined','queues':[{'queueName':'z','maxTtl':9}]}]}");
         String before = as("monitor").get(DEFINITIONS).text();
 
-        Answer refused = put("", SOME.replace("'t'", "''").replace("'maxSpoolUsage':10", "'maxSpoolUsage':0"));
-        Answer planned = put("?dryRun=true&onConflict=replace", SOME);
+        ApiResponse refused = put("", SAMPLE_DEFINITIONS.replace("'t'", "''").replace("'maxSpoolUsage':10", "'maxSpoolUsage':0"));
+        ApiResponse planned = put("?dryRun=true&onConflict=replace", SAMPLE_DEFINITIONS);
 
         assertThat(refused.status()).isEqualTo(400);
         assertThat(refused.sempText())

@@ -5,7 +5,7 @@ import static io.reprise.broker.it.fixture.Api.as;
 import static io.reprise.broker.it.fixture.Api.depth;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -30,10 +30,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EndpointConfigurationIT extends ManagementSuite {
     /** The server has its own handling of merge-patch bodies, which the broker disables. */
     @Test
-    void takesAMergePatch() {
+    void mergePatchChangesOnlyGivenAttributes() {
         Api.createQueue("merged", "'maxBindCount':7");
 
-        Answer answer = as("admin")
+        ApiResponse response = as("admin")
                 .call(
                         "PATCH",
                         QUEUES + "/merged",
@@ -41,19 +41,19 @@ class EndpointConfigurationIT extends ManagementSuite {
                         "Content-Type",
                         "application/merge-patch+json");
 
-        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(answer.data().getInt("maxRedelivery")).isEqualTo(3);
-        assertThat(answer.data().getInt("maxBindCount")).isEqualTo(7);
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
+        assertThat(response.data().getInt("maxRedelivery")).isEqualTo(3);
+        assertThat(response.data().getInt("maxBindCount")).isEqualTo(7);
     }
 
     @Test
-    void takesAQueueThroughItsLife() {
-        Answer created = as("admin").json("POST", QUEUES, "{'queueName':'life','maxBindCount':7}");
-        Answer read = as("monitor").get(QUEUES + "/life");
-        Answer changed = as("admin").json("PATCH", QUEUES + "/life", "{'ingressEnabled':true}");
-        Answer replaced = as("admin").json("PUT", QUEUES + "/life", "{'maxMsgSize':100}");
-        Answer deleted = as("admin").delete(QUEUES + "/life");
-        Answer gone = as("monitor").get(QUEUES + "/life");
+    void queueCanBeCreatedReadPatchedReplacedAndDeleted() {
+        ApiResponse created = as("admin").json("POST", QUEUES, "{'queueName':'life','maxBindCount':7}");
+        ApiResponse read = as("monitor").get(QUEUES + "/life");
+        ApiResponse changed = as("admin").json("PATCH", QUEUES + "/life", "{'ingressEnabled':true}");
+        ApiResponse replaced = as("admin").json("PUT", QUEUES + "/life", "{'maxMsgSize':100}");
+        ApiResponse deleted = as("admin").delete(QUEUES + "/life");
+        ApiResponse gone = as("monitor").get(QUEUES + "/life");
 
         assertThat(created.status()).as(created.text()).isEqualTo(200);
         assertThat(read.data()).isEqualTo(created.data());
@@ -69,34 +69,34 @@ class EndpointConfigurationIT extends ManagementSuite {
     }
 
     @Test
-    void takesATopicEndpointThroughItsLife() {
+    void topicEndpointCanBeCreatedSubscribedPatchedAndDeleted() {
         String endpoints = "SEMP/v2/config/msgVpns/default/topicEndpoints";
 
-        Answer created =
+        ApiResponse created =
                 as("admin").json("POST", endpoints, "{'topicEndpointName':'a/b','maxSpoolUsage':9,'maxBindCount':1}");
-        Answer subscribed =
+        ApiResponse subscribed =
                 as("admin").json("POST", endpoints + "/a%2Fb/subscriptions", "{'subscriptionTopic':'te/one'}");
         as("client").post("rest/v1/default/TOPIC/te/one", "x");
-        Answer refused = as("client").post("rest/v1/default/QUEUE/a%2Fb", "x");
+        ApiResponse refused = as("client").post("rest/v1/default/QUEUE/a%2Fb", "x");
         as("admin").json("PATCH", endpoints + "/a%2Fb", "{'ingressEnabled':true}");
         as("client").post("rest/v1/default/TOPIC/te/one", "x");
-        Answer figures = as("monitor").get("SEMP/v2/monitor/msgVpns/default/topicEndpoints/a%2Fb");
-        Answer deleted = as("admin").delete(endpoints + "/a%2Fb");
+        ApiResponse statistics = as("monitor").get("SEMP/v2/monitor/msgVpns/default/topicEndpoints/a%2Fb");
+        ApiResponse deleted = as("admin").delete(endpoints + "/a%2Fb");
 
         assertThat(created.status()).as(created.text()).isEqualTo(200);
         assertThat(created.data().getInt("maxSpoolUsage")).isEqualTo(9);
         assertThat(subscribed.status()).as(subscribed.text()).isEqualTo(200);
         assertThat(refused.problem()).isEqualTo("404 no-such-queue");
-        assertThat(figures.data().getInt("spooledMsgCount")).isEqualTo(1);
+        assertThat(statistics.data().getInt("spooledMsgCount")).isEqualTo(1);
         assertThat(deleted.status()).isEqualTo(200);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a/b", "a b+c", "100%", "Übung", "[x]{y}", "a,b\\c", "..", "a#b"})
-    void takesEveryNameThatTheRulesAllow(String name) {
-        Answer created = as("admin").json("POST", QUEUES, "{'queueName':'" + name.replace("\\", "\\\\") + "'}");
-        Answer read = as("monitor").get(QUEUES + "/" + Api.encoded(name).replace(".", "%2E"));
-        Answer deleted = as("admin").delete(QUEUES + "/" + Api.encoded(name).replace(".", "%2E"));
+    void queueNameWithSpecialCharactersIsAccepted(String name) {
+        ApiResponse created = as("admin").json("POST", QUEUES, "{'queueName':'" + name.replace("\\", "\\\\") + "'}");
+        ApiResponse read = as("monitor").get(QUEUES + "/" + Api.encoded(name).replace(".", "%2E"));
+        ApiResponse deleted = as("admin").delete(QUEUES + "/" + Api.encoded(name).replace(".", "%2E"));
 
         assertThat(created.status()).as(created.text()).isEqualTo(200);
         assertThat(read.status()).as(read.text()).isEqualTo(200);
@@ -128,37 +128,37 @@ class EndpointConfigurationIT extends ManagementSuite {
             DELETE | /kept?x=1  |                                          | 400 11 INVALID_PARAMETER  | parameter x: unknown
             PUT    |            | {}                                       | 405 89 NOT_ALLOWED        | no such method
             """)
-    void refusesByNameAndDoesNothing(String method, String path, String body, String error, String text) {
+    void invalidRequestIsRejectedWithItsCauseAndChangesNothing(String method, String path, String body, String error, String text) {
         as("admin").json("PUT", QUEUES + "/kept", "{'maxBindCount':3}");
-        String before = all();
+        String before = listQueues();
 
-        Answer answer = as("admin").json(method, QUEUES + (path == null ? "" : path), body == null ? "" : body);
+        ApiResponse response = as("admin").json(method, QUEUES + (path == null ? "" : path), body == null ? "" : body);
 
-        assertThat(answer.sempError()).as(answer.text()).isEqualTo(error);
-        assertThat(answer.sempText()).contains(text);
-        assertThat(all()).isEqualTo(before);
+        assertThat(response.sempError()).as(response.text()).isEqualTo(error);
+        assertThat(response.sempText()).contains(text);
+        assertThat(listQueues()).isEqualTo(before);
     }
 
     @Test
-    void changesOnlyTheVersionThatTheCallerHasSeen() {
+    void failedPreconditionRejectsTheChange() {
         String version = as("admin").json("PUT", QUEUES + "/seen", "{}").header("ETag");
         as("admin").json("PATCH", QUEUES + "/seen", "{'maxBindCount':2}", "If-Match", version);
 
-        Answer stale = as("admin").json("PATCH", QUEUES + "/seen", "{'maxBindCount':3}", "If-Match", version);
-        Answer staleDelete = as("admin").delete(QUEUES + "/seen", "If-Match", version);
-        Answer exists = as("admin").json("PUT", QUEUES + "/seen", "{}", "If-None-Match", "*");
+        ApiResponse stale = as("admin").json("PATCH", QUEUES + "/seen", "{'maxBindCount':3}", "If-Match", version);
+        ApiResponse staleDelete = as("admin").delete(QUEUES + "/seen", "If-Match", version);
+        ApiResponse exists = as("admin").json("PUT", QUEUES + "/seen", "{}", "If-None-Match", "*");
 
-        String now = as("monitor").get(QUEUES + "/seen").header("ETag");
-        Answer weak = as("admin").delete(QUEUES + "/seen", "If-Match", "W/" + now);
-        Answer known = as("admin").json("PUT", QUEUES + "/seen", "{}", "If-None-Match", "\"0\"", "If-None-Match", now);
-        Answer malformed = as("admin").delete(QUEUES + "/seen", "If-Match", now.replace("\"", ""));
+        String currentVersion = as("monitor").get(QUEUES + "/seen").header("ETag");
+        ApiResponse weak = as("admin").delete(QUEUES + "/seen", "If-Match", "W/" + currentVersion);
+        ApiResponse matchingVersion = as("admin").json("PUT", QUEUES + "/seen", "{}", "If-None-Match", "\"0\"", "If-None-Match", currentVersion);
+        ApiResponse malformed = as("admin").delete(QUEUES + "/seen", "If-Match", currentVersion.replace("\"", ""));
 
         assertThat(List.of(
                         stale.sempError(),
                         staleDelete.sempError(),
                         exists.sempError(),
                         weak.sempError(),
-                        known.sempError()))
+                        matchingVersion.sempError()))
                 .containsOnly("412 89 NOT_ALLOWED");
         assertThat(malformed.sempError()).isEqualTo("400 11 INVALID_PARAMETER");
         assertThat(as("monitor").get(QUEUES + "/seen").data().getInt("maxBindCount"))
@@ -166,12 +166,12 @@ class EndpointConfigurationIT extends ManagementSuite {
     }
 
     @Test
-    void losesNoChangeOfTwoAdministratorsAtOnce() {
+    void concurrentPatchesOfDifferentAttributesLoseNoUpdate() {
         as("admin").json("PUT", QUEUES + "/shared", "{}");
 
-        CompletableFuture<?> one = CompletableFuture.runAsync(() -> patchEach("maxBindCount"));
-        CompletableFuture<?> other = CompletableFuture.runAsync(() -> patchEach("maxMsgSize"));
-        CompletableFuture.allOf(one, other).join();
+        CompletableFuture<?> firstWriter = CompletableFuture.runAsync(() -> patchEach("maxBindCount"));
+        CompletableFuture<?> secondWriter = CompletableFuture.runAsync(() -> patchEach("maxMsgSize"));
+        CompletableFuture.allOf(firstWriter, secondWriter).join();
 
         assertThat(as("monitor").get(QUEUES + "/shared").data().getInt("maxBindCount"))
                 .isEqualTo(20);
@@ -181,13 +181,13 @@ class EndpointConfigurationIT extends ManagementSuite {
 
     private static void patchEach(String attribute) {
         for (int value = 1; value <= 20; value++) {
-            Answer answer = as("admin").json("PATCH", QUEUES + "/shared", "{'" + attribute + "':" + value + "}");
-            assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+            ApiResponse response = as("admin").json("PATCH", QUEUES + "/shared", "{'" + attribute + "':" + value + "}");
+            assertThat(response.status()).as(response.text()).isEqualTo(200);
         }
     }
 
     @Test
-    void attractsWhatItsSubscriptionsSayFromTheMomentTheyAreThere() {
+    void addedAndDeletedSubscriptionsTakeEffectImmediately() {
         Api.createQueue("sub");
         String subscriptions = QUEUES + "/sub/subscriptions";
         as("admin").json("POST", subscriptions, "{'subscriptionTopic':'s/*/>'}");
@@ -195,34 +195,34 @@ class EndpointConfigurationIT extends ManagementSuite {
 
         as("client").post("rest/v1/default/TOPIC/s/a/1", "x");
         as("client").post("rest/v1/default/TOPIC/s/x/1", "x");
-        long attracted = depth("sub");
-        Answer listed = as("monitor").get(subscriptions + "?count=1");
-        Answer rest = as("monitor").get(subscriptions + "?" + listed.nextPage());
-        Answer again = as("admin").json("POST", subscriptions, "{'subscriptionTopic':'s/*/>'}");
-        Answer deleted = as("admin").delete(subscriptions + "/s%2F*%2F%3E");
-        Answer deletedTwice = as("admin").delete(subscriptions + "/s%2F*%2F%3E");
+        long matchedDepth = depth("sub");
+        ApiResponse listed = as("monitor").get(subscriptions + "?count=1");
+        ApiResponse secondPage = as("monitor").get(subscriptions + "?" + listed.nextPage());
+        ApiResponse duplicate = as("admin").json("POST", subscriptions, "{'subscriptionTopic':'s/*/>'}");
+        ApiResponse deleted = as("admin").delete(subscriptions + "/s%2F*%2F%3E");
+        ApiResponse deletedTwice = as("admin").delete(subscriptions + "/s%2F*%2F%3E");
         as("client").post("rest/v1/default/TOPIC/s/a/2", "x");
 
-        assertThat(attracted).isEqualTo(1);
+        assertThat(matchedDepth).isEqualTo(1);
         assertThat(listed.column("subscriptionTopic")).containsExactly("!s/x/>");
-        assertThat(rest.column("subscriptionTopic")).containsExactly("s/*/>");
-        assertThat(again.sempError()).isEqualTo("400 10 ALREADY_EXISTS");
+        assertThat(secondPage.column("subscriptionTopic")).containsExactly("s/*/>");
+        assertThat(duplicate.sempError()).isEqualTo("400 10 ALREADY_EXISTS");
         assertThat(deleted.status()).isEqualTo(200);
         assertThat(deletedTwice.sempError()).isEqualTo("400 6 NOT_FOUND");
         assertThat(depth("sub")).isEqualTo(1);
     }
 
     @Test
-    void purges() {
+    void deleteMsgsPurgesQueueAndRejectsUnknownAttribute() {
         Api.createQueue("full");
         for (int i = 0; i < 3; i++) {
             as("client").post("rest/v1/default/QUEUE/full", "x");
         }
 
-        Answer refused =
+        ApiResponse refused =
                 as("operator").json("PUT", "SEMP/v2/action/msgVpns/default/queues/full/deleteMsgs", "{'all':true}");
         long depthAfterRefusal = depth("full");
-        Answer purged = as("operator").json("PUT", "SEMP/v2/action/msgVpns/default/queues/full/deleteMsgs", "{}");
+        ApiResponse purged = as("operator").json("PUT", "SEMP/v2/action/msgVpns/default/queues/full/deleteMsgs", "{}");
 
         assertThat(refused.sempError()).isEqualTo("400 11 INVALID_PARAMETER");
         assertThat(depthAfterRefusal).isEqualTo(3);
@@ -232,9 +232,9 @@ class EndpointConfigurationIT extends ManagementSuite {
     }
 
     @Test
-    void showsDeadMessagesAndSendsThemHome() {
-        String dead = "default/queues/%23DEAD_MSG_QUEUE";
-        as("operator").json("PUT", "SEMP/v2/action/msgVpns/" + dead + "/deleteMsgs", "{}");
+    void deadLetteredMessageIsListedAndRetriedToSourceQueue() {
+        String dmqPath = "default/queues/%23DEAD_MSG_QUEUE";
+        as("operator").json("PUT", "SEMP/v2/action/msgVpns/" + dmqPath + "/deleteMsgs", "{}");
         as("admin").json("PUT", QUEUES + "/mortal", "{'ingressEnabled':true,'respectTtlEnabled':true}");
         as("client").post("rest/v1/default/QUEUE/mortal", "x", "Solace-Time-To-Live-In-ms", "1");
         Awaitility.await()
@@ -242,14 +242,14 @@ class EndpointConfigurationIT extends ManagementSuite {
                 .until(() -> depth("mortal") == 0 && depth("#DEAD_MSG_QUEUE") == 1);
         as("admin").json("PATCH", QUEUES + "/mortal", "{'respectTtlEnabled':false}");
 
-        Answer shown = as("monitor").get("SEMP/v2/monitor/msgVpns/" + dead + "/msgs?where=deathReason==ttl");
-        Answer denied = as("monitor").json("PUT", "SEMP/v2/action/msgVpns/" + dead + "/retryMsgs", "{}");
-        Answer bad = as("operator")
-                .json("PUT", "SEMP/v2/action/msgVpns/" + dead + "/retryMsgs", "{'selector':'JMSPriority >'}");
-        Answer retried = as("operator").json("PUT", "SEMP/v2/action/msgVpns/" + dead + "/retryMsgs", "{}");
-        Answer alarms = as("monitor").get("SEMP/v2/monitor/msgVpns/default/alarms");
+        ApiResponse deadMessages = as("monitor").get("SEMP/v2/monitor/msgVpns/" + dmqPath + "/msgs?where=deathReason==ttl");
+        ApiResponse denied = as("monitor").json("PUT", "SEMP/v2/action/msgVpns/" + dmqPath + "/retryMsgs", "{}");
+        ApiResponse bad = as("operator")
+                .json("PUT", "SEMP/v2/action/msgVpns/" + dmqPath + "/retryMsgs", "{'selector':'JMSPriority >'}");
+        ApiResponse retried = as("operator").json("PUT", "SEMP/v2/action/msgVpns/" + dmqPath + "/retryMsgs", "{}");
+        ApiResponse alarms = as("monitor").get("SEMP/v2/monitor/msgVpns/default/alarms");
 
-        assertThat(shown.column("deathEndpointName")).as(shown.text()).containsExactly("mortal");
+        assertThat(deadMessages.column("deathEndpointName")).as(deadMessages.text()).containsExactly("mortal");
         assertThat(denied.status()).as(denied.text()).isEqualTo(403);
         assertThat(bad.sempError()).as(bad.text()).isEqualTo("400 11 INVALID_PARAMETER");
         assertThat(retried.data().getInt("retriedMsgCount")).as(retried.text()).isEqualTo(1);
@@ -259,7 +259,7 @@ class EndpointConfigurationIT extends ManagementSuite {
     }
 
     @Test
-    void pagesWithoutRepeatingOrMissingWhileQueuesComeAndGo() {
+    void pagingHasNoDuplicatesOrGapsWhileQueuesAreCreatedAndDeleted() {
         TreeSet<String> untouched = new TreeSet<>();
         for (int i = 0; i < 40; i++) {
             String name = "page-%02d".formatted(i);
@@ -269,23 +269,23 @@ class EndpointConfigurationIT extends ManagementSuite {
             }
         }
         AtomicBoolean done = new AtomicBoolean();
-        CompletableFuture<?> others = CompletableFuture.runAsync(() -> comeAndGo(done));
+        CompletableFuture<?> churn = CompletableFuture.runAsync(() -> recreateQueuesUntil(done));
 
         List<String> seen = new ArrayList<>();
         String next = "count=3&where=queueName==page-*";
         while (!next.isEmpty()) {
-            Answer page = as("monitor").get(QUEUES + "?" + next);
+            ApiResponse page = as("monitor").get(QUEUES + "?" + next);
             assertThat(page.status()).as(page.text()).isEqualTo(200);
             seen.addAll(page.column("queueName"));
             next = page.nextPage();
         }
         done.set(true);
-        others.join();
+        churn.join();
 
         assertThat(seen).doesNotHaveDuplicates().isSorted().containsAll(untouched);
     }
 
-    private static void comeAndGo(AtomicBoolean done) {
+    private static void recreateQueuesUntil(AtomicBoolean done) {
         for (int i = 1; !done.get(); i = (i + 2) % 40) {
             String path = QUEUES + "/page-%02d".formatted(i);
             as("admin").delete(path);
@@ -293,7 +293,7 @@ class EndpointConfigurationIT extends ManagementSuite {
         }
     }
 
-    private static String all() {
+    private static String listQueues() {
         return as("monitor")
                 .get(QUEUES + "?count=100")
                 .json()

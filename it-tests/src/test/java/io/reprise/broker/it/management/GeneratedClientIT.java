@@ -95,14 +95,14 @@ class GeneratedClientIT extends ManagementSuite {
     }
 
     @Test
-    void isToldWhatWasWrong() throws ApiException {
+    void duplicateQueueThrowsApiExceptionWithErrorCode() throws ApiException {
         config.createMsgVpnReplayLog(VPN, new MsgVpnReplayLog().replayLogName("all"), null);
         config.createMsgVpnQueue(VPN, new MsgVpnQueue().queueName(QUEUE), null);
 
         assertThatThrownBy(() -> config.createMsgVpnQueue(VPN, new MsgVpnQueue().queueName(QUEUE), null))
                 .isInstanceOfSatisfying(
                         ApiException.class,
-                        refusal -> assertThat(refusal.getCode()).isEqualTo(400))
+                        rejection -> assertThat(rejection.getCode()).isEqualTo(400))
                 .hasMessageContaining("ALREADY_EXISTS");
     }
 

@@ -4,7 +4,7 @@ import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.campaign.Campaign;
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import java.util.ArrayList;
@@ -33,12 +33,12 @@ import org.junit.jupiter.api.Test;
 @RunAsClient
 class LongListIT extends ManagementSuite {
     private static final String VPN = "SEMP/v2/config/msgVpns/long";
-    private static final String SHORT = "SEMP/v2/config/msgVpns/short";
+    private static final String SHORT_LIST_VPN = "SEMP/v2/config/msgVpns/short";
     private static final String QUEUES = VPN + "/queues";
     private static final int THREADS = 4;
     private static final int CHANGED = 1_000;
     private static final int UNTOUCHED = 100;
-    private static final int LOOKS = 200;
+    private static final int SAMPLES = 200;
     /** The query that the console sends when it opens its list of queues. */
     private static final String CONSOLE_QUERY =
             "?count=25&sort=name&select=queueName,spooledMsgCount,spooledBytes,oldestSpooledTime,"
@@ -49,7 +49,7 @@ class LongListIT extends ManagementSuite {
     @BeforeEach
     void createVpn() {
         ok(as("admin").json("PUT", VPN, "{}"));
-        ok(as("admin").json("PUT", SHORT, "{}"));
+        ok(as("admin").json("PUT", SHORT_LIST_VPN, "{}"));
     }
 
     @AfterEach
@@ -58,15 +58,15 @@ class LongListIT extends ManagementSuite {
             inParallel(names.size(), names::get, LongListIT::delete);
         }
         ok(as("admin").delete(VPN));
-        inParallel(9, i -> "q" + i, queue -> as("admin").delete(SHORT + "/queues/" + queue));
-        ok(as("admin").delete(SHORT));
+        inParallel(9, i -> "q" + i, queue -> as("admin").delete(SHORT_LIST_VPN + "/queues/" + queue));
+        ok(as("admin").delete(SHORT_LIST_VPN));
         threads.shutdownNow();
     }
 
     @Test
-    void showNoQueueTwiceAndMissNoneThatWasThereWhileAThousandComeAndGo() {
+    void pagingHasNoDuplicatesOrGapsWhileAThousandQueuesAreCreatedAndDeleted() {
         long seed = Campaign.seed();
-        Campaign.say("lists that change, seed " + seed);
+        Campaign.log("lists that change, seed " + seed);
         TreeSet<String> untouched = new TreeSet<>();
         IntStream.range(0, UNTOUCHED).forEach(i -> untouched.add("q%05d-stays".formatted(i * CHANGED / UNTOUCHED)));
         untouched.forEach(LongListIT::create);
@@ -78,56 +78,56 @@ class LongListIT extends ManagementSuite {
             inParallel(CHANGED, changed::get, LongListIT::create);
             inParallel(CHANGED, changed::get, LongListIT::delete);
         });
-        int walks = 0;
-        while (!changes.isDone() || walks == 0) {
-            List<String> seen = walk(1 + new Random(seed + walks).nextInt(100));
+        int passes = 0;
+        while (!changes.isDone() || passes == 0) {
+            List<String> seen = readAllPages(1 + new Random(seed + passes).nextInt(100));
             assertThat(seen)
                     .as("seed " + seed)
                     .doesNotHaveDuplicates()
                     .isSorted()
                     .containsAll(untouched);
-            walks++;
+            passes++;
         }
         changes.join();
 
-        assertThat(walk(100)).containsExactlyElementsOf(untouched);
+        assertThat(readAllPages(100)).containsExactlyElementsOf(untouched);
     }
 
     /** Measures the two lists alternately, so that other load on the machine affects both equally. */
     @Test
     @Tag("bench")
-    void showTheirFirstPageAsQuicklyAsAShortOne() {
+    void firstPageOfLongListTakesLessThanTwiceAsLongAsOfShortList() {
         int queues = Campaign.queues();
-        String ofTen = "SEMP/v2/monitor/msgVpns/short/queues" + CONSOLE_QUERY;
-        String ofAll = "SEMP/v2/monitor/msgVpns/long/queues" + CONSOLE_QUERY;
-        inParallel(9, i -> "q" + i, queue -> ok(as("admin").json("PUT", SHORT + "/queues/" + queue, "{}")));
+        String shortList = "SEMP/v2/monitor/msgVpns/short/queues" + CONSOLE_QUERY;
+        String longList = "SEMP/v2/monitor/msgVpns/long/queues" + CONSOLE_QUERY;
+        inParallel(9, i -> "q" + i, queue -> ok(as("admin").json("PUT", SHORT_LIST_VPN + "/queues/" + queue, "{}")));
         inParallel(queues - 1, "q%05d"::formatted, LongListIT::create);
 
-        long[] nanosOfTen = new long[LOOKS];
-        long[] nanosOfAll = new long[LOOKS];
-        for (int i = -LOOKS; i < LOOKS; i++) {
-            nanosOfTen[Math.max(i, 0)] = nanos(ofTen);
-            nanosOfAll[Math.max(i, 0)] = nanos(ofAll);
+        long[] shortListNanos = new long[SAMPLES];
+        long[] longListNanos = new long[SAMPLES];
+        for (int i = -SAMPLES; i < SAMPLES; i++) {
+            shortListNanos[Math.max(i, 0)] = timeRequest(shortList);
+            longListNanos[Math.max(i, 0)] = timeRequest(longList);
         }
 
-        Campaign.result(
+        Campaign.recordResult(
                 "first page of a list",
                 queues,
                 "none",
-                "median of " + LOOKS + ": " + median(nanosOfTen) / 1_000 + " µs with 10 queues, "
-                        + median(nanosOfAll) / 1_000 + " µs with all, "
-                        + medianMillis(ofAll.replace("sort=name", "sort=depth")) + " ms by depth, "
-                        + medianMillis(ofAll + "&search=q099") + " ms with a search");
-        assertThat(as("monitor").get(ofTen).meta().getInt("count")).isEqualTo(10);
-        assertThat(as("monitor").get(ofAll).meta().getInt("count")).isEqualTo(queues);
-        assertThat(median(nanosOfAll)).isLessThan(2 * median(nanosOfTen));
+                "median of " + SAMPLES + ": " + median(shortListNanos) / 1_000 + " µs with 10 queues, "
+                        + median(longListNanos) / 1_000 + " µs with all, "
+                        + medianMillis(longList.replace("sort=name", "sort=depth")) + " ms by depth, "
+                        + medianMillis(longList + "&search=q099") + " ms with a search");
+        assertThat(as("monitor").get(shortList).meta().getInt("count")).isEqualTo(10);
+        assertThat(as("monitor").get(longList).meta().getInt("count")).isEqualTo(queues);
+        assertThat(median(longListNanos)).isLessThan(2 * median(shortListNanos));
     }
 
     private static long medianMillis(String list) {
-        return median(IntStream.range(0, LOOKS).mapToLong(i -> nanos(list)).toArray()) / 1_000_000;
+        return median(IntStream.range(0, SAMPLES).mapToLong(i -> timeRequest(list)).toArray()) / 1_000_000;
     }
 
-    private static long nanos(String list) {
+    private static long timeRequest(String list) {
         long from = System.nanoTime();
         ok(as("monitor").get(list));
         return System.nanoTime() - from;
@@ -140,10 +140,10 @@ class LongListIT extends ManagementSuite {
     }
 
     /** Pages through the list and returns all names, except that of the dead message queue. */
-    private static List<String> walk(int count) {
+    private static List<String> readAllPages(int pageSize) {
         List<String> seen = new ArrayList<>();
-        for (String next = "select=queueName&count=" + count; !next.isEmpty(); ) {
-            Answer page = ok(as("monitor").get(QUEUES + "?" + next));
+        for (String next = "select=queueName&count=" + pageSize; !next.isEmpty(); ) {
+            ApiResponse page = ok(as("monitor").get(QUEUES + "?" + next));
             seen.addAll(page.column("queueName"));
             next = page.nextPage();
         }
@@ -157,13 +157,13 @@ class LongListIT extends ManagementSuite {
                 .column("queueName");
     }
 
-    private void inParallel(int count, IntFunction<String> name, Consumer<String> what) {
+    private void inParallel(int count, IntFunction<String> name, Consumer<String> action) {
         AtomicInteger next = new AtomicInteger();
         CompletableFuture.allOf(IntStream.range(0, THREADS)
                         .mapToObj(thread -> CompletableFuture.runAsync(
                                 () -> {
                                     for (int i = next.getAndIncrement(); i < count; i = next.getAndIncrement()) {
-                                        what.accept(name.apply(i));
+                                        action.accept(name.apply(i));
                                     }
                                 },
                                 threads))
@@ -179,8 +179,8 @@ class LongListIT extends ManagementSuite {
         ok(as("admin").delete(QUEUES + "/" + Api.encoded(queue)));
     }
 
-    private static Answer ok(Answer answer) {
-        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        return answer;
+    private static ApiResponse ok(ApiResponse response) {
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
+        return response;
     }
 }

@@ -3,7 +3,7 @@ package io.reprise.broker.it.management;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.fixture.OwnServer;
+import io.reprise.broker.it.fixture.DedicatedServer;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.suite.BrokerEar;
 import jakarta.json.Json;
@@ -27,68 +27,68 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("system")
 class MicroProfileHealthIT {
-    private static OwnServer own;
+    private static DedicatedServer dedicated;
 
     @BeforeAll
     static void start() {
-        own = OwnServer.start(
+        dedicated = DedicatedServer.start(
                 "microprofile-health", ServerConfiguration.reprise().withMicroProfileHealth());
     }
 
     @AfterAll
     static void stop() {
-        own.close();
+        dedicated.close();
     }
 
     @Test
-    void theServersManagementSaysHowTheBrokerFares() throws Exception {
-        assertThat(procedures(ask("live"), 200)).containsExactly("reprise-live UP");
-        assertThat(procedures(ask("ready"), 200)).contains("reprise-ready UP");
-        assertThat(parts(ask("ready")))
+    void healthChecksFollowDatabaseOutageAndUndeployment() throws Exception {
+        assertThat(checkStates(getHealth("live"), 200)).containsExactly("reprise-live UP");
+        assertThat(checkStates(getHealth("ready"), 200)).contains("reprise-ready UP");
+        assertThat(readinessData(getHealth("ready")))
                 .isEqualTo("{\"adapter\":\"UP\",\"committer.default\":\"UP\",\"database\":\"UP\"}");
 
-        own.database().kill();
+        dedicated.database().kill();
         // The committer's check may fail before the database's does.
         await("readiness to name the database")
-                .atMost(OwnServer.LONG)
-                .until(() -> parts(ask("ready")).contains("\"database\":\"DOWN\""));
-        assertThat(procedures(ask("live"), 200)).containsExactly("reprise-live UP");
-        assertThat(procedures(ask("ready"), 503)).contains("reprise-ready DOWN");
-        assertThat(parts(ask("ready"))).contains("\"adapter\":\"UP\"");
+                .atMost(DedicatedServer.TIMEOUT)
+                .until(() -> readinessData(getHealth("ready")).contains("\"database\":\"DOWN\""));
+        assertThat(checkStates(getHealth("live"), 200)).containsExactly("reprise-live UP");
+        assertThat(checkStates(getHealth("ready"), 503)).contains("reprise-ready DOWN");
+        assertThat(readinessData(getHealth("ready"))).contains("\"adapter\":\"UP\"");
 
-        own.database().start();
-        own.awaitReady();
-        assertThat(procedures(ask("ready"), 200)).contains("reprise-ready UP");
+        dedicated.database().start();
+        dedicated.awaitReady();
+        assertThat(checkStates(getHealth("ready"), 200)).contains("reprise-ready UP");
 
-        own.server().management().undeploy(BrokerEar.NAME);
-        assertThat(ask("live").body()).doesNotContain("reprise-live");
-        assertThat(ask("ready").body()).doesNotContain("reprise-ready");
+        dedicated.server().management().undeploy(BrokerEar.NAME);
+        assertThat(getHealth("live").body()).doesNotContain("reprise-live");
+        assertThat(getHealth("ready").body()).doesNotContain("reprise-ready");
     }
 
-    private static HttpResponse<String> ask(String kind) throws IOException, InterruptedException {
-        URI health = URI.create("http://127.0.0.1:" + own.server().managementPort() + "/health/" + kind);
+    private static HttpResponse<String> getHealth(String kind) throws IOException, InterruptedException {
+        URI health = URI.create("http://127.0.0.1:" + dedicated.server().managementPort() + "/health/" + kind);
         return HttpClient.newHttpClient().send(HttpRequest.newBuilder(health).build(), BodyHandlers.ofString());
     }
 
     /** Asserts the response's status, and returns the name and state of each health check. */
-    private static List<String> procedures(HttpResponse<String> answer, int status) {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-        return checks(answer).stream()
+    private static List<String> checkStates(HttpResponse<String> response, int status) {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        return checks(response).stream()
                 .map(check -> check.getString("name") + " " + check.getString("status"))
                 .toList();
     }
 
     /** Returns the components of the broker's readiness check. */
-    private static String parts(HttpResponse<String> answer) {
-        return checks(answer).stream()
+    private static String readinessData(HttpResponse<String> response) {
+        return checks(response).stream()
                 .filter(check -> check.getString("name").equals("reprise-ready"))
                 .map(check -> check.getJsonObject("data").toString())
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static List<JsonObject> checks(HttpResponse<String> answer) {
-        return Json.createReader(new StringReader(answer.body()))
+    private static List<JsonObject> checks(HttpResponse<String> response) {
+        return Json.createReader(new StringReader(response.body()))
                 .readObject()
                 .getJsonArray("checks")
                 .getValuesAs(JsonObject.class);

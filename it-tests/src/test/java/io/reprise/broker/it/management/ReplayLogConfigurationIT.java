@@ -3,7 +3,7 @@ package io.reprise.broker.it.management;
 import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import jakarta.json.JsonObject;
 import java.time.Instant;
@@ -21,8 +21,8 @@ class ReplayLogConfigurationIT extends ManagementSuite {
     private static final String LOGS = "SEMP/v2/config/" + VPN + "/replayLogs";
     private static final String LOG = LOGS + "/all";
     private static final String QUEUE = "SEMP/v2/config/" + VPN + "/queues/orders";
-    private static final String FIGURES = "SEMP/v2/monitor/" + VPN + "/replayLogs/all";
-    private static final String MSGS = FIGURES + "/msgs";
+    private static final String MONITOR = "SEMP/v2/monitor/" + VPN + "/replayLogs/all";
+    private static final String MSGS = MONITOR + "/msgs";
     private static final String TRIM = "SEMP/v2/action/" + VPN + "/replayLogs/all/trimLoggedMsgs";
 
     private final List<Long> published = new ArrayList<>();
@@ -47,18 +47,18 @@ class ReplayLogConfigurationIT extends ManagementSuite {
         ok(as("admin").delete("SEMP/v2/config/" + VPN));
     }
 
-    private static Answer ok(Answer answer) {
-        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        return answer;
+    private static ApiResponse ok(ApiResponse response) {
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
+        return response;
     }
 
     private void publish(String topic, String text, String... headers) {
-        Answer answer = ok(as("client").post("rest/v1/logged/TOPIC/" + topic, text, headers));
-        published.add(answer.json().getJsonNumber("msgId").longValue());
+        ApiResponse response = ok(as("client").post("rest/v1/logged/TOPIC/" + topic, text, headers));
+        published.add(response.json().getJsonNumber("msgId").longValue());
     }
 
-    private static JsonObject figures() {
-        return ok(as("monitor").get(FIGURES)).data();
+    private static JsonObject statistics() {
+        return ok(as("monitor").get(MONITOR)).data();
     }
 
     private static List<String> topics(String query) {
@@ -66,43 +66,43 @@ class ReplayLogConfigurationIT extends ManagementSuite {
     }
 
     @Test
-    void aSecondLogOfAVpnIsRefusedAndTheFirstNamed() {
-        Answer second = as("admin").json("POST", LOGS, "{'replayLogName':'more'}");
-        Answer again = as("admin").json("POST", LOGS, "{'replayLogName':'all'}");
+    void secondReplayLogIsRejectedNamingTheFirst() {
+        ApiResponse second = as("admin").json("POST", LOGS, "{'replayLogName':'more'}");
+        ApiResponse duplicate = as("admin").json("POST", LOGS, "{'replayLogName':'all'}");
 
         assertThat(second.sempError()).isEqualTo("400 89 NOT_ALLOWED");
         assertThat(second.sempText()).contains("'more'").contains("'all'");
-        assertThat(again.sempError()).isEqualTo("400 10 ALREADY_EXISTS");
+        assertThat(duplicate.sempError()).isEqualTo("400 10 ALREADY_EXISTS");
         assertThat(as("monitor").get(LOGS).column("replayLogName")).containsExactly("all");
     }
 
     @Test
-    void isNotEnabledWithoutAQuota() {
-        Answer answer = as("admin").json("PATCH", LOG, "{'maxSpoolUsage':0}");
+    void zeroQuotaIsRejectedWhileLogIsEnabled() {
+        ApiResponse response = as("admin").json("PATCH", LOG, "{'maxSpoolUsage':0}");
 
-        assertThat(answer.sempError()).isEqualTo("400 89 NOT_ALLOWED");
-        assertThat(answer.sempText()).contains("maxSpoolUsage");
+        assertThat(response.sempError()).isEqualTo("400 89 NOT_ALLOWED");
+        assertThat(response.sempText()).contains("maxSpoolUsage");
         assertThat(as("monitor").get(LOG).data().getInt("maxSpoolUsage")).isEqualTo(1);
     }
 
     @Test
-    void holdsWhatIsPublishedAlsoWhereNobodyAttractsIt() {
+    void logStoresMessagesEvenWithoutMatchingSubscription() {
         publish("orders/1", "first");
         publish("nobody", "second!");
 
-        JsonObject figures = figures();
+        JsonObject statistics = statistics();
 
-        assertThat(figures.getInt("spooledMsgCount")).isEqualTo(2);
-        assertThat(figures.getInt("spoolUsageBytes")).isEqualTo("orders/1first".length() + "nobodysecond!".length());
-        assertThat(figures.getInt("oldestMsgId")).isEqualTo(published.get(0).intValue());
-        assertThat(figures.getInt("newestMsgId")).isEqualTo(published.get(1).intValue());
-        assertThat(figures.getString("newestReplicationGroupMsgId")).startsWith("rmid1:");
-        assertThat(figures.getInt("oldestSpooledTime")).isGreaterThanOrEqualTo(figures.getInt("createdTime"));
-        assertThat(figures.getInt("loggedMsgs")).isEqualTo(2);
+        assertThat(statistics.getInt("spooledMsgCount")).isEqualTo(2);
+        assertThat(statistics.getInt("spoolUsageBytes")).isEqualTo("orders/1first".length() + "nobodysecond!".length());
+        assertThat(statistics.getInt("oldestMsgId")).isEqualTo(published.get(0).intValue());
+        assertThat(statistics.getInt("newestMsgId")).isEqualTo(published.get(1).intValue());
+        assertThat(statistics.getString("newestReplicationGroupMsgId")).startsWith("rmid1:");
+        assertThat(statistics.getInt("oldestSpooledTime")).isGreaterThanOrEqualTo(statistics.getInt("createdTime"));
+        assertThat(statistics.getInt("loggedMsgs")).isEqualTo(2);
     }
 
     @Test
-    void takesWhatItsTopicFilterLetsIn() {
+    void topicFilterLimitsLoggedMessages() {
         publish("before", "x");
         ok(as("admin").json("POST", LOG + "/topicFilterSubscriptions", "{'topicFilterSubscription':'orders/>'}"));
         ok(as("admin").json("PUT", LOG + "/topicFilterSubscriptions/!orders%2Fsecret", "{}"));
@@ -123,7 +123,7 @@ class ReplayLogConfigurationIT extends ManagementSuite {
     }
 
     @Test
-    void isBrowsedInBothDirectionsAndShowsPayloadsToThoseWhoMaySeeThem() {
+    void browsingWorksInBothOrdersAndShowsPayloadsOnlyToAuthorizedUsers() {
         for (int i = 1; i <= 5; i++) {
             publish(
                     "orders/" + i,
@@ -142,64 +142,64 @@ class ReplayLogConfigurationIT extends ManagementSuite {
         assertThat(topics("fromMsg=" + id)).containsExactly("orders/3", "orders/4", "orders/5");
         assertThat(topics("fromMsg=" + id + "&order=desc")).containsExactly("orders/3", "orders/2", "orders/1");
         assertThat(topics("fromTime=-PT1H&count=1")).containsExactly("orders/1");
-        JsonObject seen = ok(as("admin").get(third)).data();
-        assertThat(seen.getString("payloadPreview")).isEqualTo("text 3");
-        assertThat(seen.getJsonObject("properties").getInt("n")).isEqualTo(3);
-        assertThat(seen.getString("contentType")).startsWith("text/plain");
+        JsonObject adminView = ok(as("admin").get(third)).data();
+        assertThat(adminView.getString("payloadPreview")).isEqualTo("text 3");
+        assertThat(adminView.getJsonObject("properties").getInt("n")).isEqualTo(3);
+        assertThat(adminView.getString("contentType")).startsWith("text/plain");
         assertThat(as("monitor").get(third).text()).doesNotContain("text 3");
     }
 
     @Test
-    void isTrimmedByHandByMessageAndByTime() {
+    void manualTrimRemovesMessagesBeforeIdOrTime() {
         for (int i = 1; i <= 4; i++) {
             publish("orders/" + i, "x");
         }
         String third = as("monitor").get(MSGS + "/" + published.get(2)).data().getString("replicationGroupMsgId");
 
-        Answer byMessage = ok(as("operator").json("PUT", TRIM, "{'beforeMsg':'" + third + "'}"));
+        ApiResponse byMessage = ok(as("operator").json("PUT", TRIM, "{'beforeMsg':'" + third + "'}"));
         assertThat(byMessage.data().getInt("trimmedMsgCount")).isEqualTo(2);
         assertThat(topics("")).containsExactly("orders/3", "orders/4");
-        assertThat(figures().getInt("oldestMsgId")).isEqualTo(published.get(2).intValue());
+        assertThat(statistics().getInt("oldestMsgId")).isEqualTo(published.get(2).intValue());
 
-        Answer byTime = ok(as("operator")
+        ApiResponse byTime = ok(as("operator")
                 .json(
                         "PUT",
                         TRIM,
                         "{'olderThanTime':" + Instant.now().plusSeconds(60).getEpochSecond() + "}"));
         assertThat(byTime.data().getInt("trimmedMsgCount")).isEqualTo(2);
-        assertThat(figures().getInt("spooledMsgCount")).isZero();
-        assertThat(figures().getString("oldestReplicationGroupMsgId")).isEmpty();
+        assertThat(statistics().getInt("spooledMsgCount")).isZero();
+        assertThat(statistics().getString("oldestReplicationGroupMsgId")).isEmpty();
         assertThat(depth()).isEqualTo(4);
     }
 
     @Test
-    void givesUpItsOldestAtNineTenthsOfItsQuotaAndTellsSo() {
+    void oldestMessagesAreTrimmedAtNinetyPercentOfQuotaAndReported() {
         String text = "x".repeat(100_000);
         for (int i = 1; i <= 12; i++) {
             publish("orders/" + i, text);
         }
 
-        JsonObject figures = figures();
+        JsonObject statistics = statistics();
 
-        assertThat(figures.getInt("spoolUsageBytes")).isBetween(700_000, 900_000);
-        assertThat(figures.getInt("trimmedMsgs")).isEqualTo(12 - figures.getInt("spooledMsgCount"));
+        assertThat(statistics.getInt("spoolUsageBytes")).isBetween(700_000, 900_000);
+        assertThat(statistics.getInt("trimmedMsgs")).isEqualTo(12 - statistics.getInt("spooledMsgCount"));
         assertThat(topics("count=1&order=desc")).containsExactly("orders/12");
         String metrics = as("monitor").get("metrics").text();
         assertThat(metrics)
                 .contains("reprise_replay_log_quota_bytes{vpn=\"logged\"} 1000000.0")
-                .contains("reprise_replay_log_bytes{vpn=\"logged\"} " + (double) figures.getInt("spoolUsageBytes"));
+                .contains("reprise_replay_log_bytes{vpn=\"logged\"} " + (double) statistics.getInt("spoolUsageBytes"));
     }
 
     @Test
-    void goesWithAllItHoldsButNotWithWhatAnEndpointStillOwes() {
+    void deletingLogRemovesItsMessagesButKeepsQueueBacklog() {
         publish("orders/1", "owed");
         ok(as("admin").delete(LOG));
 
-        assertThat(as("monitor").get(FIGURES).sempError()).isEqualTo("400 6 NOT_FOUND");
+        assertThat(as("monitor").get(MONITOR).sempError()).isEqualTo("400 6 NOT_FOUND");
         assertThat(as("monitor").get(MSGS).sempError()).isEqualTo("400 6 NOT_FOUND");
         assertThat(depth()).isEqualTo(1);
         ok(as("admin").json("POST", LOGS, "{'replayLogName':'all','ingressEnabled':true,'maxSpoolUsage':1}"));
-        assertThat(figures().getInt("spooledMsgCount")).isZero();
+        assertThat(statistics().getInt("spooledMsgCount")).isZero();
         publish("orders/2", "new");
         assertThat(topics("")).containsExactly("orders/2");
     }

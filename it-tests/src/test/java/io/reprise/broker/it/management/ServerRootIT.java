@@ -4,7 +4,7 @@ import static io.reprise.broker.it.fixture.Api.as;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.suite.SharedBroker;
@@ -47,8 +47,8 @@ class ServerRootIT {
         Api admin = as("admin").atServerRoot();
         String queue = Api.QUEUES + "/a%2Fb%2520c";
 
-        Answer created = admin.json("PUT", queue, "{}");
-        Answer subscribed = admin.json("PUT", queue + "/subscriptions/t;v=2%3F", "{}");
+        ApiResponse created = admin.json("PUT", queue, "{}");
+        ApiResponse subscribed = admin.json("PUT", queue + "/subscriptions/t;v=2%3F", "{}");
 
         assertThat(created.text())
                 .contains("\"a/b%20c\"", SharedBroker.httpUri() + "/" + queue)
@@ -56,13 +56,13 @@ class ServerRootIT {
         assertThat(subscribed.data().getString("subscriptionTopic")).isEqualTo("t;v=2?");
         assertThat(admin.get("SEMP/v2/monitor/msgVpns/default").data().getString("state"))
                 .isEqualTo("up");
-        assertThat(Api.with("").atServerRoot().get("").text()).isEqualTo("the shop");
+        assertThat(Api.withCredentials("").atServerRoot().get("").text()).isEqualTo("the shop");
         assertThat(admin.get("metrics").status()).isEqualTo(404);
     }
 
     @Test
     void guardsTheRootLikeTheApplication() {
-        assertThat(Stream.of(Api.with(""), Api.with("admin:wrong"), as("monitor"))
+        assertThat(Stream.of(Api.withCredentials(""), Api.withCredentials("admin:wrong"), as("monitor"))
                         .map(user -> user.atServerRoot()
                                 .json("PUT", Api.QUEUES + "/q", "{}")
                                 .sempError()))

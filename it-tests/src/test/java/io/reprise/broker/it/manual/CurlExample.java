@@ -20,66 +20,66 @@ record CurlExample(
         String user,
         List<String> headers,
         String body,
-        String taken,
+        String capturedField,
         String expected) {
     static CurlExample of(String line, List<String> words) {
         String verb = "";
         String address = "";
         String user = "";
         String body = "";
-        boolean typed = false;
+        boolean hasContentType = false;
         List<String> headers = new ArrayList<>();
-        for (Iterator<String> rest = words.subList(1, words.size()).iterator(); rest.hasNext(); ) {
-            String word = rest.next();
+        for (Iterator<String> arguments = words.subList(1, words.size()).iterator(); arguments.hasNext(); ) {
+            String word = arguments.next();
             switch (word) {
                 case "-s", "-N" -> {}
-                case "-X" -> verb = rest.next();
-                case "-u" -> user = rest.next().split(":")[0];
-                case "-d" -> body = rest.next();
+                case "-X" -> verb = arguments.next();
+                case "-u" -> user = arguments.next().split(":")[0];
+                case "-d" -> body = arguments.next();
                 case "-H" -> {
-                    String[] header = rest.next().split(":", 2);
+                    String[] header = arguments.next().split(":", 2);
                     headers.add(header[0]);
                     headers.add(header[1].trim());
-                    typed |= header[0].equals("Content-Type");
+                    hasContentType |= header[0].equals("Content-Type");
                 }
                 default -> address = address(line, word, address);
             }
         }
-        if (!body.isEmpty() && !typed) {
+        if (!body.isEmpty() && !hasContentType) {
             headers.addAll(List.of("Content-Type", "application/x-www-form-urlencoded"));
         }
-        String sent = !verb.isEmpty() ? verb : body.isEmpty() ? "GET" : "POST";
-        return new CurlExample(line, sent, address, user, headers, body, "", "");
+        String method = !verb.isEmpty() ? verb : body.isEmpty() ? "GET" : "POST";
+        return new CurlExample(line, method, address, user, headers, body, "", "");
     }
 
-    private static String address(String line, String word, String before) {
-        if (word.startsWith("-") || !before.isEmpty()) {
+    private static String address(String line, String word, String previousAddress) {
+        if (word.startsWith("-") || !previousAddress.isEmpty()) {
             throw new AssertionError("'" + word + "' is not understood in: " + line);
         }
         return word;
     }
 
     /** Returns a copy that captures a field of its response for later commands. */
-    CurlExample taking(String field) {
+    CurlExample capturing(String field) {
         return new CurlExample(line, verb, address, user, headers, body, field, expected);
     }
 
     CurlExample expecting(String excerpt) {
-        return new CurlExample(line, verb, address, user, headers, body, taken, excerpt);
+        return new CurlExample(line, verb, address, user, headers, body, capturedField, excerpt);
     }
 
     /** Returns the placeholder that later commands use for a captured field. */
-    static String placeOf(String field) {
+    static String placeholder(String field) {
         return "{" + field + "}";
     }
 
     /** Returns the address, with placeholders replaced by the values captured from earlier responses. */
-    String address(Map<String, String> known) {
-        String whole = address;
-        for (Map.Entry<String, String> field : known.entrySet()) {
-            whole = whole.replace(placeOf(field.getKey()), field.getValue());
+    String address(Map<String, String> captured) {
+        String resolved = address;
+        for (Map.Entry<String, String> field : captured.entrySet()) {
+            resolved = resolved.replace(placeholder(field.getKey()), field.getValue());
         }
-        return whole;
+        return resolved;
     }
 
     boolean creates() {
@@ -87,7 +87,7 @@ record CurlExample(
     }
 
     /** Returns whether the command creates a consumer. */
-    boolean consumes() {
+    boolean createsConsumer() {
         return address.endsWith("/consumers");
     }
 

@@ -19,7 +19,7 @@ final class PageExamples {
     private static final Pattern BLOCK =
             Pattern.compile("^ *```sh\\n(.*?)^ *```(?:\\s+```json\\n(.*?)^ *```)?", Pattern.DOTALL | Pattern.MULTILINE);
     private static final Pattern ASSIGNMENT = Pattern.compile("([A-Z]+)=(.*)");
-    private static final Pattern TAKEN = Pattern.compile("([A-Z]+)=\\$\\((.*) \\| jq -r \\.(\\w+)\\)");
+    private static final Pattern CAPTURE = Pattern.compile("([A-Z]+)=\\$\\((.*) \\| jq -r \\.(\\w+)\\)");
     private static final Pattern FUNCTION = Pattern.compile("(\\w+)\\(\\) \\{ (.*) \"\\$@\"; }");
 
     private final Map<String, String> variables = new HashMap<>();
@@ -55,12 +55,12 @@ final class PageExamples {
     private List<CurlExample> calls(String block) {
         List<CurlExample> calls = new ArrayList<>();
         for (String line : lines(block)) {
-            Matcher taken = TAKEN.matcher(line);
+            Matcher capture = CAPTURE.matcher(line);
             Matcher assignment = ASSIGNMENT.matcher(line);
             Matcher function = FUNCTION.matcher(line);
-            if (taken.matches()) {
-                calls.add(call(taken.group(2)).taking(taken.group(3)));
-                variables.put(taken.group(1), CurlExample.placeOf(taken.group(3)));
+            if (capture.matches()) {
+                calls.add(call(capture.group(2)).capturing(capture.group(3)));
+                variables.put(capture.group(1), CurlExample.placeholder(capture.group(3)));
             } else if (assignment.matches()) {
                 variables.put(assignment.group(1), String.join(" ", ShellWords.of(assignment.group(2), variables)));
             } else if (function.matches()) {
@@ -75,13 +75,13 @@ final class PageExamples {
     /** Splits a block into commands. A command continues after a backslash, and while a single quote is open. */
     private static List<String> lines(String block) {
         List<String> lines = new ArrayList<>();
-        String open = "";
+        String unfinished = "";
         for (String line : block.replaceAll("\\\\\\n", " ").lines().toList()) {
-            String whole = open + line.strip();
-            boolean closed = whole.chars().filter(c -> c == '\'').count() % 2 == 0;
-            open = closed ? "" : whole;
+            String command = unfinished + line.strip();
+            boolean closed = command.chars().filter(c -> c == '\'').count() % 2 == 0;
+            unfinished = closed ? "" : command;
             if (closed) {
-                lines.add(whole);
+                lines.add(command);
             }
         }
         return lines;

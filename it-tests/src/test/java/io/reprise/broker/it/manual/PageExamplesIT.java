@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.fixture.Api;
-import io.reprise.broker.it.fixture.ExampleStage;
+import io.reprise.broker.it.fixture.OpenApiExampleFixture;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.suite.SharedBroker;
 import jakarta.json.Json;
@@ -37,21 +37,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 @RunAsClient
 class PageExamplesIT extends ManagementSuite {
     /** The activation that the pages use as an example. */
-    private static final String SOME_ACTIVATION = "shop.OrderBean%231";
+    private static final String EXAMPLE_ACTIVATION = "shop.OrderBean%231";
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Response fields that the page has assigned to shell variables. */
-    private final Map<String, String> taken = new HashMap<>();
+    private final Map<String, String> captured = new HashMap<>();
 
     private String activation = "";
 
     @AfterEach
     void clear() {
-        ExampleStage.setAnew();
-        ExampleStage.clear();
+        OpenApiExampleFixture.reset();
+        OpenApiExampleFixture.clear();
     }
 
     @ParameterizedTest
@@ -75,11 +75,11 @@ class PageExamplesIT extends ManagementSuite {
     @ValueSource(strings = {"management-api.md", "monitoring.md", "http-messaging.md"})
     void eachBlockRunsAgainstTheObjectsThatItNames(String page) throws Exception {
         for (List<CurlExample> block : blocks("docs/" + page)) {
-            activation = Api.encoded(ExampleStage.setAnew().getOrDefault("activationName", ""));
+            activation = Api.encoded(OpenApiExampleFixture.reset().getOrDefault("activationName", ""));
             if (block.stream().anyMatch(CurlExample::creates)) {
-                ExampleStage.clear();
-            } else if (block.stream().anyMatch(CurlExample::consumes)) {
-                ExampleStage.letMessagesOut();
+                OpenApiExampleFixture.clear();
+            } else if (block.stream().anyMatch(CurlExample::createsConsumer)) {
+                OpenApiExampleFixture.makeMessagesDeliverable();
             }
             run(block);
         }
@@ -133,15 +133,15 @@ class PageExamplesIT extends ManagementSuite {
     }
 
     private void check(CurlExample example) throws Exception {
-        Result result = call(example, example.address(taken), activation);
+        Result result = call(example, example.address(captured), activation);
         String exchange = example.line() + " returned " + result.body();
         assertThat(result.status()).as(exchange).isBetween(200, 299);
         assertThat(result.body()).as(exchange).doesNotContain("\"messages\":[]", "\"gone\"");
         if (!example.expected().isEmpty()) {
             assertContains(json(result.body()), json(example.expected()), exchange);
         }
-        if (!example.taken().isEmpty()) {
-            taken.put(example.taken(), json(result.body()).getString(example.taken()));
+        if (!example.capturedField().isEmpty()) {
+            captured.put(example.capturedField(), json(result.body()).getString(example.capturedField()));
         }
     }
 
@@ -166,11 +166,11 @@ class PageExamplesIT extends ManagementSuite {
     /** A response. The body of an event stream is not read. */
     private record Result(int status, String body) {}
 
-    private static Result call(CurlExample example, String spelled, String activation)
+    private static Result call(CurlExample example, String pageAddress, String activation)
             throws IOException, InterruptedException {
-        String address = spelled.replaceFirst(
+        String address = pageAddress.replaceFirst(
                         "http://localhost:8080/reprise/", Api.root().toString())
-                .replace(SOME_ACTIVATION, activation);
+                .replace(EXAMPLE_ACTIVATION, activation);
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address))
                 .method(example.verb(), BodyPublishers.ofString(example.body()))
                 .header("Authorization", as(user(example)).authorization());

@@ -10,8 +10,8 @@ final class ShellWords {
     private final Map<String, String> variables;
     private final List<String> words = new ArrayList<>();
     private final StringBuilder word = new StringBuilder();
-    private boolean begun;
-    private int at;
+    private boolean inWord;
+    private int position;
 
     private ShellWords(String line, Map<String, String> variables) {
         this.line = line;
@@ -26,43 +26,43 @@ final class ShellWords {
 
     private void read() {
         char quote = 0;
-        while (at < line.length()) {
-            char next = line.charAt(at++);
+        while (position < line.length()) {
+            char next = line.charAt(position++);
             if (quote == '\'') {
-                quote = next == quote ? 0 : literally(quote, next);
+                quote = next == quote ? 0 : appendLiteral(quote, next);
             } else if (next == quote) {
                 quote = 0;
             } else if (next == '\\') {
-                word.append(line.charAt(at++));
+                word.append(line.charAt(position++));
             } else if (next == '$') {
-                word.append(variable());
-                begun = true;
+                word.append(expandVariable());
+                inWord = true;
             } else if (quote == '"') {
                 word.append(next);
             } else if (next == '\'' || next == '"') {
                 quote = next;
-                begun = true;
+                inWord = true;
             } else if (Character.isWhitespace(next)) {
                 endWord();
             } else {
-                literally(quote, next);
+                appendLiteral(quote, next);
             }
         }
         endWord();
     }
 
-    private char literally(char quote, char next) {
+    private char appendLiteral(char quote, char next) {
         word.append(next);
-        begun = true;
+        inWord = true;
         return quote;
     }
 
-    private String variable() {
-        int from = at;
-        while (at < line.length() && Character.isLetter(line.charAt(at))) {
-            at++;
+    private String expandVariable() {
+        int from = position;
+        while (position < line.length() && Character.isLetter(line.charAt(position))) {
+            position++;
         }
-        String name = line.substring(from, at);
+        String name = line.substring(from, position);
         String value = variables.get(name);
         if (value == null) {
             throw new AssertionError("$" + name + " is not set before: " + line);
@@ -71,10 +71,10 @@ final class ShellWords {
     }
 
     private void endWord() {
-        if (begun) {
+        if (inWord) {
             words.add(word.toString());
             word.setLength(0);
-            begun = false;
+            inWord = false;
         }
     }
 }

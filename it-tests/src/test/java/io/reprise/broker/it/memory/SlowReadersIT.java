@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
  * must receive every message, and another VPN must keep storing messages.
  */
 class SlowReadersIT {
-    private static final Duration LONG = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String BODY = "x".repeat(950_000);
     private static final int READERS = 200;
     private static final String AUTHORIZATION =
@@ -65,7 +65,7 @@ class SlowReadersIT {
         server.start();
         SuiteServer.install(server.management());
         broker = new RepriseClient(server.httpUri(), SUITE.name(), SUITE.password());
-        broker.awaitReady(LONG);
+        broker.awaitReady(TIMEOUT);
         broker.createVpn("other");
         broker.ofVpn("other").createQueue("bystander", Map.of());
     }
@@ -81,12 +81,12 @@ class SlowReadersIT {
             readers.pop().close();
         }
         assertThat(server.isRunning()).as("no OutOfMemoryError").isTrue();
-        await().atMost(LONG).until(() -> metric("reprise_memory_used_bytes", "outbound") < BODY.length());
+        await().atMost(TIMEOUT).until(() -> metric("reprise_memory_used_bytes", "outbound") < BODY.length());
     }
 
     @Test
     @Tag("system")
-    void amqpLinksWithoutCredit() throws Exception {
+    void serverSurvivesAmqpLinksWithoutCredit() throws Exception {
         JMSContext slow = closedLater(amqp(port("amqp"), "?jms.prefetchPolicy.all=0"));
         for (int i = 0; i < READERS; i++) {
             slow.createConsumer(slow.createTopic("load/" + i + "?snapshot=true"));
@@ -100,7 +100,7 @@ class SlowReadersIT {
 
     @Test
     @Tag("campaign")
-    void amqpConnectionsThatStopReading() throws Exception {
+    void serverSurvivesAmqpConnectionsThatStopReading() throws Exception {
         TcpSwitch network = new TcpSwitch(port("amqp"));
         for (int i = 0; i < 4; i++) {
             JMSContext slow = closedLater(amqp(network.port(), "?jms.closeTimeout=1&amqp.idleTimeout=600000"));
@@ -117,7 +117,7 @@ class SlowReadersIT {
 
     @Test
     @Tag("campaign")
-    void mqttSubscribers() throws Exception {
+    void serverSurvivesStalledMqttSubscribers() throws Exception {
         for (int i = 0; i < 2 * READERS; i++) {
             MqttPeer slow = closedLater(new MqttPeer(port("mqtt"), 5));
             slow.connect("slow" + i, SUITE.name(), SUITE.password(), MqttPeer.CLEAN, "", "");
@@ -129,7 +129,7 @@ class SlowReadersIT {
 
     @Test
     @Tag("campaign")
-    void eventStreams() throws Exception {
+    void serverSurvivesStalledEventStreams() throws Exception {
         for (int i = 0; i < READERS; i++) {
             assertThat(request("GET", "rest/subscribe?subject=load/all", "")
                             .getInputStream()
@@ -143,7 +143,7 @@ class SlowReadersIT {
 
     @Test
     @Tag("campaign")
-    void webSockets() throws Exception {
+    void serverSurvivesStalledWebSockets() throws Exception {
         for (int i = 0; i < READERS; i++) {
             CompletableFuture<Boolean> subscribed = new CompletableFuture<>();
             WebSocket slow = HTTP.newWebSocketBuilder()
@@ -168,7 +168,7 @@ class SlowReadersIT {
 
     @Test
     @Tag("campaign")
-    void httpConsumersThatNeverSettle() throws Exception {
+    void serverSurvivesHttpConsumersThatNeverSettle() throws Exception {
         int consumers = 40;
         for (int i = 0; i < consumers; i++) {
             createQueue("polled" + i);
@@ -193,7 +193,7 @@ class SlowReadersIT {
 
     @Test
     @Tag("campaign")
-    void webhooksThatNeverAnswer() throws Exception {
+    void serverSurvivesWebhooksThatNeverRespond() throws Exception {
         ServerSocket target = closedLater(new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress()));
         int points = 10;
         for (int i = 0; i < points; i++) {
@@ -203,7 +203,7 @@ class SlowReadersIT {
 
         publish(50, i -> "load/all", false);
 
-        await().atMost(LONG).until(() -> metric("reprise_memory_used_bytes", "unsettled") > 20 * BODY.length());
+        await().atMost(TIMEOUT).until(() -> metric("reprise_memory_used_bytes", "unsettled") > 20 * BODY.length());
         publish(5, i -> "load/healthy", true);
         assertThat(broker.depth("posted0")).isEqualTo(50);
     }
@@ -239,7 +239,7 @@ class SlowReadersIT {
     /** The sockets' own buffers take the first messages. */
     private static void publishUntilReadersAreShed() throws Exception {
         double shedBefore = metric("reprise_memory_shed_clients_total", "");
-        await().atMost(LONG).pollInSameThread().until(() -> {
+        await().atMost(TIMEOUT).pollInSameThread().until(() -> {
             publish(4, i -> "load/all", true);
             return metric("reprise_memory_shed_clients_total", "") > shedBefore;
         });
@@ -270,7 +270,7 @@ class SlowReadersIT {
     }
 
     private static int port(String scheme) {
-        return broker.awaitListener(scheme, LONG).getPort();
+        return broker.awaitListener(scheme, TIMEOUT).getPort();
     }
 
     private <T extends AutoCloseable> T closedLater(T reader) {
@@ -282,7 +282,7 @@ class SlowReadersIT {
     private Socket request(String method, String path, String body) throws IOException {
         Socket socket = closedLater(
                 new Socket(InetAddress.getLoopbackAddress(), server.httpUri().getPort()));
-        socket.setSoTimeout((int) LONG.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         socket.getOutputStream()
                 .write((method + " /reprise/" + path + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: " + AUTHORIZATION
                                 + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n"

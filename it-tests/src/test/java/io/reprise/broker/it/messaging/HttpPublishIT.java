@@ -6,7 +6,7 @@ import static io.reprise.broker.it.fixture.Api.createQueue;
 import static io.reprise.broker.it.fixture.Api.depth;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.suite.SharedBroker;
@@ -35,8 +35,8 @@ class HttpPublishIT extends ManagementSuite {
     private static final String INBOX = "rest/v1/default/QUEUE/inbox";
 
     @Test
-    void handsABeanTheMessageWithEverythingItsHeadersSaid() throws Exception {
-        Answer sent = as("client")
+    void httpHeadersReachBeanAsMessageHeadersAndProperties() throws Exception {
+        ApiResponse sent = as("client")
                 .post(
                         INBOX,
                         "Grüße",
@@ -63,15 +63,15 @@ class HttpPublishIT extends ManagementSuite {
 
         assertThat(sent.status()).as(sent.text()).isEqualTo(200);
         assertThat(sent.json().getInt("msgId")).isPositive();
-        assertThat(received())
+        assertThat(nextReceivedByBean())
                 .contains("body=text Grüße", "priority=7", "correlation=c-1", "id=ID:m-1", "timestamp=1700000000123")
                 .contains(
                         "mode=1", "Magnitude=6.5:Double", "count=3:Integer", "deep=true:Boolean", "place=Kyoto:String");
     }
 
     @Test
-    void handsABeanACloudEventWithItsAttributesAsProperties() throws Exception {
-        Answer sent = as("client")
+    void cloudEventAttributesReachBeanAsProperties() throws Exception {
+        ApiResponse sent = as("client")
                 .post(
                         INBOX,
                         "{\"n\":5}",
@@ -87,37 +87,37 @@ class HttpPublishIT extends ManagementSuite {
                         "order.new");
 
         assertThat(sent.status()).as(sent.text()).isEqualTo(200);
-        assertThat(received())
+        assertThat(nextReceivedByBean())
                 .contains("body=text {\"n\":5}", "cloudEvents_id=17:String", "cloudEvents_source=/shop:String")
                 .contains("cloudEvents_type=order.new:String", "cloudEvents_specversion=1.0:String");
     }
 
     @Test
-    void handsABeanBytesAndBodilessMessages() throws Exception {
+    void binaryAndEmptyBodiesReachBeanAsBytesAndBodilessMessages() throws Exception {
         as("client").call("POST", INBOX, BodyPublishers.ofByteArray(new byte[5000]), "Content-Type", "image/png");
-        String bytes = received();
+        String bytes = nextReceivedByBean();
         as("client").post(INBOX, "");
-        String none = received();
+        String bodiless = nextReceivedByBean();
 
         assertThat(bytes).contains("body=5000 bytes");
-        assertThat(none).contains("body=none", "priority=4", "mode=2");
+        assertThat(bodiless).contains("body=none", "priority=4", "mode=2");
     }
 
     @Test
     void readsHeadersAsUtf8() throws Exception {
         assertThat(postRaw("Solace-User-Property-place: Grüße €")).startsWith("HTTP/1.1 200");
 
-        assertThat(received()).contains("place=Grüße €:String");
+        assertThat(nextReceivedByBean()).contains("place=Grüße €:String");
     }
 
     @ParameterizedTest
     @CsvSource({"t//b", "/t/b", "t/b/", "t%2Fb", "t;x=1/b", "t+%20%C3%BC/%23", "t/%2E%2E/b"})
-    void routesTheTopicAsThePathSpellsIt(String path) {
+    void topicInPathIsRoutedWithoutNormalization(String path) {
         String topic = java.net.URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
         createQueue("spelled");
         Api.subscribe("spelled", topic);
 
-        Answer sent = as("client").post("rest/v1/default/TOPIC/" + path, "x");
+        ApiResponse sent = as("client").post("rest/v1/default/TOPIC/" + path, "x");
 
         assertThat(sent.status()).as(sent.text()).isEqualTo(200);
         assertThat(depth("spelled")).isEqualTo(1);
@@ -125,7 +125,7 @@ class HttpPublishIT extends ManagementSuite {
     }
 
     @Test
-    void givesRisingIds() {
+    void successivePublishesGetIncreasingIds() {
         createQueue("rising");
 
         List<Integer> ids = java.util.stream.IntStream.range(0, 5)
@@ -139,17 +139,17 @@ class HttpPublishIT extends ManagementSuite {
     }
 
     @Test
-    void refusesToAQueueThatIsNotThereOrTakesNothing() {
+    void missingQueueRejectsAndDisabledQueueFollowsItsDiscardBehavior() {
         as("admin").json("PUT", QUEUES + "/silent", "{}");
         as("admin").json("PUT", QUEUES + "/closed", "{'rejectMsgToSenderOnDiscardBehavior':'always'}");
 
-        Answer none = as("client").post("rest/v1/default/QUEUE/no%2Fsuch", "x");
-        Answer closed = as("client").post("rest/v1/default/QUEUE/closed", "x");
-        Answer silent = as("client").post("rest/v1/default/QUEUE/silent", "x");
+        ApiResponse missing = as("client").post("rest/v1/default/QUEUE/no%2Fsuch", "x");
+        ApiResponse closed = as("client").post("rest/v1/default/QUEUE/closed", "x");
+        ApiResponse silent = as("client").post("rest/v1/default/QUEUE/silent", "x");
 
-        assertThat(none.problem()).isEqualTo("404 no-such-queue");
-        assertThat(none.json().getString("detail")).contains("no/such");
-        assertThat(none.header("Content-Type")).isEqualTo("application/problem+json");
+        assertThat(missing.problem()).isEqualTo("404 no-such-queue");
+        assertThat(missing.json().getString("detail")).contains("no/such");
+        assertThat(missing.header("Content-Type")).isEqualTo("application/problem+json");
         assertThat(closed.problem()).isEqualTo("409 ingress-disabled");
         assertThat(silent.status()).isEqualTo(200);
         assertThat(depth("closed")).isZero();
@@ -157,11 +157,11 @@ class HttpPublishIT extends ManagementSuite {
     }
 
     @Test
-    void refusesAMessageLargerThanTheQueueTakes() {
+    void messageAboveQueueMaxSizeIsRejected() {
         createQueue("small", "'maxMsgSize':100");
 
-        Answer fits = as("client").post("rest/v1/default/QUEUE/small", "x".repeat(50));
-        Answer big = as("client").post("rest/v1/default/QUEUE/small", "x".repeat(101));
+        ApiResponse fits = as("client").post("rest/v1/default/QUEUE/small", "x".repeat(50));
+        ApiResponse big = as("client").post("rest/v1/default/QUEUE/small", "x".repeat(101));
 
         assertThat(fits.status()).isEqualTo(200);
         assertThat(big.problem()).isEqualTo("413 message-too-big");
@@ -169,70 +169,70 @@ class HttpPublishIT extends ManagementSuite {
     }
 
     @Test
-    void takesTheLargestMessageAndRefusesALargerOne() {
+    void messageIsAcceptedBelowAndRejectedAboveBrokerSizeLimit() {
         createQueue("large", "'maxMsgSize':30000000");
 
-        Answer larger = post("large", 30_000_001);
-        Answer largest = post("large", 29_999_000);
+        ApiResponse larger = post("large", 30_000_001);
+        ApiResponse largest = post("large", 29_999_000);
 
         assertThat(larger.problem()).isEqualTo("413 message-too-big");
         assertThat(largest.status()).as(largest.text()).isEqualTo(200);
         assertThat(depth("large")).isEqualTo(1);
     }
 
-    private static Answer post(String queue, int bytes) {
+    private static ApiResponse post(String queue, int bytes) {
         return as("client").call("POST", "rest/v1/default/QUEUE/" + queue, BodyPublishers.ofByteArray(new byte[bytes]));
     }
 
     @Test
-    void refusesWithRetryAfterWhenAQueueIsFullAndTakesAgainAfterAPurge() {
+    void fullQueueRejectsWithRetryAfterUntilPurged() {
         createQueue("quota", "'maxMsgSpoolUsage':1");
-        String half = "x".repeat(400_000);
-        as("client").post("rest/v1/default/QUEUE/quota", half);
-        as("client").post("rest/v1/default/QUEUE/quota", half);
+        String largeBody = "x".repeat(400_000);
+        as("client").post("rest/v1/default/QUEUE/quota", largeBody);
+        as("client").post("rest/v1/default/QUEUE/quota", largeBody);
 
-        Answer full = as("client").post("rest/v1/default/QUEUE/quota", half);
+        ApiResponse full = as("client").post("rest/v1/default/QUEUE/quota", largeBody);
         long depthWhenFull = depth("quota");
         as("operator").json("PUT", "SEMP/v2/action/msgVpns/default/queues/quota/deleteMsgs", "{}");
-        Answer again = as("client").post("rest/v1/default/QUEUE/quota", half);
+        ApiResponse repeated = as("client").post("rest/v1/default/QUEUE/quota", largeBody);
 
         assertThat(full.problem()).isEqualTo("503 queue-quota-exceeded");
         assertThat(full.header("Retry-After")).isEqualTo("1");
         assertThat(depthWhenFull).isEqualTo(2);
-        assertThat(again.status()).isEqualTo(200);
+        assertThat(repeated.status()).isEqualTo(200);
     }
 
     @Test
-    void leavesARefusedMessageNowhere() {
+    void messageRejectedByOneQueueIsStoredInNone() {
         createQueue("open");
         createQueue("tight", "'maxMsgSize':10", "'rejectMsgToSenderOnDiscardBehavior':'always'");
         Api.subscribe("open", "both/>");
         Api.subscribe("tight", "both/>");
 
-        Answer answer = as("client").post("rest/v1/default/TOPIC/both/1", "x".repeat(20));
+        ApiResponse response = as("client").post("rest/v1/default/TOPIC/both/1", "x".repeat(20));
 
-        assertThat(answer.problem()).isEqualTo("413 message-too-big");
+        assertThat(response.problem()).isEqualTo("413 message-too-big");
         assertThat(depth("open")).isZero();
         assertThat(depth("tight")).isZero();
     }
 
     @Test
-    void storesAMessageOfAPublisherOnce() {
+    void repeatedPublisherSequenceIsStoredOnce() {
         createQueue("once");
 
-        Answer first = sequenced(5);
-        Answer again = sequenced(5);
-        Answer next = sequenced(2000);
-        Answer tooOld = sequenced(6);
+        ApiResponse first = publishWithSequence(5);
+        ApiResponse repeated = publishWithSequence(5);
+        ApiResponse next = publishWithSequence(2000);
+        ApiResponse tooOld = publishWithSequence(6);
 
         assertThat(first.json().getInt("msgId")).isPositive();
-        assertThat(again.text()).isEqualTo("{\"duplicate\":true}");
+        assertThat(repeated.text()).isEqualTo("{\"duplicate\":true}");
         assertThat(next.status()).isEqualTo(200);
         assertThat(tooOld.problem()).isEqualTo("409 publisher-sequence-below-window");
         assertThat(depth("once")).isEqualTo(2);
     }
 
-    private static Answer sequenced(int sequence) {
+    private static ApiResponse publishWithSequence(int sequence) {
         return as("client")
                 .post(
                         "rest/v1/default/QUEUE/once",
@@ -253,21 +253,21 @@ class HttpPublishIT extends ManagementSuite {
             Content-Encoding           | gzip             | 400 not-supported
             Solace-User-Property-x     | y; type=int32    | 400 invalid-parameter
             """)
-    void refusesAHeaderAndPublishesNothing(String name, String value, String problem) {
+    void invalidHeaderIsRejectedAndNothingIsPublished(String name, String value, String problem) {
         createQueue("untouched");
 
-        Answer answer = as("client").post("rest/v1/default/QUEUE/untouched", "x", name, value);
+        ApiResponse response = as("client").post("rest/v1/default/QUEUE/untouched", "x", name, value);
 
-        assertThat(answer.problem()).isEqualTo(problem);
+        assertThat(response.problem()).isEqualTo(problem);
         assertThat(depth("untouched")).isZero();
     }
 
     @Test
-    void refusesABadTopicAnUnknownVpnAndParameters() {
-        Answer topic = as("client").post("rest/v1/default/TOPIC/" + "x".repeat(251), "x");
-        Answer nul = as("client").post("rest/v1/default/TOPIC/a%00b", "x");
-        Answer vpn = as("client").post("rest/v1/none/TOPIC/a", "x");
-        Answer parameter = as("client").post("rest/v1/default/TOPIC/a?ttl=1", "x");
+    void invalidTopicUnknownVpnAndUnknownParameterAreRejected() {
+        ApiResponse topic = as("client").post("rest/v1/default/TOPIC/" + "x".repeat(251), "x");
+        ApiResponse nul = as("client").post("rest/v1/default/TOPIC/a%00b", "x");
+        ApiResponse vpn = as("client").post("rest/v1/none/TOPIC/a", "x");
+        ApiResponse parameter = as("client").post("rest/v1/default/TOPIC/a?ttl=1", "x");
 
         assertThat(topic.problem()).isEqualTo("400 invalid-topic");
         assertThat(nul.status()).isEqualTo(400);
@@ -290,7 +290,7 @@ class HttpPublishIT extends ManagementSuite {
         }
     }
 
-    private static String received() throws IOException, InterruptedException {
+    private static String nextReceivedByBean() throws IOException, InterruptedException {
         return HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(SharedBroker.httpUri().resolve("/management-suite/inbox"))

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.campaign.Campaign;
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.suite.LiveStream;
@@ -42,18 +42,18 @@ class LiveHttpIT extends ManagementSuite {
 
     @Test
     void keepsTheNewestRetainedMessageAsTheSnapshot() {
-        List<String> afterwards = new ArrayList<>();
+        List<String> snapshotsAfterEach = new ArrayList<>();
         for (String published : List.of("140 false", "150 false", "141 true", "144 false", "142 true")) {
             String[] parts = published.split(" ");
             produce("/it/table", parts[0], "retained=" + parts[1]);
-            afterwards.add(consume("/it/table", "").toString());
+            snapshotsAfterEach.add(consume("/it/table", "").toString());
         }
 
-        assertThat(afterwards).containsExactly("[]", "[]", "[SNAPSHOT 141]", "[SNAPSHOT 141]", "[SNAPSHOT 142]");
+        assertThat(snapshotsAfterEach).containsExactly("[]", "[]", "[SNAPSHOT 141]", "[SNAPSHOT 141]", "[SNAPSHOT 142]");
     }
 
     @Test
-    void givesTheSnapshotItsOwnPlaceAndTheHeadOfTheSubject() {
+    void snapshotCarriesItsOwnSeqAndTheSubjectsLatestSeq() {
         produce("/it/head", "1", "retained=true&closure=c");
         produce("/it/head", "2", "retained=false");
 
@@ -71,30 +71,30 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     @Test
-    void streamsTheSnapshotThenWhatIsPublishedLive() throws Exception {
+    void streamSendsSnapshotsThenLiveUpdates() throws Exception {
         produce("/it/live/a", "141", "");
         produce("/it/live/b", "7", "");
 
         try (LiveStream events = stream("subject=/it/live/*")) {
             List<String> snapshots = events.next(2);
-            Event begun = events.next();
+            Event liveEvent = events.next();
             produce("/it/live/a", "142", "");
             produce("/it/elsewhere", "no", "");
             produce("/it/live/b", "8", "retained=false");
 
             assertThat(snapshots).containsExactlyInAnyOrder("SNAPSHOT 141", "SNAPSHOT 7");
-            assertThat(begun.name()).isEqualTo("LIVE");
-            assertThat(begun.id()).startsWith("rmid1:");
+            assertThat(liveEvent.name()).isEqualTo("LIVE");
+            assertThat(liveEvent.id()).startsWith("rmid1:");
             Event first = events.next();
             assertThat(first.json().getString("subject")).isEqualTo("/it/live/a");
             assertThat(first.json().getInt("seq")).isEqualTo(2);
-            assertThat(first.id()).startsWith("rmid1:").isGreaterThan(begun.id());
+            assertThat(first.id()).startsWith("rmid1:").isGreaterThan(liveEvent.id());
             assertThat(List.of(first.toString(), events.next().toString())).containsExactly("UPDATE 142", "UPDATE 8");
         }
     }
 
     @Test
-    void servesTheNewestOfTheHistory() throws Exception {
+    void historyRequestReturnsNewestMessages() throws Exception {
         for (int i = 1; i <= 5; i++) {
             produce("/it/history", String.valueOf(i), "retained=false");
         }
@@ -111,31 +111,31 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     @Test
-    void recoversWhatABrowserMissed() throws Exception {
-        String last;
+    void reconnectWithLastEventIdRecoversMissedMessages() throws Exception {
+        String lastEventId;
         try (LiveStream events = stream("subject=/it/missed/*")) {
             events.next();
             produce("/it/missed/a", "1", "");
-            last = events.next().id();
+            lastEventId = events.next().id();
         }
         produce("/it/missed/a", "2", "");
         produce("/it/missed/b", "3", "");
         produce("/it/missed/a", "4", "");
 
-        try (LiveStream events = stream("subject=/it/missed/*", "Last-Event-ID", last)) {
+        try (LiveStream events = stream("subject=/it/missed/*", "Last-Event-ID", lastEventId)) {
             assertThat(events.next(4)).containsExactly("RECOVERED 2", "RECOVERED 3", "RECOVERED 4", "DATA_SYNC");
             produce("/it/missed/b", "5", "");
             Event live = events.next();
             assertThat(live).hasToString("UPDATE 5");
-            last = live.id();
+            lastEventId = live.id();
         }
-        try (LiveStream events = stream("subject=/it/missed/*", "Last-Event-ID", last)) {
+        try (LiveStream events = stream("subject=/it/missed/*", "Last-Event-ID", lastEventId)) {
             assertThat(events.next(1)).containsExactly("DATA_SYNC");
         }
     }
 
     @Test
-    void givesSnapshotsToOneWhoComesWithAPositionOfAnotherOrigin() throws Exception {
+    void positionFromAnotherOriginGetsSnapshotsAndResync() throws Exception {
         produce("/it/foreign", "1", "");
 
         try (LiveStream events =
@@ -145,7 +145,7 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     @Test
-    void recoversBehindAPlaceOfTheSubject() {
+    void consumeWithEpochAndSeqRecoversLaterMessagesOrResyncs() {
         produce("/it/place", "1", "");
         JsonObject first = as("client")
                 .get("rest/consume?subject=/it/place")
@@ -156,27 +156,27 @@ class LiveHttpIT extends ManagementSuite {
         produce("/it/place", "2", "");
         produce("/it/place", "3", "retained=false");
 
-        Answer missed = as("client").get("rest/consume?subject=/it/place&epoch=" + epoch + "&seq=1");
-        Answer nothing = as("client").get("rest/consume?subject=/it/place&epoch=" + epoch + "&seq=3");
-        Answer other = as("client").get("rest/consume?subject=/it/place&epoch=" + (epoch + 1) + "&seq=1");
+        ApiResponse missed = as("client").get("rest/consume?subject=/it/place&epoch=" + epoch + "&seq=1");
+        ApiResponse upToDate = as("client").get("rest/consume?subject=/it/place&epoch=" + epoch + "&seq=3");
+        ApiResponse otherEpoch = as("client").get("rest/consume?subject=/it/place&epoch=" + (epoch + 1) + "&seq=1");
 
         assertThat(contents(missed)).containsExactly("RECOVERED 2", "RECOVERED 3");
         assertThat(missed.json().getString("status")).isEqualTo("DATA_SYNC");
-        assertThat(contents(nothing)).isEmpty();
-        assertThat(nothing.json().getString("status")).isEqualTo("DATA_SYNC");
-        assertThat(contents(other)).containsExactly("SNAPSHOT 2");
-        assertThat(other.json().getString("status")).isEqualTo("DATA_RESYNC");
+        assertThat(contents(upToDate)).isEmpty();
+        assertThat(upToDate.json().getString("status")).isEqualTo("DATA_SYNC");
+        assertThat(contents(otherEpoch)).containsExactly("SNAPSHOT 2");
+        assertThat(otherEpoch.json().getString("status")).isEqualTo("DATA_RESYNC");
     }
 
     @Test
     void deletesASnapshot() {
         produce("/it/deleted", "1", "");
 
-        Answer first = as("client").delete("rest/snapshot?subject=/it/deleted");
-        Answer again = as("client").delete("rest/snapshot?subject=/it/deleted");
+        ApiResponse first = as("client").delete("rest/snapshot?subject=/it/deleted");
+        ApiResponse repeated = as("client").delete("rest/snapshot?subject=/it/deleted");
 
         assertThat(first.text()).isEqualTo("{\"subject\":\"/it/deleted\",\"deleted\":true}");
-        assertThat(again.json().getBoolean("deleted")).isFalse();
+        assertThat(repeated.json().getBoolean("deleted")).isFalse();
         assertThat(consume("/it/deleted", "")).isEmpty();
     }
 
@@ -185,7 +185,7 @@ class LiveHttpIT extends ManagementSuite {
         produce("/it/ws/a", "1", "");
         try (LiveSocket socket = LiveSocket.as("client")) {
             socket.send("{'type':'subscribe','subject':'/it/ws/*'}");
-            List<String> beginning = List.of(socket.next(), socket.next(), socket.next());
+            List<String> initialFrames = List.of(socket.next(), socket.next(), socket.next());
             socket.send("{'type':'subscribe','subject':'/it/ws-other'}");
             List<String> second = List.of(socket.next(), socket.next());
             socket.send("{'type':'publish','subject':'/it/ws/b','content':'2'}");
@@ -195,7 +195,7 @@ class LiveHttpIT extends ManagementSuite {
             produce("/it/ws/a", "3", "");
             produce("/it/ws-other", "4", "");
 
-            assertThat(beginning)
+            assertThat(initialFrames)
                     .containsExactlyInAnyOrder(
                             "SUBSCRIBED /it/ws/*", "SNAPSHOT 1 of /it/ws/a for /it/ws/*", "LIVE /it/ws/*");
             assertThat(second).containsExactlyInAnyOrder("SUBSCRIBED /it/ws-other", "LIVE /it/ws-other");
@@ -206,13 +206,13 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     @Test
-    void promotesADirectMessageAndGivesItToLiveSubscribers() throws Exception {
+    void directMessageReachesLiveSubscribersAndIsPromotedToQueue() throws Exception {
         createQueue("it-direct");
         Api.subscribe("it-direct", "/it/direct");
         try (LiveStream events = stream("subject=/it/direct")) {
             events.next();
             produce("/it/direct", "1", "qos=standard");
-            Answer sent = as("client")
+            ApiResponse sent = as("client")
                     .post(
                             "rest/v1/default/TOPIC//it/direct",
                             "2",
@@ -232,7 +232,7 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     @Test
-    void givesDemotedCopiesOfWhatIsSentToATopic() throws Exception {
+    void guaranteedTopicMessageReachesLiveSubscribers() throws Exception {
         try (LiveStream events = stream("subject=/it/demoted/%3E")) {
             events.next();
             as("client").post("rest/v1/default/TOPIC//it/demoted/x", "1", "Content-Type", "text/plain");
@@ -246,7 +246,7 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     @Test
-    void givesBytesInBase64() {
+    void binaryContentIsReturnedInBase64() {
         as("client")
                 .call(
                         "POST",
@@ -260,10 +260,10 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     @Test
-    void leavesReadersAloneAndEndsTheOneThatDoesNotRead() throws Exception {
+    void stalledSubscriberIsEndedWithoutAffectingOthers() throws Exception {
         int count = 450;
         String padding = "x".repeat(20_000);
-        int endedBefore = figure("slowSubscribersEnded");
+        int endedBefore = statistic("slowSubscribersEnded");
         List<LiveStream> readers = new ArrayList<>();
         try (Socket stalled = subscribeAndNeverRead("/it/stalled")) {
             for (int i = 0; i < Campaign.readers(); i++) {
@@ -278,7 +278,7 @@ class LiveHttpIT extends ManagementSuite {
                         .isEqualTo(IntStream.rangeClosed(1, count).boxed().toList());
                 assertThat(reader.isEnded()).isFalse();
             }
-            await().until(() -> figure("slowSubscribersEnded") == endedBefore + 1);
+            await().until(() -> statistic("slowSubscribersEnded") == endedBefore + 1);
             assertThat(stalled.isConnected()).isTrue();
         } finally {
             readers.forEach(LiveStream::close);
@@ -294,7 +294,7 @@ class LiveHttpIT extends ManagementSuite {
         return seqs;
     }
 
-    private static int figure(String name) {
+    private static int statistic(String name) {
         return as("monitor").get("SEMP/v2/monitor/msgVpns/default").data().getInt(name);
     }
 
@@ -331,29 +331,29 @@ class LiveHttpIT extends ManagementSuite {
             GET    | rest/ws                                       | client  | 426 invalid-parameter
             GET    | rest/ws                                       | monitor | 403 access-denied
             """)
-    void refusesWithTheRightStatus(String method, String path, String user, String problem) {
-        Answer answer = as(user).call(method, path, BodyPublishers.ofString("x"));
+    void invalidOrUnauthorizedRequestGetsExpectedError(String method, String path, String user, String problem) {
+        ApiResponse response = as(user).call(method, path, BodyPublishers.ofString("x"));
 
-        assertThat(answer.status() + " " + answer.json().getString("code"))
-                .as(answer.text())
+        assertThat(response.status() + " " + response.json().getString("code"))
+                .as(response.text())
                 .isEqualTo(problem);
     }
 
     @Test
     void refusesEmptyAndOversizeContentAndTooManySubjects() {
-        String most = IntStream.rangeClosed(0, 100)
+        String tooManySubjects = IntStream.rangeClosed(0, 100)
                 .mapToObj(i -> "subject=/it/s/" + i)
                 .collect(Collectors.joining("&"));
 
-        Answer empty = as("client").post("rest/produce?subject=/it/none", "");
-        Answer large = as("client")
+        ApiResponse empty = as("client").post("rest/produce?subject=/it/none", "");
+        ApiResponse large = as("client")
                 .call(
                         "POST",
                         "rest/produce?subject=/it/none",
                         BodyPublishers.ofByteArray(new byte[30_000_001]),
                         "Content-Type",
                         "image/png");
-        Answer many = as("client").get("rest/subscribe?" + most);
+        ApiResponse many = as("client").get("rest/subscribe?" + tooManySubjects);
 
         assertThat(empty.status()).isEqualTo(400);
         assertThat(large.status() + large.json().getString("status")).isEqualTo("413MESSAGE_SIZE_LIMIT_EXCEEDED");
@@ -363,10 +363,10 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     @Test
-    void refusesAHandshakeOfOneWithoutTheRole() {
-        Throwable refusal = catchThrowable(() -> LiveSocket.as("monitor"));
+    void webSocketHandshakeWithoutClientRoleIsRejected() {
+        Throwable rejection = catchThrowable(() -> LiveSocket.as("monitor"));
 
-        assertThat(refusal).hasCauseInstanceOf(WebSocketHandshakeException.class);
+        assertThat(rejection).hasCauseInstanceOf(WebSocketHandshakeException.class);
     }
 
     private static LiveStream stream(String query, String... headers) {
@@ -375,10 +375,10 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     private static void produce(String subject, String content, String parameters) {
-        Answer answer = as("client")
+        ApiResponse response = as("client")
                 .post("rest/produce?subject=" + subject + "" + (parameters.isEmpty() ? "" : "&" + parameters), content);
-        if (answer.status() != 200 || !answer.json().getString("status").equals("OK")) {
-            throw new IllegalStateException(answer.status() + " " + answer.text());
+        if (response.status() != 200 || !response.json().getString("status").equals("OK")) {
+            throw new IllegalStateException(response.status() + " " + response.text());
         }
     }
 
@@ -387,8 +387,8 @@ class LiveHttpIT extends ManagementSuite {
         return contents(as("client").get("rest/consume?subject=" + subject + parameters));
     }
 
-    private static List<String> contents(Answer answer) {
-        return answer.json().getJsonArray("messages").getValuesAs(JsonObject.class).stream()
+    private static List<String> contents(ApiResponse response) {
+        return response.json().getJsonArray("messages").getValuesAs(JsonObject.class).stream()
                 .map(message -> message.getString("message_type") + " " + message.getString("content"))
                 .toList();
     }

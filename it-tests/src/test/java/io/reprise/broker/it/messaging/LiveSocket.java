@@ -18,17 +18,17 @@ final class LiveSocket implements WebSocket.Listener, AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final BlockingQueue<JsonObject> frames = new LinkedBlockingQueue<>();
-    private final StringBuilder begun = new StringBuilder();
+    private final StringBuilder partialFrame = new StringBuilder();
     private @Nullable WebSocket socket;
 
     static LiveSocket as(String user) {
-        LiveSocket made = new LiveSocket();
+        LiveSocket client = new LiveSocket();
         URI root = Api.root();
-        made.socket = HTTP.newWebSocketBuilder()
+        client.socket = HTTP.newWebSocketBuilder()
                 .header("Authorization", Api.as(user).authorization())
-                .buildAsync(URI.create("ws://" + root.getAuthority() + root.getPath() + "rest/ws"), made)
+                .buildAsync(URI.create("ws://" + root.getAuthority() + root.getPath() + "rest/ws"), client)
                 .join();
-        return made;
+        return client;
     }
 
     void send(String frame) {
@@ -41,21 +41,21 @@ final class LiveSocket implements WebSocket.Listener, AutoCloseable {
         while (frame.getString("status", "").equals("ALIVE")) {
             frame = frames.take();
         }
-        String about = frame.getString("subscription", frame.getString("subject", ""));
+        String subscription = frame.getString("subscription", frame.getString("subject", ""));
         return frame.getString("type").equals("message")
                 ? frame.getString("message_type") + " " + frame.getString("content") + " of "
-                        + frame.getString("subject") + " for " + about
-                : frame.getString("status") + " " + about;
+                        + frame.getString("subject") + " for " + subscription
+                : frame.getString("status") + " " + subscription;
     }
 
     @Override
-    public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
-        begun.append(part);
+    public @Nullable CompletionStage<?> onText(WebSocket webSocket, CharSequence part, boolean last) {
+        partialFrame.append(part);
         if (last) {
-            frames.add(Json.createReader(new StringReader(begun.toString())).readObject());
-            begun.setLength(0);
+            frames.add(Json.createReader(new StringReader(partialFrame.toString())).readObject());
+            partialFrame.setLength(0);
         }
-        from.request(1);
+        webSocket.request(1);
         return null;
     }
 

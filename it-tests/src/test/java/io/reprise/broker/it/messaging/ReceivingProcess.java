@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** An HTTP client in a separate JVM. It receives one message, prints it, and holds it until the process is killed. */
 final class ReceivingProcess implements AutoCloseable {
-    private static final String HOLDS = "holds ";
+    private static final String HELD_PREFIX = "holds ";
     private static final Pattern CONSUMER = Pattern.compile("\"consumerId\":\"([^\"]+)\"");
     private static final Pattern MESSAGE =
             Pattern.compile("\"deliveryCount\":(\\d+),\"redelivered\":(\\w+),.*\"body\":\"([^\"]*)\"");
@@ -38,7 +38,7 @@ final class ReceivingProcess implements AutoCloseable {
                 List.of("-Xmx64m", "-XX:TieredStopAtLevel=1"),
                 ReceivingProcess.class,
                 List.of(consumers.toString(), authorization, options));
-        return new ReceivingProcess(process, process.awaitLine(HOLDS));
+        return new ReceivingProcess(process, process.awaitLine(HELD_PREFIX));
     }
 
     /** Returns the body, delivery count and redelivered flag of the held message, for example {@code a 1 false}. */
@@ -58,12 +58,12 @@ final class ReceivingProcess implements AutoCloseable {
         // On a slow machine, the consumer's idle timeout can expire before its first receive. That does not count as an
         // attempt.
         do {
-            String made = post(http, args[0], args[1], args[2]);
-            String consumer = args[0] + "/" + found(CONSUMER, made).group(1);
+            String created = post(http, args[0], args[1], args[2]);
+            String consumer = args[0] + "/" + find(CONSUMER, created).group(1);
             received = post(http, consumer + "/messages", args[1], "{\"max\":1,\"wait\":\"PT1M\"}");
         } while (received.contains("not-found") || received.contains("consumer-ended"));
-        Matcher message = found(MESSAGE, received);
-        System.out.println(HOLDS + message.group(3) + " " + message.group(1) + " " + message.group(2));
+        Matcher message = find(MESSAGE, received);
+        System.out.println(HELD_PREFIX + message.group(3) + " " + message.group(1) + " " + message.group(2));
         System.out.flush();
         // Wait to be killed. Standard input ends if the parent process exits first.
         while (System.in.read() >= 0) {}
@@ -71,17 +71,17 @@ final class ReceivingProcess implements AutoCloseable {
 
     private static String post(HttpClient http, String address, String authorization, String json)
             throws IOException, InterruptedException {
-        HttpResponse<String> answer = http.send(
+        HttpResponse<String> response = http.send(
                 HttpRequest.newBuilder(URI.create(address))
                         .header("Authorization", authorization)
                         .header("Content-Type", "application/json")
                         .POST(BodyPublishers.ofString(json))
                         .build(),
                 BodyHandlers.ofString());
-        return answer.body();
+        return response.body();
     }
 
-    private static Matcher found(Pattern pattern, String text) {
+    private static Matcher find(Pattern pattern, String text) {
         Matcher matcher = pattern.matcher(text);
         if (!matcher.find()) {
             throw new IllegalStateException(text);

@@ -16,20 +16,20 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class ChildProcessTest {
 
-    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     // Opened for reading and writing, so that a signal interrupts the read and never the opening.
-    private static final String WAIT = "exec 3<>$0.fifo; echo ready; while :; do read line <&3; done";
-    private static final String WAITS = "trap 'echo bye; exit 7' TERM; " + WAIT;
+    private static final String WAIT_FOREVER = "exec 3<>$0.fifo; echo ready; while :; do read line <&3; done";
+    private static final String WAIT_FOR_SIGTERM = "trap 'echo bye; exit 7' TERM; " + WAIT_FOREVER;
 
     @TempDir
     private Path folder;
 
     @Test
-    void isReadyAtItsLineAndKeepsItsLastWordsWhenTerminated() throws Exception {
-        ChildProcess child = shell(WAITS);
-        assertThat(child.awaitReady(LONG)).isEqualTo(Readiness.READY);
+    void processIsReadyAtItsReadyLineAndLogsOutputUntilTerminated() throws Exception {
+        ChildProcess child = shell(WAIT_FOR_SIGTERM);
+        assertThat(child.awaitReady(TIMEOUT)).isEqualTo(Readiness.READY);
 
-        child.terminate(LONG);
+        child.terminate(TIMEOUT);
 
         assertThat(child.isAlive()).isFalse();
         assertThat(child.exitStatus()).isEqualTo(7);
@@ -37,19 +37,19 @@ class ChildProcessTest {
     }
 
     @Test
-    void hasEndedWhenItSaysNothingMore() throws IOException {
+    void exitBeforeReadyLineIsReportedAsEnded() throws IOException {
         ChildProcess child = shell("echo no luck; exit 3");
 
-        assertThat(child.awaitReady(LONG)).isEqualTo(Readiness.ENDED);
-        assertThat(child.ended(LONG)).isTrue();
+        assertThat(child.awaitReady(TIMEOUT)).isEqualTo(Readiness.ENDED);
+        assertThat(child.awaitExit(TIMEOUT)).isTrue();
         assertThat(child.lastLines()).containsExactly("no luck");
         assertThat(child.exitStatus()).isEqualTo(3);
     }
 
     @Test
-    void doesNotHearTheTerminalsInterrupt() throws Exception {
-        ChildProcess child = shell(WAITS);
-        child.awaitReady(LONG);
+    void processIgnoresSigint() throws Exception {
+        ChildProcess child = shell(WAIT_FOR_SIGTERM);
+        child.awaitReady(TIMEOUT);
 
         assertThat(new ProcessBuilder("kill", "-INT", Long.toString(child.pid()))
                         .start()
@@ -57,25 +57,25 @@ class ChildProcessTest {
                 .isZero();
 
         assertThat(child.isAlive()).isTrue();
-        child.terminate(LONG);
+        child.terminate(TIMEOUT);
         assertThat(child.exitStatus()).isEqualTo(7);
     }
 
     @Test
-    void endsInGoodOrderThoughItIsPaused() throws IOException {
-        ChildProcess child = shell(WAITS);
-        child.awaitReady(LONG);
+    void pausedProcessTerminatesGracefully() throws IOException {
+        ChildProcess child = shell(WAIT_FOR_SIGTERM);
+        child.awaitReady(TIMEOUT);
         child.pause();
 
-        child.terminate(LONG);
+        child.terminate(TIMEOUT);
 
         assertThat(child.exitStatus()).isEqualTo(7);
     }
 
     @Test
-    void isGoneAfterAKill() throws IOException {
-        ChildProcess child = shell("trap '' TERM; " + WAIT);
-        child.awaitReady(LONG);
+    void killEndsProcessThatIgnoresSigterm() throws IOException {
+        ChildProcess child = shell("trap '' TERM; " + WAIT_FOREVER);
+        child.awaitReady(TIMEOUT);
 
         child.kill();
 
@@ -92,7 +92,7 @@ class ChildProcessTest {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
-        return ChildProcess.start(new ProcessOrder(
+        return ChildProcess.start(new ProcessSpec(
                 "script",
                 List.of("/bin/sh", file.toString()),
                 folder,

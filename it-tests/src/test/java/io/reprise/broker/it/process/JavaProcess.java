@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public final class JavaProcess implements AutoCloseable {
     private final Process process;
     private final BufferedReader output;
-    private final List<String> said = new ArrayList<>();
+    private final List<String> outputLines = new ArrayList<>();
 
     private JavaProcess(Process process) {
         this.process = process;
@@ -56,26 +56,26 @@ public final class JavaProcess implements AutoCloseable {
      * @return the rest of that line
      * @throws AssertionError with the whole output, if the process exits without such a line
      */
-    public String awaitLine(String beginning) throws IOException {
+    public String awaitLine(String prefix) throws IOException {
         for (String line = output.readLine(); line != null; line = output.readLine()) {
-            said.add(line);
-            if (line.startsWith(beginning)) {
-                return line.substring(beginning.length());
+            outputLines.add(line);
+            if (line.startsWith(prefix)) {
+                return line.substring(prefix.length());
             }
         }
         close();
-        throw new AssertionError("It ended:\n" + String.join("\n", said));
+        throw new AssertionError("It ended:\n" + String.join("\n", outputLines));
     }
 
     /** Reads the remaining output, waits for the process to exit, and returns its status. */
     public int exitStatus() throws IOException, InterruptedException {
-        output.lines().forEach(said::add);
+        output.lines().forEach(outputLines::add);
         return process.waitFor();
     }
 
     /** Returns the lines read so far. */
-    public List<String> said() {
-        return said;
+    public List<String> outputLines() {
+        return outputLines;
     }
 
     public ProcessHandle handle() {

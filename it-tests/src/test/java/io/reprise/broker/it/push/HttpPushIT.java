@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.suite.LoopbackCertificate;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @RunAsClient
 class HttpPushIT extends ManagementSuite {
-    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String CONFIG = "SEMP/v2/config/msgVpns/default/";
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/";
 
@@ -48,46 +48,46 @@ class HttpPushIT extends ManagementSuite {
     private Path folder;
 
     @Test
-    void everyMessageReachesATargetThatIsKilledAndComesBackInOrder() throws IOException {
+    void allMessagesArriveInOrderWhenTargetIsKilledAndRestarted() throws IOException {
         createQueue("hooked", "'accessType':'exclusive'");
         int port = FreePort.any();
-        Path taken = folder.resolve("taken");
+        Path receivedFile = folder.resolve("taken");
         List<String> expected =
                 IntStream.rangeClosed(1, 60).mapToObj(n -> "m" + n).toList();
 
-        try (TargetProcess target = TargetProcess.start(port, taken)) {
-            point("hooked", port);
+        try (WebhookTargetProcess target = WebhookTargetProcess.start(port, receivedFile)) {
+            createDeliveryPoint("hooked", port);
             expected.subList(0, 30).forEach(text -> send("hooked", text));
             await("some to be taken")
-                    .atMost(LONG)
-                    .until(() -> TargetProcess.lines(taken).size() >= 5);
+                    .atMost(TIMEOUT)
+                    .until(() -> WebhookTargetProcess.lines(receivedFile).size() >= 5);
         }
         expected.subList(30, 60).forEach(text -> send("hooked", text));
-        await("the target to be found gone").atMost(LONG).until(() -> !consumerUp("hooked"));
+        await("the target to be found gone").atMost(TIMEOUT).until(() -> !consumerUp("hooked"));
         assertThat(as("monitor")
                         .get(MONITOR + "alarms?where=alarmName==rest-consumer-down,active==true")
                         .text())
                 .contains("REST consumer 'hook' of REST delivery point 'hooked'");
 
-        try (TargetProcess target = TargetProcess.start(port, taken)) {
-            await("all to be taken").atMost(LONG).until(() -> depth("hooked") == 0);
+        try (WebhookTargetProcess target = WebhookTargetProcess.start(port, receivedFile)) {
+            await("all to be taken").atMost(TIMEOUT).until(() -> depth("hooked") == 0);
         }
 
-        List<String> bodies = TargetProcess.lines(taken).stream()
+        List<String> bodies = WebhookTargetProcess.lines(receivedFile).stream()
                 .map(line -> line.split(" ")[0])
                 .toList();
         assertThat(bodies.stream().distinct()).as("each, and in order").containsExactlyElementsOf(expected);
         assertThat(bodies.size())
                 .as("again only what was being posted at the kill")
                 .isLessThanOrEqualTo(61);
-        assertThat(TargetProcess.lines(taken).stream().filter(line -> !line.endsWith(" 1")))
+        assertThat(WebhookTargetProcess.lines(receivedFile).stream().filter(line -> !line.endsWith(" 1")))
                 .as("while the target was away no attempt was burnt")
                 .hasSizeLessThanOrEqualTo(1);
         as("admin").delete(CONFIG + "restDeliveryPoints/hooked");
     }
 
     @Test
-    void whatIsRefusedAsOftenAsTheQueueAllowsGoesToTheDeadMessageQueue() throws IOException {
+    void messageRejectedUpToDeliveryLimitIsDeadLettered() throws IOException {
         createQueue(
                 "refusing",
                 "'accessType':'exclusive','maxRedelivery':3,'redeliveryDelayEnabled':true,'redeliveryDelayInitialInterval':1000,'redeliveryDelayMaxInterval':1000");
@@ -101,16 +101,16 @@ class HttpPushIT extends ManagementSuite {
         });
         target.start();
         try {
-            point("refusing", target.getAddress().getPort());
+            createDeliveryPoint("refusing", target.getAddress().getPort());
             send("refusing", "poison");
 
-            await().atMost(LONG).until(() -> depth("refusing") == 0);
+            await().atMost(TIMEOUT).until(() -> depth("refusing") == 0);
         } finally {
             target.stop(0);
         }
 
         assertThat(counts).containsExactly("1", "2", "3");
-        Answer dead = as("monitor").get(MONITOR + "queues/%23DEAD_MSG_QUEUE/msgs?where=deathEndpointName==refusing");
+        ApiResponse dead = as("monitor").get(MONITOR + "queues/%23DEAD_MSG_QUEUE/msgs?where=deathEndpointName==refusing");
         assertThat(dead.column("deathReason")).containsExactly("redelivery");
         assertThat(dead.column("deathCount")).containsExactly("3");
         assertThat(as("monitor")
@@ -126,45 +126,45 @@ class HttpPushIT extends ManagementSuite {
      * rejected.
      */
     @Test
-    void whatATargetIsGivenToKnowUsByIsInNoAnswerAndInNoLog() throws IOException {
+    void authenticationSecretAppearsInNoResponseOrLog() throws IOException {
         createQueue("secret", "'accessType':'exclusive'");
         String secret = "hush-" + UUID.randomUUID();
-        List<String> given = new CopyOnWriteArrayList<>();
+        List<String> receivedKeys = new CopyOnWriteArrayList<>();
         HttpServer target = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
         target.createContext("/", exchange -> {
             exchange.getRequestBody().readAllBytes();
-            given.add(exchange.getRequestHeaders().getFirst("X-Api-Key"));
+            receivedKeys.add(exchange.getRequestHeaders().getFirst("X-Api-Key"));
             exchange.sendResponseHeaders(401, -1);
             exchange.close();
         });
         target.start();
         String consumer = CONFIG + "restDeliveryPoints/secret/restConsumers/hook";
-        List<Answer> answers = new ArrayList<>();
+        List<ApiResponse> responses = new ArrayList<>();
         try {
-            point("secret", target.getAddress().getPort());
-            answers.add(as("admin")
+            createDeliveryPoint("secret", target.getAddress().getPort());
+            responses.add(as("admin")
                     .json(
                             "PATCH",
                             consumer,
                             "{'authenticationScheme':'http-header','authenticationHttpHeaderName':'X-Api-Key',"
                                     + "'authenticationHttpHeaderValue':'" + secret + "'}"));
             send("secret", "an order");
-            await("it to be given").atMost(LONG).until(() -> given.contains(secret));
+            await("it to be given").atMost(TIMEOUT).until(() -> receivedKeys.contains(secret));
         } finally {
             target.stop(0);
         }
         send("secret", "another");
-        await("the target to be found gone").atMost(LONG).until(() -> !consumerUp("secret"));
-        for (String wrong : List.of(
+        await("the target to be found gone").atMost(TIMEOUT).until(() -> !consumerUp("secret"));
+        for (String invalidPatch : List.of(
                 "{'authenticationHttpHeaderValue':'" + secret + "\u00fc'}",
                 "{'authenticationHttpHeaderValue':['" + secret + "']}",
                 "{'authenticationHttpHeaderValue':'" + secret + "','remotePort':0}",
                 "{'authenticationHttpHeaderValue':'" + secret + "'",
                 "{'authenticationHttpHeaderValue':" + secret + "}",
                 "{'authenticationHttpHeaderValue':'" + secret + "','authenticationHttpHeaderValue':''}")) {
-            Answer refused = as("admin").json("PATCH", consumer, wrong);
+            ApiResponse refused = as("admin").json("PATCH", consumer, invalidPatch);
             assertThat(refused.status()).as(refused.text()).isEqualTo(400);
-            answers.add(refused);
+            responses.add(refused);
         }
         for (String user : List.of("admin", "operator", "monitor", "browse", "client")) {
             for (String path : List.of(
@@ -176,12 +176,12 @@ class HttpPushIT extends ManagementSuite {
                     "SEMP/v2/config/definitions",
                     "health",
                     "metrics")) {
-                answers.add(as(user).get(path));
+                responses.add(as(user).get(path));
             }
         }
 
-        assertThat(answers).allSatisfy(answer -> assertThat(answer.text()).doesNotContain(secret));
-        assertThat(answers).anySatisfy(answer -> assertThat(answer.text()).contains("X-Api-Key"));
+        assertThat(responses).allSatisfy(response -> assertThat(response.text()).doesNotContain(secret));
+        assertThat(responses).anySatisfy(response -> assertThat(response.text()).contains("X-Api-Key"));
         try (Stream<Path> logs = Files.list(Path.of(System.getProperty("reprise.suite.base"), "log"))) {
             assertThat(logs)
                     .isNotEmpty()
@@ -200,19 +200,19 @@ class HttpPushIT extends ManagementSuite {
         try {
             put(CONFIG + "restDeliveryPoints/tls", "{'enabled':true}");
             put(CONFIG + "restDeliveryPoints/tls/queueBindings/tls", "{}");
-            tlsConsumer(untrusted);
+            configureTlsConsumer(untrusted);
             send("tls", "an order");
             awaitTlsFailure("no running credential store 'reprise-webhooks'");
             addCredentialStore(store);
             addSecret(store, untrusted);
             awaitTlsFailure("PKIX");
-            tlsConsumer(trusted);
+            configureTlsConsumer(trusted);
             awaitTlsFailure(trusted.getAddress().getPort() + "/shop': it is not in the credential store");
             assertThat(authorizations).isEmpty();
 
             addSecret(store, trusted);
 
-            await().atMost(LONG).until(() -> depth("tls") == 0);
+            await().atMost(TIMEOUT).until(() -> depth("tls") == 0);
             assertThat(authorizations)
                     .containsExactly("Basic "
                             + Base64.getEncoder().encodeToString("alice:stored".getBytes(StandardCharsets.UTF_8)));
@@ -240,7 +240,7 @@ class HttpPushIT extends ManagementSuite {
         return target;
     }
 
-    private static void tlsConsumer(HttpsServer target) {
+    private static void configureTlsConsumer(HttpsServer target) {
         put(
                 CONFIG + "restDeliveryPoints/tls/restConsumers/hook",
                 "{'enabled':true,'remoteHost':'127.0.0.1','remotePort':"
@@ -265,7 +265,7 @@ class HttpPushIT extends ManagementSuite {
     }
 
     private static void awaitTlsFailure(String reason) {
-        await().atMost(LONG)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(as("monitor")
                                 .get(MONITOR + "restDeliveryPoints/tls/restConsumers/hook")
                                 .data()
@@ -273,15 +273,15 @@ class HttpPushIT extends ManagementSuite {
                         .contains(reason));
     }
 
-    private static boolean consumerUp(String point) {
+    private static boolean consumerUp(String deliveryPoint) {
         return as("monitor")
-                .get(MONITOR + "restDeliveryPoints/" + point + "/restConsumers/hook")
+                .get(MONITOR + "restDeliveryPoints/" + deliveryPoint + "/restConsumers/hook")
                 .data()
                 .getBoolean("up");
     }
 
     /** Creates a delivery point with the same name as its queue. */
-    private static void point(String queue, int port) {
+    private static void createDeliveryPoint(String queue, int port) {
         String points = CONFIG + "restDeliveryPoints/";
         put(points + queue, "{}");
         put(
@@ -293,12 +293,12 @@ class HttpPushIT extends ManagementSuite {
     }
 
     private static void put(String path, String json) {
-        Answer answer = as("admin").json("PUT", path, json);
-        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+        ApiResponse response = as("admin").json("PUT", path, json);
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
     }
 
     private static void send(String queue, String text) {
-        Answer sent = as("client").post("rest/v1/default/QUEUE/" + queue, text, "Content-Type", "text/plain");
+        ApiResponse sent = as("client").post("rest/v1/default/QUEUE/" + queue, text, "Content-Type", "text/plain");
         assertThat(sent.status()).as(sent.text()).isEqualTo(200);
     }
 }

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.reprise.broker.it.fixture.Answer;
-import io.reprise.broker.it.fixture.OwnServer;
+import io.reprise.broker.it.fixture.ApiResponse;
+import io.reprise.broker.it.fixture.DedicatedServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,34 +29,34 @@ class PushKillIT {
     private static final String CONFIG = "SEMP/v2/config/msgVpns/default/";
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/";
 
-    private final List<String> seen = new CopyOnWriteArrayList<>();
+    private final List<String> receivedPosts = new CopyOnWriteArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private volatile CountDownLatch answers = new CountDownLatch(1);
-    private OwnServer own;
+    private volatile CountDownLatch responseGate = new CountDownLatch(1);
+    private DedicatedServer dedicated;
     private HttpServer target;
 
     @BeforeEach
     void start() throws IOException {
-        own = OwnServer.start("push-kill");
+        dedicated = DedicatedServer.start("push-kill");
         target = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
-        target.createContext("/", this::take);
+        target.createContext("/", this::handlePost);
         target.setExecutor(threads);
         target.start();
     }
 
     @AfterEach
     void stop() {
-        answers.countDown();
+        responseGate.countDown();
         target.stop(0);
         threads.shutdownNow();
-        own.close();
+        dedicated.close();
     }
 
-    private void take(HttpExchange exchange) throws IOException {
+    private void handlePost(HttpExchange exchange) throws IOException {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        seen.add(body + " " + exchange.getRequestHeaders().getFirst("Reprise-Delivery-Count"));
+        receivedPosts.add(body + " " + exchange.getRequestHeaders().getFirst("Reprise-Delivery-Count"));
         try {
-            answers.await();
+            responseGate.await();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
@@ -65,7 +65,7 @@ class PushKillIT {
     }
 
     @Test
-    void whatIsBeingPostedIsCountedOnceForEachKillAndWhatWaitsIsNot() {
+    void killCountsPostsInFlightOnceAndWaitingMessagesNotAtAll() {
         put(CONFIG + "queues/hooked", "{'ingressEnabled':true,'egressEnabled':true,'maxRedelivery':0}");
         put(CONFIG + "restDeliveryPoints/hooked", "{}");
         put(
@@ -79,48 +79,48 @@ class PushKillIT {
 
         for (int kill = 1; kill <= 2; kill++) {
             int posted = 2 * kill;
-            await("two to be posted").atMost(OwnServer.LONG).until(() -> seen.size() == posted);
+            await("two to be posted").atMost(DedicatedServer.TIMEOUT).until(() -> receivedPosts.size() == posted);
             send("waits " + kill); // Storing this message also records the two deliveries.
-            own.server().kill();
-            letGo();
-            own.server().start();
-            own.awaitReady();
+            dedicated.server().kill();
+            releaseResponses();
+            dedicated.server().start();
+            dedicated.awaitReady();
         }
-        await("two to be posted").atMost(OwnServer.LONG).until(() -> seen.size() == 6);
-        letGo();
-        await("all to be acknowledged").atMost(OwnServer.LONG).until(() -> depth() == 0);
+        await("two to be posted").atMost(DedicatedServer.TIMEOUT).until(() -> receivedPosts.size() == 6);
+        releaseResponses();
+        await("all to be acknowledged").atMost(DedicatedServer.TIMEOUT).until(() -> depth() == 0);
 
-        assertThat(seen)
+        assertThat(receivedPosts)
                 .containsExactlyInAnyOrder("m1 1", "m2 1", "m1 2", "m2 2", "m1 3", "m2 3", "waits 1 1", "waits 2 1");
         await("all to be counted, which is after they are gone")
-                .atMost(OwnServer.LONG)
+                .atMost(DedicatedServer.TIMEOUT)
                 .until(() -> acked() == 4);
-        assertThat(own.api().get(MONITOR + "queues/hooked").data().getInt("inFlightMsgCount"))
+        assertThat(dedicated.api().get(MONITOR + "queues/hooked").data().getInt("inFlightMsgCount"))
                 .isZero();
     }
 
     /** Releases the waiting requests. Later requests wait again only if the server is currently down. */
-    private void letGo() {
-        CountDownLatch before = answers;
-        answers = new CountDownLatch(own.server().isRunning() ? 0 : 1);
-        before.countDown();
+    private void releaseResponses() {
+        CountDownLatch previousGate = responseGate;
+        responseGate = new CountDownLatch(dedicated.server().isRunning() ? 0 : 1);
+        previousGate.countDown();
     }
 
     private int acked() {
-        return own.api().get(MONITOR + "restDeliveryPoints/hooked").data().getInt("ackedMsgs");
+        return dedicated.api().get(MONITOR + "restDeliveryPoints/hooked").data().getInt("ackedMsgs");
     }
 
     private int depth() {
-        return own.api().get(MONITOR + "queues/hooked").data().getInt("spooledMsgCount");
+        return dedicated.api().get(MONITOR + "queues/hooked").data().getInt("spooledMsgCount");
     }
 
     private void put(String path, String json) {
-        Answer answer = own.api().json("PUT", path, json);
-        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+        ApiResponse response = dedicated.api().json("PUT", path, json);
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
     }
 
     private void send(String text) {
-        Answer sent = own.api().post("rest/v1/default/QUEUE/hooked", text, "Content-Type", "text/plain");
+        ApiResponse sent = dedicated.api().post("rest/v1/default/QUEUE/hooked", text, "Content-Type", "text/plain");
         assertThat(sent.status()).as(sent.text()).isEqualTo(200);
     }
 }

@@ -45,90 +45,90 @@ class CountingRulesTest extends EmbeddedFixture {
     enum Event {
         ACKNOWLEDGE {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.first().acknowledge();
             }
         },
         COMMIT {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.session().commit();
             }
         },
         ROLLBACK {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.session().rollback();
             }
         },
         RECOVER {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.session().recover();
             }
         },
         TWO_RECOVERS {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.session().recover();
                 received.session().recover();
             }
         },
         RECOVER_AND_RECEIVE_AGAIN {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.session().recover();
-                assertThat(shown(received.consumer().receive(LONG))).isEqualTo("a:2!");
+                assertThat(describe(received.consumer().receive(TIMEOUT_MILLIS))).isEqualTo("a:2!");
             }
         },
         REFUSED_RECOVER {
             @Override
-            void happen(Received received) {
+            void apply(Received received) {
                 assertThatThrownBy(received.session()::recover).isInstanceOf(jakarta.jms.IllegalStateException.class);
             }
         },
         CLOSE_CONSUMER {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.consumer().close();
             }
         },
         CLOSE_CONSUMER_AND_ACKNOWLEDGE {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.consumer().close();
                 received.first().acknowledge();
             }
         },
         CLOSE_CONSUMER_AND_COMMIT {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.consumer().close();
                 received.session().commit();
             }
         },
         CLOSE_CONSUMER_AND_ROLL_BACK {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.consumer().close();
                 received.session().rollback();
             }
         },
         CLOSE_SESSION {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.session().close();
             }
         },
         CLOSE_CONNECTION {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.connection().close();
             }
         },
         STOP_AND_START_CONNECTION {
             @Override
-            void happen(Received received) throws JMSException {
+            void apply(Received received) throws JMSException {
                 received.connection().stop();
                 received.connection().start();
             }
@@ -136,12 +136,12 @@ class CountingRulesTest extends EmbeddedFixture {
         /** The broker stops while its clients are still open. */
         RESTART_BROKER {
             @Override
-            void happen(Received received) {
+            void apply(Received received) {
                 restart();
             }
         };
 
-        abstract void happen(Received received) throws JMSException;
+        abstract void apply(Received received) throws JMSException;
     }
 
     /** A received message, with the connection, session and consumer that received it. */
@@ -187,12 +187,12 @@ class CountingRulesTest extends EmbeddedFixture {
             TRANSACTED | CLOSE_CONNECTION               | a:2! b:1
             TRANSACTED | RESTART_BROKER                 | a:2! b:1
             """)
-    void theReceivedMessageCountsAndTheOneBehindItDoesNot(Mode mode, Event event, String left) throws JMSException {
+    void receivedMessageIsCountedAndPrefetchedMessageIsNot(Mode mode, Event event, String expectedRemaining) throws JMSException {
         put("a", "b");
 
-        event.happen(receiveFirst(mode));
+        event.apply(receiveFirst(mode));
 
-        assertThat(left()).isEqualTo(left);
+        assertThat(drainRemaining()).isEqualTo(expectedRemaining);
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -203,32 +203,32 @@ class CountingRulesTest extends EmbeddedFixture {
             INDIVIDUAL | a:2! b:1
             TRANSACTED | a:2! b:1
             """)
-    void aBodyOfTheWrongTypeWasNeverReceivedWhereItAcknowledgesByItself(Mode mode, String left) throws JMSException {
+    void wrongBodyTypeIsUncountedOnlyWithAutomaticAcknowledgement(Mode mode, String expectedRemaining) throws JMSException {
         put("a", "b");
         try (JMSContext context = broker.connectionFactory().createContext(mode.number)) {
-            assertThatThrownBy(() -> context.createConsumer(queue).receiveBody(Integer.class, LONG))
+            assertThatThrownBy(() -> context.createConsumer(queue).receiveBody(Integer.class, TIMEOUT_MILLIS))
                     .isInstanceOf(MessageFormatRuntimeException.class);
         }
 
-        assertThat(left()).isEqualTo(left);
+        assertThat(drainRemaining()).isEqualTo(expectedRemaining);
     }
 
     @ParameterizedTest
     @CsvSource({"AUTO", "DUPS_OK"})
-    void aBodyOfTheWrongTypeStaysFirst(Mode mode) throws JMSException {
+    void messageWithWrongBodyTypeStaysAtTheHeadOfTheQueue(Mode mode) throws JMSException {
         put("a", "b");
         try (JMSContext context = broker.connectionFactory().createContext(mode.number)) {
-            var bodies = context.createConsumer(queue);
+            var consumer = context.createConsumer(queue);
             for (int i = 0; i < 3; i++) {
-                assertThatThrownBy(() -> bodies.receiveBody(Integer.class, LONG))
+                assertThatThrownBy(() -> consumer.receiveBody(Integer.class, TIMEOUT_MILLIS))
                         .isInstanceOf(JMSRuntimeException.class);
             }
 
-            Message next = bodies.receive(LONG);
+            Message next = consumer.receive(TIMEOUT_MILLIS);
 
-            assertThat(shown(next)).isEqualTo("a:1");
+            assertThat(describe(next)).isEqualTo("a:1");
         }
-        assertThat(left()).isEqualTo("b:1");
+        assertThat(drainRemaining()).isEqualTo("b:1");
     }
 
     /** A listener's reaction to its first message. */
@@ -275,23 +275,23 @@ class CountingRulesTest extends EmbeddedFixture {
             TRANSACTED | ROLLBACK    | a:1 a:2! b:1 | a:3! b:2!
             TRANSACTED | THROW       | a:1 b:1      | a:2! b:2!
             """)
-    void aListenersMessageCountsAndTheOneBufferedBehindItDoesNot(Mode mode, Reaction reaction, String seen, String left)
+    void listenersMessageIsCountedAndPrefetchedMessageIsNot(Mode mode, Reaction reaction, String expectedDeliveries, String expectedRemaining)
             throws Exception {
         put("a", "b");
-        List<String> shown = new CopyOnWriteArrayList<>();
+        List<String> deliveries = new CopyOnWriteArrayList<>();
         Session listening = session(mode.number);
         listening.createConsumer(queue).setMessageListener(message -> {
-            shown.add(shownUnchecked(message));
-            if (shown.size() == 1) {
+            deliveries.add(describeUnchecked(message));
+            if (deliveries.size() == 1) {
                 unchecked(() -> reaction.react(listening, message));
             }
         });
 
         Awaitility.await()
-                .untilAsserted(() -> assertThat(String.join(" ", shown)).isEqualTo(seen));
+                .untilAsserted(() -> assertThat(String.join(" ", deliveries)).isEqualTo(expectedDeliveries));
         listening.close();
 
-        assertThat(left()).isEqualTo(left);
+        assertThat(drainRemaining()).isEqualTo(expectedRemaining);
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -302,14 +302,14 @@ class CountingRulesTest extends EmbeddedFixture {
             INDIVIDUAL | a:2! b:1
             TRANSACTED | a:2! b:1
             """)
-    void whatIsBufferedBehindARunningListenerGoesBackUncountedWhenTheConnectionCloses(Mode mode, String left)
+    void closeDuringAListenerReturnsPrefetchedMessagesUncounted(Mode mode, String expectedRemaining)
             throws Exception {
         put("a", "b");
         CountDownLatch running = new CountDownLatch(1);
         CountDownLatch mayReturn = new CountDownLatch(1);
-        List<String> shown = new CopyOnWriteArrayList<>();
+        List<String> deliveries = new CopyOnWriteArrayList<>();
         session(mode.number).createConsumer(queue).setMessageListener(message -> {
-            shown.add(shownUnchecked(message));
+            deliveries.add(describeUnchecked(message));
             running.countDown();
             unchecked(() -> await(mayReturn));
         });
@@ -321,30 +321,30 @@ class CountingRulesTest extends EmbeddedFixture {
         Awaitility.await("the session is stopped and waits for its listener")
                 .until(() -> closer.getState() == Thread.State.WAITING);
         mayReturn.countDown();
-        closer.join(LONG);
+        closer.join(TIMEOUT_MILLIS);
 
-        assertThat(shown).containsExactly("a:1");
-        assertThat(left()).isEqualTo(left);
+        assertThat(deliveries).containsExactly("a:1");
+        assertThat(drainRemaining()).isEqualTo(expectedRemaining);
     }
 
     private Received receiveFirst(Mode mode) throws JMSException {
         Session session = session(mode.number);
         MessageConsumer consumer = session.createConsumer(queue);
-        Message first = consumer.receive(LONG);
-        assertThat(shown(first)).isEqualTo("a:1");
+        Message first = consumer.receive(TIMEOUT_MILLIS);
+        assertThat(describe(first)).isEqualTo("a:1");
         return new Received(connection, session, consumer, first);
     }
 
-    private static String shownUnchecked(Message message) {
+    private static String describeUnchecked(Message message) {
         try {
-            return String.valueOf(shown(message));
+            return String.valueOf(describe(message));
         } catch (JMSException e) {
             throw new AssertionError(e);
         }
     }
 
     private static void await(CountDownLatch latch) throws InterruptedException {
-        assertThat(latch.await(LONG, TimeUnit.MILLISECONDS)).isTrue();
+        assertThat(latch.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)).isTrue();
     }
 
     private interface Step {

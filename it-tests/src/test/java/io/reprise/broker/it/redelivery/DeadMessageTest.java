@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class DeadMessageTest extends EmbeddedFixture {
     private static final String DEATH = "JMS_Reprise_Death";
 
-    private final Queue dead = deadMessageQueue();
+    private final Queue dmq = deadMessageQueue();
 
     private static Queue deadMessageQueue() {
         return new io.reprise.broker.ra.jms.RepriseQueue("$sys.undelivered");
@@ -51,19 +51,19 @@ class DeadMessageTest extends EmbeddedFixture {
     private void failNext() throws JMSException {
         try (Session session = session(Session.SESSION_TRANSACTED);
                 MessageConsumer consumer = session.createConsumer(queue)) {
-            assertThat(consumer.receive(LONG)).isNotNull();
+            assertThat(consumer.receive(TIMEOUT_MILLIS)).isNotNull();
             session.rollback();
         }
     }
 
     @Test
-    void itTellsWhyWhereWhenAndAfterHowManyDeliveriesItDied() throws JMSException {
+    void deadLetterHasReasonSourceTimeAndDeliveryCount() throws JMSException {
         long before = System.currentTimeMillis();
         put("a");
         failNext();
 
         Message received =
-                session(Session.AUTO_ACKNOWLEDGE).createConsumer(dead).receive(LONG);
+                session(Session.AUTO_ACKNOWLEDGE).createConsumer(dmq).receive(TIMEOUT_MILLIS);
 
         assertThat(text(received)).isEqualTo("a");
         assertThat(received.getStringProperty(DEATH + "Reason")).isEqualTo("redelivery");
@@ -76,50 +76,50 @@ class DeadMessageTest extends EmbeddedFixture {
     }
 
     @Test
-    void aMessageThatLivesTellsNoDeathWhateverItsSenderSays() throws JMSException {
+    void deadLetterPropertiesSetByTheSenderAreDropped() throws JMSException {
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         Message sent = session.createTextMessage("a");
         sent.setStringProperty(DEATH + "Reason", "sender's");
         sent.setIntProperty(DEATH + "Count", 7);
         session.createProducer(queue).send(sent);
 
-        Message received = session.createConsumer(queue).receive(LONG);
+        Message received = session.createConsumer(queue).receive(TIMEOUT_MILLIS);
 
         assertThat(received.propertyExists(DEATH + "Reason")).isFalse();
         assertThat(received.propertyExists(DEATH + "Count")).isFalse();
     }
 
     @Test
-    void whoForwardsADeadMessageSendsALivingOne() throws JMSException {
+    void forwardedDeadLetterLosesItsDeadLetterProperties() throws JMSException {
         put("a");
         failNext();
         Session session = session(Session.AUTO_ACKNOWLEDGE);
-        Message received = session.createConsumer(dead).receive(LONG);
+        Message received = session.createConsumer(dmq).receive(TIMEOUT_MILLIS);
         session.createProducer(queue).send(received);
 
-        assertThat(session.createConsumer(queue).receive(LONG).propertyExists(DEATH + "Reason"))
+        assertThat(session.createConsumer(queue).receive(TIMEOUT_MILLIS).propertyExists(DEATH + "Reason"))
                 .isFalse();
     }
 
     @Test
-    void selectorsOfConsumersAndBrowsersMayNameIt() throws JMSException {
+    void selectorsCanUseDeadLetterProperties() throws JMSException {
         put("a");
         failNext();
         Session session = session(Session.AUTO_ACKNOWLEDGE);
-        String here = DEATH + "Queue = '" + queue.getQueueName() + "' AND " + DEATH + "Count = 1";
+        String selector = DEATH + "Queue = '" + queue.getQueueName() + "' AND " + DEATH + "Count = 1";
 
-        try (QueueBrowser browser = session.createBrowser(dead, here)) {
+        try (QueueBrowser browser = session.createBrowser(dmq, selector)) {
             Message browsed = (Message) browser.getEnumeration().nextElement();
             assertThat(browsed.getStringProperty(DEATH + "Reason")).isEqualTo("redelivery");
         }
-        try (MessageConsumer other = session.createConsumer(dead, DEATH + "Queue = 'another'")) {
+        try (MessageConsumer other = session.createConsumer(dmq, DEATH + "Queue = 'another'")) {
             assertThat(other.receiveNoWait()).isNull();
         }
-        assertThat(text(session.createConsumer(dead, here).receive(LONG))).isEqualTo("a");
+        assertThat(text(session.createConsumer(dmq, selector).receive(TIMEOUT_MILLIS))).isEqualTo("a");
     }
 
     @Test
-    void onlyAnExplicitFalseIsNotPreservedWhereThatIsRespected() throws JMSException {
+    void respectDmqEligibleDiscardsOnlyMessagesWithPreserveSetToFalse() throws JMSException {
         EndpointSettings before = broker.administration()
                 .endpoint(EndpointKind.QUEUE, queue.getQueueName())
                 .orElseThrow()
@@ -143,19 +143,19 @@ class DeadMessageTest extends EmbeddedFixture {
 
         Awaitility.await()
                 .until(() -> statistics().spooledMsgCount() == 0); // rollback does not wait for the dead-lettering
-        MessageConsumer consumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(dead);
-        assertThat(text(consumer.receive(LONG))).isEqualTo("preserve=null");
-        assertThat(text(consumer.receive(LONG))).isEqualTo("preserve=true");
+        MessageConsumer consumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(dmq);
+        assertThat(text(consumer.receive(TIMEOUT_MILLIS))).isEqualTo("preserve=null");
+        assertThat(text(consumer.receive(TIMEOUT_MILLIS))).isEqualTo("preserve=true");
         assertThat(consumer.receiveNoWait()).isNull();
     }
 
     @Test
-    void afterARetryItComesAsNew() throws JMSException {
+    void retriedMessageIsDeliveredAsNew() throws JMSException {
         put("a");
         failNext();
         broker.administration().messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE").retry("");
 
-        Message again = session(Session.AUTO_ACKNOWLEDGE).createConsumer(queue).receive(LONG);
+        Message again = session(Session.AUTO_ACKNOWLEDGE).createConsumer(queue).receive(TIMEOUT_MILLIS);
 
         assertThat(text(again)).isEqualTo("a");
         assertThat(again.getJMSRedelivered()).isFalse();

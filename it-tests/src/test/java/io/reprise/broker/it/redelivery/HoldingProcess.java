@@ -19,37 +19,37 @@ import java.util.List;
  */
 final class HoldingProcess {
     /** Far longer than the age at which the next log entry records a delivery as presented. */
-    private static final Duration MARKED_BY_THEN = Duration.ofMillis(20);
+    private static final Duration DELIVERY_MARK_WAIT = Duration.ofMillis(20);
 
-    private static final String HOLDS = "holds";
-    private static final int HALTED = 137;
-    private static final long LONG = 20_000;
+    private static final String READY_LINE = "holds";
+    private static final int HALT_EXIT_CODE = 137;
+    private static final long TIMEOUT_MILLIS = 20_000;
 
     private HoldingProcess() {}
 
     /** A queue to receive from, and the acknowledge mode of the session. */
-    record Held(String queue, int mode) {}
+    record ConsumerSpec(String queue, int mode) {}
 
     /** Runs a process that halts in application code while it holds the message. */
-    static void runUntilItHalts(TestSchema database, Held held) throws IOException, InterruptedException {
-        try (JavaProcess process = start(database, "halt", List.of(held))) {
-            if (process.exitStatus() != HALTED || !process.said().contains(HOLDS)) {
-                throw new AssertionError(String.join("\n", process.said()));
+    static void runUntilItHalts(TestSchema database, ConsumerSpec consumer) throws IOException, InterruptedException {
+        try (JavaProcess process = start(database, "halt", List.of(consumer))) {
+            if (process.exitStatus() != HALT_EXIT_CODE || !process.outputLines().contains(READY_LINE)) {
+                throw new AssertionError(String.join("\n", process.outputLines()));
             }
         }
     }
 
     /** Runs a process and kills it while it holds the messages. */
-    static void runAndKill(TestSchema database, List<Held> held) throws IOException {
-        try (JavaProcess process = start(database, "hold", held)) {
-            process.awaitLine(HOLDS);
+    static void runAndKill(TestSchema database, List<ConsumerSpec> consumers) throws IOException {
+        try (JavaProcess process = start(database, "hold", consumers)) {
+            process.awaitLine(READY_LINE);
         }
     }
 
-    private static JavaProcess start(TestSchema database, String ending, List<Held> held) throws IOException {
+    private static JavaProcess start(TestSchema database, String exitMode, List<ConsumerSpec> consumers) throws IOException {
         List<String> arguments =
-                new ArrayList<>(List.of(database.jdbcUrl(), database.user(), database.password(), ending));
-        held.forEach(one -> arguments.addAll(List.of(one.queue(), Integer.toString(one.mode()))));
+                new ArrayList<>(List.of(database.jdbcUrl(), database.user(), database.password(), exitMode));
+        consumers.forEach(spec -> arguments.addAll(List.of(spec.queue(), Integer.toString(spec.mode()))));
         return JavaProcess.start(List.of("-Xmx128m", "-XX:TieredStopAtLevel=1"), HoldingProcess.class, arguments);
     }
 
@@ -65,17 +65,17 @@ final class HoldingProcess {
             receive(connection.createSession(Integer.parseInt(args[i + 1])), args[i]);
         }
         publishUntilMarked(broker, connection);
-        System.out.println(HOLDS);
+        System.out.println(READY_LINE);
         System.out.flush();
         if (args[3].equals("halt")) {
-            Runtime.getRuntime().halt(HALTED);
+            Runtime.getRuntime().halt(HALT_EXIT_CODE);
         }
         // Wait to be killed. Standard input ends if the parent process exits.
         while (System.in.read() >= 0) {}
     }
 
     private static void receive(Session session, String queue) throws JMSException {
-        Message message = session.createConsumer(session.createQueue(queue)).receive(LONG);
+        Message message = session.createConsumer(session.createQueue(queue)).receive(TIMEOUT_MILLIS);
         if (message == null) {
             throw new IllegalStateException("Nothing came from " + queue);
         }
@@ -86,14 +86,14 @@ final class HoldingProcess {
      * minimum age when the entry is started [LOG.md L24].
      */
     private static void publishUntilMarked(EmbeddedBroker broker, Connection connection) throws JMSException {
-        long presented = System.nanoTime();
+        long presentedNanos = System.nanoTime();
         try (Session session = connection.createSession(Session.AUTO_ACKNOWLEDGE);
                 MessageProducer producer = session.createProducer(broker.createQueue("elsewhere"))) {
-            long begun;
+            long sendStartNanos;
             do {
-                begun = System.nanoTime();
+                sendStartNanos = System.nanoTime();
                 producer.send(session.createMessage());
-            } while (begun - presented < MARKED_BY_THEN.toNanos());
+            } while (sendStartNanos - presentedNanos < DELIVERY_MARK_WAIT.toNanos());
         }
     }
 }

@@ -3,7 +3,7 @@ package io.reprise.broker.it.redelivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.fixture.EmbeddedFixture;
-import io.reprise.broker.it.redelivery.HoldingProcess.Held;
+import io.reprise.broker.it.redelivery.HoldingProcess.ConsumerSpec;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.util.ArrayList;
@@ -19,29 +19,29 @@ class KilledClientTest extends EmbeddedFixture {
     private static final int INDIVIDUAL = 101;
 
     @Test
-    void theReceivedMessageCountsOnceAndTheOneBehindItDoesNot() throws Exception {
+    void killCountsTheReceivedMessageOnceAndThePrefetchedMessageNotAtAll() throws Exception {
         Map<Integer, String> expected = new LinkedHashMap<>();
         expected.put(Session.AUTO_ACKNOWLEDGE, "b:1");
         expected.put(Session.CLIENT_ACKNOWLEDGE, "a:2! b:1");
         expected.put(INDIVIDUAL, "a:2! b:1");
         expected.put(Session.SESSION_TRANSACTED, "a:2! b:1");
-        List<Held> held = new ArrayList<>();
+        List<ConsumerSpec> consumers = new ArrayList<>();
         for (int mode : expected.keySet()) {
             queue = queue(mode);
             put("a", "b");
-            held.add(new Held(queue.getQueueName(), mode));
+            consumers.add(new ConsumerSpec(queue.getQueueName(), mode));
         }
         broker.close();
 
-        HoldingProcess.runAndKill(database, held);
+        HoldingProcess.runAndKill(database, consumers);
 
         broker = start();
-        Map<Integer, String> left = new LinkedHashMap<>();
+        Map<Integer, String> remaining = new LinkedHashMap<>();
         for (int mode : expected.keySet()) {
             queue = queue(mode);
-            left.put(mode, left());
+            remaining.put(mode, drainRemaining());
         }
-        assertThat(left).isEqualTo(expected);
+        assertThat(remaining).isEqualTo(expected);
     }
 
     private static Queue queue(int mode) {

@@ -41,28 +41,28 @@ class UndeliveredTest extends EmbeddedFixture {
     private static final int MESSAGES = 5;
 
     /** How the application terminates after receiving the first message. */
-    enum Ending {
+    enum Termination {
         CONNECTION_CLOSED {
             @Override
-            void receiveAndEnd(UndeliveredTest test) throws JMSException {
+            void receiveAndTerminate(UndeliveredTest test) throws JMSException {
                 Session session = test.session(Session.CLIENT_ACKNOWLEDGE);
                 MessageConsumer consumer = session.createConsumer(test.queue);
-                assertThat(text(consumer.receive(LONG))).isEqualTo("m1");
+                assertThat(text(consumer.receive(TIMEOUT_MILLIS))).isEqualTo("m1");
                 test.reconnect();
             }
         },
         TRANSACTED_SESSION_CLOSED {
             @Override
-            void receiveAndEnd(UndeliveredTest test) throws JMSException {
+            void receiveAndTerminate(UndeliveredTest test) throws JMSException {
                 try (Session session = test.session(Session.SESSION_TRANSACTED)) {
-                    assertThat(text(session.createConsumer(test.queue).receive(LONG)))
+                    assertThat(text(session.createConsumer(test.queue).receive(TIMEOUT_MILLIS)))
                             .isEqualTo("m1");
                 }
             }
         },
-        SESSION_OF_THE_SEAM_CLOSED {
+        SPI_SESSION_CLOSED {
             @Override
-            void receiveAndEnd(UndeliveredTest test) throws JMSException {
+            void receiveAndTerminate(UndeliveredTest test) throws JMSException {
                 try (Flow flow = test.bind(test.queue.getQueueName());
                         DeliverySession session = flow.openSession()) {
                     test.receiveFirst(session);
@@ -70,46 +70,46 @@ class UndeliveredTest extends EmbeddedFixture {
             }
         },
         /** The broker stops while the session and the flow are still open. */
-        SESSION_OF_THE_SEAM_DROPPED {
+        SPI_SESSION_DROPPED {
             @Override
-            void receiveAndEnd(UndeliveredTest test) throws JMSException {
+            void receiveAndTerminate(UndeliveredTest test) throws JMSException {
                 test.receiveFirst(test.bind(test.queue.getQueueName()).openSession());
                 restart();
             }
         },
         VIRTUAL_MACHINE_HALTED {
             @Override
-            void receiveAndEnd(UndeliveredTest test) throws Exception {
+            void receiveAndTerminate(UndeliveredTest test) throws Exception {
                 HoldingProcess.runUntilItHalts(
-                        database, new HoldingProcess.Held(test.queue.getQueueName(), Session.CLIENT_ACKNOWLEDGE));
+                        database, new HoldingProcess.ConsumerSpec(test.queue.getQueueName(), Session.CLIENT_ACKNOWLEDGE));
             }
 
             @Override
-            void receiveAndEndAsOftenAsAllowed(UndeliveredTest test) throws Exception {
+            void repeatUpToDeliveryLimit(UndeliveredTest test) throws Exception {
                 broker.close();
-                super.receiveAndEndAsOftenAsAllowed(test);
+                super.repeatUpToDeliveryLimit(test);
                 broker = start();
             }
         };
 
-        void receiveAndEndAsOftenAsAllowed(UndeliveredTest test) throws Exception {
+        void repeatUpToDeliveryLimit(UndeliveredTest test) throws Exception {
             for (int i = 0; i < LIMIT; i++) {
-                receiveAndEnd(test);
+                receiveAndTerminate(test);
             }
         }
 
-        abstract void receiveAndEnd(UndeliveredTest test) throws Exception;
+        abstract void receiveAndTerminate(UndeliveredTest test) throws Exception;
     }
 
     @Test
     @Tag("system")
     void deadLettersOnlyTheReceivedMessageWhenTheJvmHalts() throws Exception {
-        onlyTheMessageThatTheApplicationSawIsUndeliveredAndTheOthersAreNew(Ending.VIRTUAL_MACHINE_HALTED);
+        deadLettersOnlyTheReceivedMessageAndLeavesTheOthersUncounted(Termination.VIRTUAL_MACHINE_HALTED);
     }
 
     @ParameterizedTest
     @EnumSource(names = "VIRTUAL_MACHINE_HALTED", mode = EnumSource.Mode.EXCLUDE)
-    void onlyTheMessageThatTheApplicationSawIsUndeliveredAndTheOthersAreNew(Ending ending) throws Exception {
+    void deadLettersOnlyTheReceivedMessageAndLeavesTheOthersUncounted(Termination termination) throws Exception {
         broker.administration()
                 .changeEndpoint(
                         EndpointKind.QUEUE,
@@ -120,10 +120,10 @@ class UndeliveredTest extends EmbeddedFixture {
                         -1);
         putPreserved();
 
-        ending.receiveAndEndAsOftenAsAllowed(this);
+        termination.repeatUpToDeliveryLimit(this);
 
-        assertThat(left()).isEqualTo("m2:1 m3:1 m4:1 m5:1");
-        assertThat(undelivered()).containsExactly("m1, dead of redelivery after " + LIMIT);
+        assertThat(drainRemaining()).isEqualTo("m2:1 m3:1 m4:1 m5:1");
+        assertThat(drainUndeliveredQueue()).containsExactly("m1, dead of redelivery after " + LIMIT);
     }
 
     private void putPreserved() throws JMSException {
@@ -151,12 +151,12 @@ class UndeliveredTest extends EmbeddedFixture {
     }
 
     private void receiveFirst(DeliverySession session) throws JMSException {
-        assertThat(text(Objects.requireNonNull(session.receive(Duration.ofMillis(LONG)))))
+        assertThat(text(Objects.requireNonNull(session.receive(Duration.ofMillis(TIMEOUT_MILLIS)))))
                 .isEqualTo("m1");
         assertThat(statistics().bufferedMsgCount()).as("sent ahead behind it").isEqualTo(MESSAGES - 1);
     }
 
-    private List<String> undelivered() {
+    private List<String> drainUndeliveredQueue() {
         Awaitility.await()
                 .until(() -> broker.administration()
                                 .endpointStatistics(EndpointKind.QUEUE, "$sys.undelivered")
@@ -165,13 +165,13 @@ class UndeliveredTest extends EmbeddedFixture {
         List<String> all = new ArrayList<>();
         try (Flow flow = bind("$sys.undelivered");
                 DeliverySession session = flow.openSession()) {
-            for (Delivery dead = session.receiveNow(); dead != null; dead = session.receiveNow()) {
-                DeadLetter letter = dead.deadLetter().orElseThrow();
-                all.add(text(dead) + ", dead of " + letter.reason().name().toLowerCase(Locale.ROOT) + " after "
+            for (Delivery delivery = session.receiveNow(); delivery != null; delivery = session.receiveNow()) {
+                DeadLetter letter = delivery.deadLetter().orElseThrow();
+                all.add(text(delivery) + ", dead of " + letter.reason().name().toLowerCase(Locale.ROOT) + " after "
                         + letter.deliveryCount());
                 broker.broker()
                         .vpn(Broker.DEFAULT_VPN)
-                        .commit(WorkUnit.acknowledging(dead))
+                        .commit(WorkUnit.acknowledging(delivery))
                         .orThrow();
             }
         }

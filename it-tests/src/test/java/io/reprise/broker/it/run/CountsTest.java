@@ -12,42 +12,42 @@ class CountsTest {
     private final Counts counts = new Counts();
 
     @Test
-    void matchWhenEachIsAsExpectedAndInOrder() {
+    void matchesWhenAllCountsAreExpectedAndInOrder() {
         counts.add("one", 39, 39);
         counts.add("other", 0, 0);
-        counts.order(true);
+        counts.recordOrder(true);
 
-        assertThat(counts.match()).isTrue();
+        assertThat(counts.allMatch()).isTrue();
     }
 
     @Test
-    void doNotMatchWhenOneIsOff() {
+    void doesNotMatchWhenOneCountDiffers() {
         counts.add("one", 39, 39);
         counts.add("other", 38, 39);
 
-        assertThat(counts.match()).isFalse();
+        assertThat(counts.allMatch()).isFalse();
     }
 
     @Test
-    void doNotMatchWhenSomethingCameOutOfOrder() {
+    void doesNotMatchWhenAMessageWasOutOfOrder() {
         counts.add("one", 39, 39);
-        counts.order(false);
-        counts.order(true);
+        counts.recordOrder(false);
+        counts.recordOrder(true);
 
-        assertThat(counts.match()).isFalse();
+        assertThat(counts.allMatch()).isFalse();
         assertThat(printed()).contains("in publish order: NO");
     }
 
     @Test
-    void doNotMatchWhenSomethingElseFailed() {
+    void doesNotMatchWhenAFailureWasRecorded() {
         counts.fail("it ended early");
 
-        assertThat(counts.match()).isFalse();
+        assertThat(counts.allMatch()).isFalse();
         assertThat(printed()).contains("it ended early");
     }
 
     @Test
-    void areATableWithItsRemarks() {
+    void printsTableFollowedByRemarks() {
         counts.add("one", 39, 40);
         counts.remark("besides, 3");
 

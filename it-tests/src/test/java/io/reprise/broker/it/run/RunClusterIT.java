@@ -22,11 +22,11 @@ class RunClusterIT {
 
         JavaProcess run = RunRepriseIT.start(data, "-Drun.exit=true", "-Drun.nodes=2");
         int status = run.exitStatus();
-        Path output = Files.write(data.resolve("output.log"), run.said());
+        Path output = Files.write(data.resolve("output.log"), run.outputLines());
 
         assertThat(status).as("exit status; see %s", output).isZero();
-        RunRepriseIT.assertDemonstration(run.said());
-        assertThat(run.said())
+        RunRepriseIT.assertDemonstration(run.outputLines());
+        assertThat(run.outputLines())
                 .anyMatch(line -> line.matches("Failover took \\d+\\.\\d s"))
                 .anyMatch(line -> line.startsWith("earthquakes-all ") && line.endsWith("[node1]"))
                 .anyMatch(line -> line.startsWith("earthquakes-all ") && line.endsWith("[node2]"));

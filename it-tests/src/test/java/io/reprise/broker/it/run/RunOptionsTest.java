@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 class RunOptionsTest {
     private static final Map<Protocol, Integer> STANDARD_PORTS = Map.of(Protocol.AMQP, 5672, Protocol.MQTT, 1883);
 
-    private final Properties given = new Properties();
+    private final Properties systemProperties = new Properties();
 
     @Test
-    void keepsTheDataInTheUsersOwnFolderAndAnswersOnPort8080() {
-        given.setProperty("user.home", "/home/ada");
+    void defaultsUseHomeFolderAndPort8080() {
+        systemProperties.setProperty("user.home", "/home/ada");
 
-        RunOptions options = RunOptions.of(given);
+        RunOptions options = RunOptions.of(systemProperties);
 
         assertThat(options)
                 .isEqualTo(new RunOptions(
@@ -29,49 +29,49 @@ class RunOptionsTest {
     }
 
     @Test
-    void takesWhatIsGiven() {
-        given.setProperty("run.data", "/srv/reprise");
-        given.setProperty("run.http.port", "0");
-        given.setProperty("run.management.port", "9990");
-        given.setProperty("run.db.port", "3307");
-        given.setProperty("run.heap", "1024");
-        given.setProperty("run.exit", "true");
-        given.setProperty("run.jvm.args", "-Da=1  -Db=2");
+    void propertiesOverrideDefaults() {
+        systemProperties.setProperty("run.data", "/srv/reprise");
+        systemProperties.setProperty("run.http.port", "0");
+        systemProperties.setProperty("run.management.port", "9990");
+        systemProperties.setProperty("run.db.port", "3307");
+        systemProperties.setProperty("run.heap", "1024");
+        systemProperties.setProperty("run.exit", "true");
+        systemProperties.setProperty("run.jvm.args", "-Da=1  -Db=2");
 
-        assertThat(RunOptions.of(given))
+        assertThat(RunOptions.of(systemProperties))
                 .isEqualTo(new RunOptions(
                         Path.of("/srv/reprise"), 0, 9990, 3307, 1024, true, "-Da=1  -Db=2", STANDARD_PORTS, 1));
-        assertThat(RunOptions.of(given).serverOptions()).containsExactly("-Xmx1024m", "-Da=1", "-Db=2");
+        assertThat(RunOptions.of(systemProperties).serverOptions()).containsExactly("-Xmx1024m", "-Da=1", "-Db=2");
     }
 
     @Test
-    void takesABareExitForYes() {
-        given.setProperty("run.exit", "");
+    void exitWithoutValueMeansTrue() {
+        systemProperties.setProperty("run.exit", "");
 
-        assertThat(RunOptions.of(given).exit()).isTrue();
+        assertThat(RunOptions.of(systemProperties).exit()).isTrue();
     }
 
     @Test
-    void namesTheOptionAndWhatIsAllowed() {
-        given.setProperty("run.db.port", "70000");
+    void invalidPortFailsNamingOptionAndAllowedRange() {
+        systemProperties.setProperty("run.db.port", "70000");
 
-        assertThatThrownBy(() -> RunOptions.of(given))
+        assertThatThrownBy(() -> RunOptions.of(systemProperties))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("-Drun.db.port=70000: it must be a number from 0 to 65535");
     }
 
     @Test
-    void refusesAnExitThatIsNeitherYesNorNo() {
-        given.setProperty("run.exit", "perhaps");
+    void nonBooleanExitIsRejected() {
+        systemProperties.setProperty("run.exit", "perhaps");
 
-        assertThatThrownBy(() -> RunOptions.of(given)).hasMessage("-Drun.exit=perhaps: it must be true or false");
+        assertThatThrownBy(() -> RunOptions.of(systemProperties)).hasMessage("-Drun.exit=perhaps: it must be true or false");
     }
 
     @Test
     void aListenerWhosePortIsTakenGetsAFreeOne() throws IOException {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Properties properties = new Properties();
-            properties.setProperty("run.amqp.port", Integer.toString(taken.getLocalPort()));
+            properties.setProperty("run.amqp.port", Integer.toString(occupied.getLocalPort()));
             properties.setProperty("run.mqtt.port", "0");
 
             assertThat(RunOptions.of(properties).listenerProperties())

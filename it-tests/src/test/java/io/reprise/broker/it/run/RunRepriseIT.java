@@ -38,11 +38,11 @@ class RunRepriseIT {
     }
 
     @Test
-    void matchesEveryCountTwiceOnTheSameDataAndStopsWhenInterrupted() throws Exception {
+    void demonstrationSucceedsTwiceOnSameDataAndStopsOnInterrupt() throws Exception {
         JavaProcess first = start(DATA.resolve("twice"), "-Drun.exit=true");
-        assertThat(first.exitStatus()).as(String.join("\n", first.said())).isZero();
-        assertDemonstration(first.said());
-        assertThat(first.said()).noneMatch(line -> line.contains("earlier runs"));
+        assertThat(first.exitStatus()).as(String.join("\n", first.outputLines())).isZero();
+        assertDemonstration(first.outputLines());
+        assertThat(first.outputLines()).noneMatch(line -> line.contains("earlier runs"));
 
         JavaProcess second = start(DATA.resolve("twice"));
         String mosquittoSub = second.awaitLine("  prices      ");
@@ -50,16 +50,16 @@ class RunRepriseIT {
         Process prices = new ProcessBuilder("sh", "-c", mosquittoSub + " -C 5 -W 60")
                 .redirectErrorStream(true)
                 .start();
-        List<String> shown = prices.inputReader(UTF_8).lines().toList();
+        List<String> priceLines = prices.inputReader(UTF_8).lines().toList();
         try {
-            assertAcceptsUnescapedUrls(second.said());
+            assertAcceptsUnescapedUrls(second.outputLines());
         } finally {
             interrupt(second);
         }
-        assertDemonstration(second.said());
-        assertThat(shown).hasSize(5).contains("/Stocks/NYSE/IBM Mar 1 2010: 125.55");
-        assertThat(second.said()).anyMatch(line -> line.matches("  AMQP +amqp://127.0.0.1:[1-9]\\d*"));
-        assertThat(second.said())
+        assertDemonstration(second.outputLines());
+        assertThat(priceLines).hasSize(5).contains("/Stocks/NYSE/IBM Mar 1 2010: 125.55");
+        assertThat(second.outputLines()).anyMatch(line -> line.matches("  AMQP +amqp://127.0.0.1:[1-9]\\d*"));
+        assertThat(second.outputLines())
                 .contains("messages from earlier runs replayed to the late joiner: 1708")
                 .anyMatch(line -> line.startsWith("Reprise is running. User admin, password "));
     }
@@ -136,19 +136,19 @@ class RunRepriseIT {
                 .waitFor();
 
         run.exitStatus();
-        assertThat(run.said())
+        assertThat(run.outputLines())
                 .containsSubsequence("Stopping the server …", "Stopping the database …", "Stopped; the data is kept.");
         assertThat(children).noneMatch(ProcessHandle::isAlive);
     }
 
     @Test
-    void saysInOneLineThatItsPortIsBusyAndLeavesNothingRunning() throws Exception {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            JavaProcess run = start(DATA.resolve("busy"), "-Drun.http.port=" + taken.getLocalPort());
+    void busyPortFailsWithOneLineAndLeavesNoProcess() throws Exception {
+        try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            JavaProcess run = start(DATA.resolve("busy"), "-Drun.http.port=" + occupied.getLocalPort());
 
             assertThat(run.exitStatus()).isEqualTo(1);
-            assertThat(run.said())
-                    .contains("Reprise can't run: The step \"start the server\" failed: Port " + taken.getLocalPort()
+            assertThat(run.outputLines())
+                    .contains("Reprise can't run: The step \"start the server\" failed: Port " + occupied.getLocalPort()
                             + " for HTTP is in use by another program:" + " stop that one, or choose another port")
                     .noneMatch(line -> line.startsWith("\tat "));
             assertThat(children(run)).noneMatch(ProcessHandle::isAlive);
@@ -156,13 +156,13 @@ class RunRepriseIT {
     }
 
     @Test
-    void saysInOneLineThatItsDataFolderIsBroken() throws Exception {
+    void brokenDataFolderFailsWithOneLine() throws Exception {
         Files.createDirectories(DATA.resolve("broken").resolve("database").resolve("data"));
 
         JavaProcess run = start(DATA.resolve("broken"));
 
         assertThat(run.exitStatus()).isEqualTo(1);
-        assertThat(run.said())
+        assertThat(run.outputLines())
                 .filteredOn(line -> line.startsWith("Reprise can't run: "))
                 .singleElement()
                 .asString()
@@ -170,11 +170,11 @@ class RunRepriseIT {
     }
 
     @Test
-    void saysInOneLineWhichOptionIsWrong() throws Exception {
+    void invalidOptionFailsWithOneLine() throws Exception {
         JavaProcess run = start(DATA.resolve("option"), "-Drun.db.port=x");
 
         assertThat(run.exitStatus()).isEqualTo(1);
-        assertThat(run.said())
+        assertThat(run.outputLines())
                 .containsExactly("Reprise can't run: -Drun.db.port=x: it must be a number from 0 to 65535");
     }
 
@@ -192,7 +192,7 @@ class RunRepriseIT {
 
     /** Starts the demonstration in a new process. It uses free ports unless an option sets them. */
     static JavaProcess start(Path data, String... options) throws IOException {
-        List<String> all = new ArrayList<>(List.of(
+        List<String> jvmOptions = new ArrayList<>(List.of(
                 "-Xmx256m",
                 "-Dreprise.wildfly.home=" + System.getProperty("reprise.wildfly.home"),
                 "-Dreprise.ear=" + System.getProperty("reprise.ear"),
@@ -201,8 +201,8 @@ class RunRepriseIT {
                 "-Drun.http.port=" + FreePort.any(),
                 "-Drun.amqp.port=0",
                 "-Drun.mqtt.port=0"));
-        all.addAll(List.of(options));
-        return JavaProcess.start(all, RunReprise.class, List.of());
+        jvmOptions.addAll(List.of(options));
+        return JavaProcess.start(jvmOptions, RunReprise.class, List.of());
     }
 
     private static List<ProcessHandle> children(JavaProcess run) {

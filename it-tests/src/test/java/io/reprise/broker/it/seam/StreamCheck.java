@@ -10,10 +10,10 @@ import java.util.Map;
  * message, and losses of direct messages must be reported. Not thread-safe.
  */
 final class StreamCheck {
-    private final String who;
+    private final String subscriberName;
     private final Map<String, State> subjects = new HashMap<>();
 
-    private boolean recovers;
+    private boolean recovering;
     private int snapshots;
     private int recovered;
 
@@ -32,37 +32,37 @@ final class StreamCheck {
         private boolean isContinuous;
     }
 
-    StreamCheck(String who) {
-        this.who = who;
+    StreamCheck(String subscriberName) {
+        this.subscriberName = subscriberName;
     }
 
     /** Records a new connection, which either recovers from the last position or starts afresh. */
-    void connects(boolean toRecover) {
-        recovers = toRecover;
+    void onConnect(boolean recover) {
+        recovering = recover;
         discards = 0;
-        if (toRecover) {
+        if (recover) {
             subjects.values().forEach(state -> state.isContinuous = false);
         } else {
             subjects.clear();
         }
     }
 
-    void says(String status) {
+    void onStatus(String status) {
         if (status.equals("DATA_SYNC") || status.equals("DATA_RESYNC")) {
-            require(recovers, "unasked " + status);
-            recovers = false;
+            require(recovering, "unasked " + status);
+            recovering = false;
         }
     }
 
-    void gets(JsonObject message) {
+    void onMessage(JsonObject message) {
         String subject = message.getString("subject");
         String type = message.getString("message_type");
         long epoch = message.getJsonNumber("epoch").longValue();
         long seq = message.getJsonNumber("seq").longValue();
         int number = Integer.parseInt(message.getString("content"));
         boolean guaranteed = message.getString("qos").equals("GUARANTEED");
-        State known = subjects.get(subject);
-        State state = known == null ? new State() : known;
+        State previous = subjects.get(subject);
+        State state = previous == null ? new State() : previous;
         switch (type) {
             case "SNAPSHOT" -> {
                 snapshots++;
@@ -72,9 +72,9 @@ final class StreamCheck {
                 long headSeq = message.containsKey("head_seq")
                         ? message.getJsonNumber("head_seq").longValue()
                         : seq;
-                require(known == null || recovers, "a second snapshot " + message);
+                require(previous == null || recovering, "a second snapshot " + message);
                 require(
-                        known == null || headEpoch > state.epoch || headEpoch == state.epoch && headSeq >= state.seq,
+                        previous == null || headEpoch > state.epoch || headEpoch == state.epoch && headSeq >= state.seq,
                         "back behind " + state.seq + ": " + message);
                 state.epoch = headEpoch;
                 state.seq = headSeq;
@@ -82,13 +82,13 @@ final class StreamCheck {
             }
             case "RECOVERED" -> {
                 recovered++;
-                require(guaranteed && recovers, "not to be recovered " + message);
-                follows(known, state, epoch, seq, message);
+                require(guaranteed && recovering, "not to be recovered " + message);
+                requireNextSeq(previous, state, epoch, seq, message);
             }
             case "UPDATE" -> {
-                require(known == null || number > state.number, "older than " + state.number + ": " + message);
+                require(previous == null || number > state.number, "older than " + state.number + ": " + message);
                 if (guaranteed) {
-                    follows(known, state, epoch, seq, message);
+                    requireNextSeq(previous, state, epoch, seq, message);
                 }
                 discards += message.getInt("discarded_before", 0);
                 if (state.isContinuous) {
@@ -103,9 +103,9 @@ final class StreamCheck {
         subjects.put(subject, state);
     }
 
-    private void follows(State known, State state, long epoch, long seq, JsonObject message) {
+    private void requireNextSeq(State previous, State state, long epoch, long seq, JsonObject message) {
         require(
-                known == null || state.seq == 0 || epoch == state.epoch && seq == state.seq + 1,
+                previous == null || state.seq == 0 || epoch == state.epoch && seq == state.seq + 1,
                 "not after " + state.epoch + "/" + state.seq + ": " + message);
         state.epoch = epoch;
         state.seq = seq;
@@ -125,9 +125,9 @@ final class StreamCheck {
         return recovered;
     }
 
-    private void require(boolean holds, String fault) {
-        if (!holds) {
-            throw new AssertionError(who + " got what it must not: " + fault);
+    private void require(boolean condition, String fault) {
+        if (!condition) {
+            throw new AssertionError(subscriberName + " got what it must not: " + fault);
         }
     }
 }

@@ -8,14 +8,14 @@ class FailureTextTest {
 
     @Test
     void findsTheLastCauseOfTheFirstFailedService() {
-        String said = """
+        String description = """
                 {"WFLYCTL0062: Composite operation failed and was rolled back. Steps that failed:" => {"Operation step-1" => {
                     "WFLYCTL0080: Failed services" => {"jboss.deployment.subunit.\\"a.ear\\".\\"a.rar\\".INSTALL" => "WFLYSRV0153: Failed
                     Caused by: org.jboss.as.DeploymentException: outer
                     Caused by: java.lang.IllegalStateException: property 'prefetch' is \\"x\\""},
                     "WFLYCTL0412: Required services that are not installed:" => ["b"]}}}""";
 
-        assertThat(FailureText.oneLine(said))
+        assertThat(FailureText.oneLine(description))
                 .isEqualTo("java.lang.IllegalStateException: property 'prefetch' is \"x\"");
     }
 

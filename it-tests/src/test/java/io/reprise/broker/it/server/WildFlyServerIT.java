@@ -63,14 +63,14 @@ class WildFlyServerIT {
     }
 
     @Test
-    void reachesTheDatabaseThroughTheBrokersAndTheApplicationsDatasources() {
+    void brokerAndApplicationDatasourcesConnect() {
         assertThat(connects("data-source", "RepriseDS")).isTrue();
         assertThat(connects("xa-data-source", "Orders")).isTrue();
         assertThat(connects("data-source", "Audit")).isTrue();
     }
 
     @Test
-    void makesTheBrokersAdapterTheDefaultOfMessageDrivenBeans() {
+    void brokerAdapterIsDefaultForMessageDrivenBeans() {
         ModelNode read = Operations.createReadAttributeOperation(
                 Operations.createAddress("subsystem", "ejb3"), "default-resource-adapter-name");
         read.get("resolve-expressions").set(true);
@@ -79,7 +79,7 @@ class WildFlyServerIT {
     }
 
     @Test
-    void givesMessageDrivenBeansAPoolOfTheChosenSize() {
+    void mdbPoolHasConfiguredSize() {
         ModelNode read = Operations.createReadAttributeOperation(
                 Operations.createAddress("subsystem", "ejb3", "strict-max-bean-instance-pool", "reprise-mdb-pool"),
                 "max-pool-size");
@@ -91,7 +91,7 @@ class WildFlyServerIT {
     }
 
     @Test
-    void letsAUserInByPasswordAndRole() throws Exception {
+    void configuredUserLogsInOnlyWithCorrectPassword() throws Exception {
         server.management().deploy(hello());
 
         assertThat(get("/hello/hello", ADMIN.password()).body()).isEqualTo("Hello admin");
@@ -99,7 +99,7 @@ class WildFlyServerIT {
     }
 
     @Test
-    void hasItsDeploymentsPortsAndTransactionNodeAgainAfterAKill() throws Exception {
+    void restartAfterKillKeepsDeploymentsAndHttpPort() throws Exception {
         server.management().deploy(hello());
         URI before = server.httpUri();
         long pid = server.pid();
@@ -113,7 +113,7 @@ class WildFlyServerIT {
     }
 
     @Test
-    void forgetsAnUndeployedArchive() throws Exception {
+    void undeployedArchiveIsNoLongerServed() throws Exception {
         server.management().deploy(hello());
 
         server.management().undeploy("hello.war");
@@ -123,7 +123,7 @@ class WildFlyServerIT {
     }
 
     @Test
-    void saysInOneLineWhyADeploymentFails() {
+    void failedDeploymentIsReportedInOneLine() {
         WebArchive broken = ShrinkWrap.create(WebArchive.class, "broken.war")
                 .addAsWebInfResource(new StringAsset("<web-"), "web.xml");
 
@@ -135,15 +135,15 @@ class WildFlyServerIT {
     }
 
     @Test
-    void saysInOneLineThatAPortIsBusy() throws Exception {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    void busyPortIsReportedInOneLine() throws Exception {
+        try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 WildFlyServer second = WildFlyServer.create(ServerSettings.in(FOLDER.resolve("second"))
                         .withDatabase(database)
-                        .withPorts(taken.getLocalPort(), 0))) {
+                        .withPorts(occupied.getLocalPort(), 0))) {
 
             assertThatThrownBy(second::start)
                     .isInstanceOf(ServerFailure.class)
-                    .hasMessage("Port " + taken.getLocalPort()
+                    .hasMessage("Port " + occupied.getLocalPort()
                             + " for HTTP is in use by another program: stop that one, or choose another port");
         }
     }

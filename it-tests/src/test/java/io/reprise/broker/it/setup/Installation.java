@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.server.ServerSettings;
-import io.reprise.broker.it.setup.ShippedServer.Ended;
+import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
@@ -89,12 +89,12 @@ public final class Installation {
     }
 
     /** Runs a script on the stopped server. */
-    public Ended offline(String script) throws IOException {
+    public ProgramResult offline(String script) throws IOException {
         return run("offline/" + script, Stream.empty());
     }
 
     /** Runs a script on the running server. */
-    public Ended online(String script, String... options) throws IOException {
+    public ProgramResult online(String script, String... options) throws IOException {
         Stream<String> connect =
                 Stream.of("--connect", "--timeout=60000", "--controller=127.0.0.1:" + ShippedServer.MANAGEMENT_PORT);
         return run(script, Stream.concat(connect, Stream.of(options)));
@@ -109,7 +109,7 @@ public final class Installation {
     }
 
     /** Runs {@code reprise configure} with this text as {@code reprise.properties}. */
-    Ended configure(String text, String... arguments) throws IOException {
+    ProgramResult configure(String text, String... arguments) throws IOException {
         Files.writeString(scripts.resolve("reprise.properties"), text);
         Path launcher = scripts.resolve("reprise");
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -120,19 +120,19 @@ public final class Installation {
     }
 
     /** Runs the set-up script on the stopped server, and gives this text directly to WildFly's CLI. */
-    Ended setUpWith(String text) throws IOException {
+    ProgramResult setUpWith(String text) throws IOException {
         Files.writeString(scripts.resolve("reprise.properties"), text);
         return runCli("offline/reprise-setup.cli", Stream.empty());
     }
 
-    private Ended run(String script, Stream<String> options) throws IOException {
+    private ProgramResult run(String script, Stream<String> options) throws IOException {
         try (var file = Files.newOutputStream(scripts.resolve("reprise.properties"))) {
             properties.store(file, null);
         }
         return runCli(script, options);
     }
 
-    private Ended runCli(String script, Stream<String> options) {
+    private ProgramResult runCli(String script, Stream<String> options) {
         Stream<String> common =
                 Stream.of("--file=" + script, "--properties=reprise.properties", "--resolve-parameter-values");
         return server.run(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.it.portable.ApplicationClient;
 import io.reprise.broker.it.portable.Archives;
 import io.reprise.broker.it.server.ServerManagement;
-import io.reprise.broker.it.setup.ShippedServer.Ended;
+import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
 import io.reprise.broker.it.suite.BrokerEar;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,12 +27,12 @@ class SetupScriptIT {
 
     private ShippedServer server;
     private Installation installation;
-    private List<String> stock;
+    private List<String> stockConfiguration;
 
     @BeforeEach
     void unpack() throws IOException {
         server = ShippedServer.unpack();
-        stock = server.configuration();
+        stockConfiguration = server.configuration();
         installation = new Installation(server);
         installation.properties().setProperty("reprise.db.password", "${env.REPRISE_DB_PASSWORD}");
     }
@@ -70,11 +70,11 @@ class SetupScriptIT {
         greet();
         assertThat(ShippedServer.artemisCounter("Greetings", "messages-added")).isOne();
         manage(management -> management.undeploy("annotations.war"));
-        assertThat(server.configuration()).isEqualTo(stock);
+        assertThat(server.configuration()).isEqualTo(stockConfiguration);
     }
 
     @Test
-    void withoutAModeLeavesTheFactoriesToArtemisAndRunsOnlyOnce() throws Exception {
+    void setupWithoutModeKeepsArtemisFactoriesAndCannotRunTwice() throws Exception {
         installation.properties().remove("reprise.mode");
 
         installation.offline("reprise-setup.cli").assertSuccess();
@@ -85,7 +85,7 @@ class SetupScriptIT {
                 .doesNotContain("reprise.mode", "reprise.jndi", "reprise.setup");
         assertRefused("reprise-setup.cli", "Refused: there is a datasource RepriseDS already");
         installation.offline("reprise-undo.cli").assertSuccess();
-        assertThat(server.configuration()).isEqualTo(stock);
+        assertThat(server.configuration()).isEqualTo(stockConfiguration);
         assertRefused("reprise-undo.cli", "reprise");
     }
 
@@ -106,7 +106,7 @@ class SetupScriptIT {
     }
 
     @Test
-    void readsThePropertiesAsTheyAreMeantAndKeepsLargerRequestLimits() throws Exception {
+    void configureHandlesBomAndSpecialCharactersAndKeepsLargerRequestLimits() throws Exception {
         editConfiguration("<http-listener ", "<http-listener max-post-size=\"104857600\" ");
         editConfiguration("<https-listener ", "<https-listener max-post-size=\"${limit:40000000}\" ");
         installation.properties().remove("reprise.mode");
@@ -131,9 +131,9 @@ class SetupScriptIT {
     @Test
     void refusesPropertiesThatWildFlysCliWouldMisread() throws Exception {
         installation.properties().remove("reprise.mode");
-        Ended marked = installation.setUpWith("\uFEFFreprise.mode=replace\n" + installation.typedProperties());
-        assertThat(marked.status()).isNotZero();
-        assertThat(marked.output()).contains("Refused: reprise.properties starts with a byte order mark");
+        ProgramResult withByteOrderMark = installation.setUpWith("\uFEFFreprise.mode=replace\n" + installation.typedProperties());
+        assertThat(withByteOrderMark.status()).isNotZero();
+        assertThat(withByteOrderMark.output()).contains("Refused: reprise.properties starts with a byte order mark");
 
         installation.properties().setProperty("reprise.db.user", "reprise ");
         assertRefused("reprise-setup.cli", "Refused: the value of reprise.db.user ends with white space");
@@ -142,7 +142,7 @@ class SetupScriptIT {
     private void assertRefused(String script, String reason) throws IOException {
         List<String> before = server.configuration();
 
-        Ended refused = installation.offline(script);
+        ProgramResult refused = installation.offline(script);
 
         assertThat(refused.status()).isNotZero();
         assertThat(refused.output()).contains(reason);

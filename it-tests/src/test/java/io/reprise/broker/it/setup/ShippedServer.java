@@ -8,7 +8,7 @@ import io.reprise.broker.it.process.ChildProcess.Readiness;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.process.JavaProcess;
-import io.reprise.broker.it.process.ProcessOrder;
+import io.reprise.broker.it.process.ProcessSpec;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.server.WildFlyHome;
 import java.io.IOException;
@@ -31,7 +31,7 @@ import org.wildfly.plugin.tools.server.ServerManager;
  * same ports, so that Arquillian can also start it as the container {@code shipped}.
  */
 public final class ShippedServer implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final List<Integer> PORTS = List.of(8080, 8443, 9990, 3528, 3529);
 
     public static final Path HOME =
@@ -58,11 +58,11 @@ public final class ShippedServer implements AutoCloseable {
         try (Stream<Path> files = Files.walk(shipped)) {
             for (Path file : (Iterable<Path>) files::iterator) {
                 Path target = HOME.resolve(shipped.relativize(file));
-                boolean written = shipped.relativize(file).startsWith("standalone")
+                boolean writable = shipped.relativize(file).startsWith("standalone")
                         || shipped.relativize(file).startsWith("domain");
                 if (Files.isDirectory(file)) {
                     Files.createDirectories(target);
-                } else if (written) {
+                } else if (writable) {
                     Files.copy(file, target);
                 } else {
                     Files.createLink(target, file);
@@ -94,7 +94,7 @@ public final class ShippedServer implements AutoCloseable {
         try (ServerManagement management = management()) {
             ServerManager.builder().client(management.client()).standalone().executeReload();
         }
-        await().atMost(LIMIT).until(() -> completedStarts() > before);
+        await().atMost(TIMEOUT).until(() -> completedStarts() > before);
     }
 
     private static long completedStarts() throws IOException {
@@ -120,33 +120,33 @@ public final class ShippedServer implements AutoCloseable {
     }
 
     /** Runs one of the server's programs in a folder, and returns its exit status and output. */
-    Ended run(Path folder, String program, String... arguments) {
+    ProgramResult run(Path folder, String program, String... arguments) {
         List<String> command =
                 new ArrayList<>(List.of(HOME.resolve("bin").resolve(program).toString()));
         command.addAll(List.of(arguments));
-        ChildProcess process = ChildProcess.start(new ProcessOrder(
+        ChildProcess process = ChildProcess.start(new ProcessSpec(
                 program,
                 command,
                 folder,
                 environment(),
                 HOME.resolve(Path.of(program).getFileName() + ".log"),
                 line -> false));
-        if (!process.ended(LIMIT)) {
+        if (!process.awaitExit(TIMEOUT)) {
             process.kill();
             throw new AssertionError(program + " did not end: " + process.lastLines());
         }
-        return new Ended(process.exitStatus(), String.join("\n", process.lastLines()));
+        return new ProgramResult(process.exitStatus(), String.join("\n", process.lastLines()));
     }
 
     /** The exit status and output of a program. */
-    public record Ended(int status, String output) {
+    public record ProgramResult(int status, String output) {
         public void assertSuccess() {
             assertThat(status).as(output).isZero();
         }
     }
 
     void start(String databasePassword) {
-        server = ChildProcess.start(new ProcessOrder(
+        server = ChildProcess.start(new ProcessSpec(
                 "WildFly",
                 List.of(
                         HOME.resolve("bin/standalone.sh").toString(),
@@ -157,7 +157,7 @@ public final class ShippedServer implements AutoCloseable {
                 environment(databasePassword),
                 HOME.resolve("console.log"),
                 ShippedServer::reportsStart));
-        if (server.awaitReady(LIMIT) != Readiness.READY) {
+        if (server.awaitReady(TIMEOUT) != Readiness.READY) {
             throw new AssertionError("The server does not start: " + server.lastLines());
         }
     }
@@ -165,13 +165,13 @@ public final class ShippedServer implements AutoCloseable {
     /** Kills the JVM that {@link #start} launched, and waits for its script to end. */
     void kill() {
         ProcessHandle.of(server.pid()).orElseThrow().descendants().forEach(ProcessHandle::destroyForcibly);
-        assertThat(server.ended(LIMIT)).isTrue();
+        assertThat(server.awaitExit(TIMEOUT)).isTrue();
     }
 
     @Override
     public void close() {
         if (server != null && server.isAlive()) {
-            server.terminate(LIMIT);
+            server.terminate(TIMEOUT);
         }
     }
 
@@ -188,9 +188,9 @@ public final class ShippedServer implements AutoCloseable {
     }
 
     private Map<String, String> environment(String databasePassword) {
-        Map<String, String> all = new HashMap<>(environment());
-        all.put("REPRISE_DB_PASSWORD", databasePassword);
-        return all;
+        Map<String, String> variables = new HashMap<>(environment());
+        variables.put("REPRISE_DB_PASSWORD", databasePassword);
+        return variables;
     }
 
     /** Starts from the process id, so that parallel test JVMs differ, and stays below the ephemeral ports. */

@@ -6,7 +6,7 @@ import io.reprise.broker.it.portable.ApplicationClient;
 import io.reprise.broker.it.portable.Archives;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.server.WildFlyHome;
-import io.reprise.broker.it.setup.ShippedServer.Ended;
+import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
 import io.reprise.broker.it.suite.BrokerEar;
 import java.io.IOException;
 import java.net.Socket;
@@ -29,7 +29,7 @@ class SupportedServersIT {
                 ShippedServer.unpack(Path.of(System.getProperty("campaign.oldestWildFly")), OWN_JDK)) {
             Installation installation = installAndUse(server);
 
-            Ended cluster = installation.online("reprise-cluster.cli", "-Dreprise.cluster.members=127.0.0.1[7900]");
+            ProgramResult cluster = installation.online("reprise-cluster.cli", "-Dreprise.cluster.members=127.0.0.1[7900]");
 
             assertThat(cluster.status()).isNotZero();
             assertThat(cluster.output()).contains("Refused: a Reprise cluster needs WildFly 39");

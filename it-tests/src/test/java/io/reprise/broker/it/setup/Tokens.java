@@ -13,7 +13,7 @@ final class Tokens {
     static final String ISSUER = "https://login.example.com";
     static final String AUDIENCE = "reprise";
 
-    private static final Base64.Encoder URL = Base64.getUrlEncoder().withoutPadding();
+    private static final Base64.Encoder BASE64_URL = Base64.getUrlEncoder().withoutPadding();
 
     private final KeyPair keys;
 
@@ -26,8 +26,8 @@ final class Tokens {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(2048);
             return new Tokens(generator.generateKeyPair());
-        } catch (GeneralSecurityException everyJdkHasIt) {
-            throw new IllegalStateException(everyJdkHasIt);
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException(impossible);
         }
     }
 
@@ -39,17 +39,17 @@ final class Tokens {
 
     /** Returns a token that is valid for one hour. */
     String token(String user, String role) throws GeneralSecurityException {
-        long end = Instant.now().plusSeconds(3_600).getEpochSecond();
-        String content = part("{\"alg\":\"RS256\",\"typ\":\"JWT\"}") + "."
-                + part("{\"iss\":\"%s\",\"aud\":\"%s\",\"sub\":\"%s\",\"roles\":[\"%s\"],\"exp\":%d}"
-                        .formatted(ISSUER, AUDIENCE, user, role, end));
+        long expiry = Instant.now().plusSeconds(3_600).getEpochSecond();
+        String content = encodePart("{\"alg\":\"RS256\",\"typ\":\"JWT\"}") + "."
+                + encodePart("{\"iss\":\"%s\",\"aud\":\"%s\",\"sub\":\"%s\",\"roles\":[\"%s\"],\"exp\":%d}"
+                        .formatted(ISSUER, AUDIENCE, user, role, expiry));
         Signature signature = Signature.getInstance("SHA256withRSA");
         signature.initSign(keys.getPrivate());
         signature.update(content.getBytes(StandardCharsets.US_ASCII));
-        return content + "." + URL.encodeToString(signature.sign());
+        return content + "." + BASE64_URL.encodeToString(signature.sign());
     }
 
-    private static String part(String json) {
-        return URL.encodeToString(json.getBytes(StandardCharsets.UTF_8));
+    private static String encodePart(String json) {
+        return BASE64_URL.encodeToString(json.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -41,10 +41,10 @@ final class AdministeredObjects {
         return this;
     }
 
-    private static ModelNode address(String... more) {
-        String[] all = new String[ADAPTER.length + more.length];
-        System.arraycopy(ADAPTER, 0, all, 0, ADAPTER.length);
-        System.arraycopy(more, 0, all, ADAPTER.length, more.length);
-        return Operations.createAddress(all);
+    private static ModelNode address(String... suffix) {
+        String[] segments = new String[ADAPTER.length + suffix.length];
+        System.arraycopy(ADAPTER, 0, segments, 0, ADAPTER.length);
+        System.arraycopy(suffix, 0, segments, ADAPTER.length, suffix.length);
+        return Operations.createAddress(segments);
     }
 }

@@ -37,7 +37,7 @@ public class SharedBroker implements ServerSetupTask {
 
     @Override
     public void setup(ManagementClient container, String containerId) {
-        management = ServerManagement.over(container.getControllerClient());
+        management = ServerManagement.wrap(container.getControllerClient());
         if (!management().isDeployed(BrokerEar.NAME)) {
             logToFile();
             SuiteServer.install(management());

@@ -87,8 +87,8 @@ class MqttCrashTest {
         private final Set<Integer> unreleased = new HashSet<>();
         private MqttPeer publisher;
         private MqttPeer subscriber;
-        private boolean owesPublish;
-        private boolean owesRelease;
+        private boolean publishPending;
+        private boolean releasePending;
         private int packetId;
 
         Exchange(int number) {
@@ -104,11 +104,11 @@ class MqttCrashTest {
                     .hasToString(first ? "CONNACK 0000" : "CONNACK 0100");
             if (first) {
                 subscriber.subscribe(topic, 2);
-            } else if (owesPublish) {
+            } else if (publishPending) {
                 publisher.publish(topic, 2, DUP, "", published.get(published.size() - 1));
-            } else if (owesRelease) {
-                take(Step.SEND_PUBREL);
-                take(Step.READ_PUBCOMP);
+            } else if (releasePending) {
+                perform(Step.SEND_PUBREL);
+                perform(Step.READ_PUBCOMP);
             }
         }
 
@@ -119,7 +119,7 @@ class MqttCrashTest {
                 Packet packet = subscriber.read();
                 assertThat(packet.type()).isIn("PUBLISH", "PUBREL");
                 accept(packet);
-                take(packet.type().equals("PUBLISH") ? Step.SEND_PUBREC : Step.SEND_PUBCOMP);
+                perform(packet.type().equals("PUBLISH") ? Step.SEND_PUBREC : Step.SEND_PUBCOMP);
             }
             assertThat(delivered).as(topic).isEqualTo(published);
         }
@@ -137,27 +137,27 @@ class MqttCrashTest {
 
         void runThrough(Step last) throws IOException {
             for (Step step : EnumSet.range(Step.SEND_PUBLISH, last)) {
-                take(step);
+                perform(step);
             }
         }
 
-        private void take(Step step) throws IOException {
+        private void perform(Step step) throws IOException {
             switch (step) {
                 case SEND_PUBLISH -> {
                     String payload = "m" + published.size();
                     published.add(payload);
-                    owesPublish = true;
+                    publishPending = true;
                     publisher.startPublish(topic, 2, 0, 1, "", payload);
                 }
                 case AWAIT_PUBREC -> read(publisher, "PUBREC");
                 case ACCEPT_PUBREC -> {
-                    owesPublish = false;
-                    owesRelease = true;
+                    publishPending = false;
+                    releasePending = true;
                 }
                 case SEND_PUBREL -> publisher.acknowledge(PUBREL, 1);
                 case READ_PUBCOMP -> {
                     read(publisher, "PUBCOMP");
-                    owesRelease = false;
+                    releasePending = false;
                 }
                 case READ_PUBLISH -> accept(read(subscriber, "PUBLISH"));
                 case SEND_PUBREC -> subscriber.acknowledge(PUBREC, packetId);

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5PayloadFormatIndicator;
 import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5Publish;
-import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SharedBroker;
@@ -123,7 +123,7 @@ class ProtocolMatrixIT {
     }
 
     private static void publishByHttp(Object body) {
-        Answer sent = Api.as("client")
+        ApiResponse sent = Api.as("client")
                 .call(
                         "POST",
                         "rest/v1/default/TOPIC/matrix/http",

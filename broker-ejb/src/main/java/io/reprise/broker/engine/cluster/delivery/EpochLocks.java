@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import io.reprise.broker.engine.access.ClientAccesses;
-import io.reprise.broker.engine.client.Clients;
+import io.reprise.broker.engine.access.ClientAccessCache;
+import io.reprise.broker.engine.client.ClientRegistry;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.deliver.LockTable;
 import io.reprise.broker.engine.feature.CallScope;
@@ -18,14 +18,14 @@ import io.reprise.broker.model.vpn.ClusterLock;
 import java.util.Optional;
 
 /** The locks of one ownership epoch at its owner. As a {@link LocalVpn} it never moves on to a later epoch. Thread-safe. */
-record EpochLocks(LocalVpn vpnOfNode, VpnEpoch tenure) implements LocalVpn {
+record EpochLocks(LocalVpn localVpn, VpnEpoch epoch) implements LocalVpn {
     static EpochLocks of(BrokerSpi local, String vpnName) {
         CallScope scope = FeatureHost.of(() -> local).scope(Caller.management(vpnName));
         return new EpochLocks(scope.vpn(), scope.epoch());
     }
 
     LockTable table() {
-        return tenure.core().dispatch().locks();
+        return epoch.core().dispatch().locks();
     }
 
     Optional<LockSpi> tryLock(String name, String demand, ClusterLock.Holder holder) {
@@ -53,27 +53,27 @@ record EpochLocks(LocalVpn vpnOfNode, VpnEpoch tenure) implements LocalVpn {
     }
 
     @Override
-    public VpnEpoch tenureOrNull() {
-        return tenure;
+    public VpnEpoch epochOrNull() {
+        return epoch;
     }
 
     @Override
     public String vpn() {
-        return vpnOfNode.vpn();
+        return localVpn.vpn();
     }
 
     @Override
-    public Clients clients() {
-        return vpnOfNode.clients();
+    public ClientRegistry clients() {
+        return localVpn.clients();
     }
 
     @Override
-    public ClientAccesses accesses() {
-        return vpnOfNode.accesses();
+    public ClientAccessCache accesses() {
+        return localVpn.accesses();
     }
 
     @Override
     public CommitCounters counters() {
-        return vpnOfNode.counters();
+        return localVpn.counters();
     }
 }

@@ -17,7 +17,7 @@ record HostedConnection(EngineConnection engine, Executor reads, Map<Long, Hoste
 
     static HostedConnection open(Link link) {
         return new HostedConnection(
-                new EngineConnection(), link.whenRoom(HostedFlow.serialTasks(link)), new ConcurrentHashMap<>());
+                new EngineConnection(), link.withBackPressure(HostedFlow.serialTasks(link)), new ConcurrentHashMap<>());
     }
 
     void end(ConnectionEnd how) {

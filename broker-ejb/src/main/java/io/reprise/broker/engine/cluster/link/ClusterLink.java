@@ -39,7 +39,7 @@ public final class ClusterLink implements Link {
     private final @Nullable OwnedEpoch owned;
     private final Outbox outbox;
     private final SentRequests sent;
-    private final TakenRequests taken;
+    private final ReceivedRequests taken;
     private final AtomicInteger silentSeconds = new AtomicInteger();
     private final CompletableFuture<Boolean> settled = new CompletableFuture<>();
     private final CompletableFuture<Boolean> peerEnded = new CompletableFuture<>();
@@ -75,7 +75,7 @@ public final class ClusterLink implements Link {
                 this::transmit,
                 () -> owned == null ? 0 : owned.lastCommitNo());
         this.sent = new SentRequests(outbox);
-        this.taken = new TakenRequests(
+        this.taken = new ReceivedRequests(
                 outbox, links.workers(), () -> links.isStopping() || (owned != null && owned.isDeparting()));
     }
 
@@ -105,7 +105,7 @@ public final class ClusterLink implements Link {
     }
 
     @Override
-    public Executor whenRoom(Executor executor) {
+    public Executor withBackPressure(Executor executor) {
         return outbox.memory().whenRoom(executor);
     }
 

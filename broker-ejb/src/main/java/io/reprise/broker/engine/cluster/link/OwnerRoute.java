@@ -25,7 +25,7 @@ public final class OwnerRoute {
     private final ClusterEngine engine;
     private final Links links;
     private final Duration timeout;
-    private final Supplier<@Nullable BrokerException> obstacle;
+    private final Supplier<@Nullable BrokerException> failFastReason;
     private final SeenCommits commits = new SeenCommits();
     private volatile @Nullable ClusterLink link;
     /** The link while its owner has been replaced. */
@@ -45,12 +45,12 @@ public final class OwnerRoute {
             ClusterEngine engine,
             Links links,
             Duration timeout,
-            Supplier<@Nullable BrokerException> obstacle) {
+            Supplier<@Nullable BrokerException> failFastReason) {
         this.vpnName = vpnName;
         this.engine = engine;
         this.links = links;
         this.timeout = timeout;
-        this.obstacle = obstacle;
+        this.failFastReason = failFastReason;
     }
 
     public String vpnName() {
@@ -139,13 +139,13 @@ public final class OwnerRoute {
 
     /** Returns why a call that began at that {@link System#nanoTime} must stop waiting for an owner, or null. */
     public @Nullable BrokerException refusalSince(long startNanos) {
-        return obstacle.get() != null || System.nanoTime() - startNanos >= timeout.toNanos() ? unavailable() : null;
+        return failFastReason.get() != null || System.nanoTime() - startNanos >= timeout.toNanos() ? unavailable() : null;
     }
 
     /** Explains why there is no target. */
     public BrokerException unavailable() {
         return Objects.requireNonNullElseGet(
-                obstacle.get(),
+                failFastReason.get(),
                 () -> new BrokerException(
                         ErrorCode.VPN_STARTING, "VPN '" + vpnName + "' is not available: " + problem));
     }
@@ -218,7 +218,7 @@ public final class OwnerRoute {
         record(lastOwned);
         ClusterLink current = link;
         if (current != null && current.epoch() > 0) {
-            commits.saw(current.epoch(), current.terms().openingCommitNo(), current.seenCommitNo());
+            commits.observe(current.epoch(), current.terms().openingCommitNo(), current.seenCommitNo());
         }
         lastOwned = engine.owned(vpnName);
         record(lastOwned);
@@ -226,7 +226,7 @@ public final class OwnerRoute {
 
     private void record(@Nullable OwnedEpoch owned) {
         if (owned != null) {
-            commits.saw(owned.epoch(), owned.openingCommitNo(), owned.lastCommitNo());
+            commits.observe(owned.epoch(), owned.openingCommitNo(), owned.lastCommitNo());
         }
     }
 }

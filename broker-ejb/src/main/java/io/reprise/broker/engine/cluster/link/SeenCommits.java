@@ -9,7 +9,7 @@ public final class SeenCommits {
     private long highest;
     private @Nullable String loss;
 
-    synchronized void saw(long inEpoch, long openingCommitNo, long commitNo) {
+    synchronized void observe(long inEpoch, long openingCommitNo, long commitNo) {
         if (inEpoch > epoch) {
             if (openingCommitNo <= highest) {
                 loss = "this node saw commit " + highest + " in epoch " + epoch + ", but epoch " + inEpoch

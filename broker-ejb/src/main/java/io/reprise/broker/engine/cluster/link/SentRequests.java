@@ -49,7 +49,7 @@ final class SentRequests {
     }
 
     private static BrokerException failure(Frame.Kind kind, WireReader in) {
-        BrokerException failure = TakenRequests.FAILURES.read(in);
+        BrokerException failure = ReceivedRequests.FAILURES.read(in);
         return kind == Frame.Kind.FAILURE ? failure : new NotExecutedException(String.valueOf(failure.getMessage()));
     }
 

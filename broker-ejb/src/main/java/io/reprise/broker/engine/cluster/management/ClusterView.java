@@ -37,7 +37,7 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
     private final ClusterSpi.Handovers handovers;
     private final Peers peers;
     private final OwnerDirectory owners;
-    private final Supplier<@Nullable BrokerException> absence;
+    private final Supplier<@Nullable BrokerException> notJoinedReason;
 
     /**
      * @param notJoinedReason returns why this node is not in the cluster, or null
@@ -46,13 +46,13 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
             Routes routes,
             Peers peers,
             OwnerDirectory owners,
-            Supplier<@Nullable BrokerException> absence,
+            Supplier<@Nullable BrokerException> notJoinedReason,
             ClusterSpi.Handovers handovers) {
         this.handovers = handovers;
         this.routes = routes;
         this.peers = peers;
         this.owners = owners;
-        this.absence = absence;
+        this.notJoinedReason = notJoinedReason;
         Alarms alarms = routes.local().shared(Alarms.class, Alarms::new);
         peers.serve(
                 ALARMS_TOPIC,
@@ -66,7 +66,7 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
 
     @Override
     public List<NodeView> nodes() {
-        BrokerException absent = absence.get();
+        BrokerException absent = notJoinedReason.get();
         NodeView.State state = absent == null ? NodeView.State.MEMBER : NodeView.State.JOINING;
         String detail = absent == null ? "" : String.valueOf(absent.getMessage());
         Map<String, NodeView> nodes = new TreeMap<>();

@@ -9,7 +9,7 @@ import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.spi.management.PushBoard;
+import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
@@ -62,6 +62,6 @@ record LocalManagement(BrokerSpi local, String vpnName) implements VpnManagement
 
     @Override
     public PushStatistics pushStatistics(ObjectName name) {
-        return local.shared(PushBoard.class, PushBoard::new).now(vpnName, name);
+        return local.shared(PushCountersRegistry.class, PushCountersRegistry::new).statistics(vpnName, name);
     }
 }

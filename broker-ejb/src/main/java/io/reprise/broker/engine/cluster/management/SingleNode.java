@@ -6,7 +6,7 @@ import io.reprise.broker.model.management.NodeView;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.ClusterSpi;
-import io.reprise.broker.model.spi.management.PushBoard;
+import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  *
  * @param served tests whether the engine serves the VPN with a given name
  */
-public record SingleNode(String localNode, Predicate<String> served, PushBoard pushes) implements ClusterSpi {
+public record SingleNode(String localNode, Predicate<String> served, PushCountersRegistry pushes) implements ClusterSpi {
     @Override
     public List<NodeView> nodes() {
         return List.of(new NodeView(localNode, NodeView.State.STANDALONE, "", "", ""));
@@ -40,7 +40,7 @@ public record SingleNode(String localNode, Predicate<String> served, PushBoard p
 
     @Override
     public PushStatistics pushStatistics(String vpnName, ObjectName name) {
-        return pushes.now(vpnName, name);
+        return pushes.statistics(vpnName, name);
     }
 
     @Override

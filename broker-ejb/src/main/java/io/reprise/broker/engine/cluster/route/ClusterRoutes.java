@@ -20,8 +20,8 @@ import io.reprise.broker.engine.cluster.send.BranchSteps;
 import io.reprise.broker.engine.cluster.send.SendQueue;
 import io.reprise.broker.engine.cluster.send.SendService;
 import io.reprise.broker.engine.configuration.EngineSettings;
-import io.reprise.broker.engine.duty.Duty;
-import io.reprise.broker.engine.duty.SteadyDuty;
+import io.reprise.broker.engine.duty.BackgroundTask;
+import io.reprise.broker.engine.duty.FaultTolerantTask;
 import io.reprise.broker.engine.owner.Membership;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -133,23 +133,23 @@ public final class ClusterRoutes implements Routes, Membership {
             return false;
         }
         state = State.JOINED;
-        every(MAINTENANCE_INTERVAL, "link maintenance", this::maintain);
-        every(Duration.ofMillis(250), "owner reports", reports::askIfCutOff);
-        every(Duration.ofSeconds(1), "link keep-alive", links::secondPassed);
-        every(
+        schedulePeriodically(MAINTENANCE_INTERVAL, "link maintenance", this::maintain);
+        schedulePeriodically(Duration.ofMillis(250), "owner reports", reports::askIfCutOff);
+        schedulePeriodically(Duration.ofSeconds(1), "link keep-alive", links::secondPassed);
+        schedulePeriodically(
                 Duration.ofSeconds(1),
                 "send time-outs",
                 () -> vpns.values().forEach(vpn -> vpn.sends().expire()));
-        every(
-                settings.dutyInterval(),
+        schedulePeriodically(
+                settings.backgroundTaskInterval(),
                 "cluster alarms",
                 () -> vpns.values().forEach(vpn -> vpn.alarms().check()));
         return true;
     }
 
-    private void every(Duration interval, String name, Duty task) {
+    private void schedulePeriodically(Duration interval, String name, BackgroundTask task) {
         var unused =
-                timer.scheduleWithFixedDelay(new SteadyDuty(name, task), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+                timer.scheduleWithFixedDelay(new FaultTolerantTask(name, task), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void maintain() {
@@ -160,7 +160,7 @@ public final class ClusterRoutes implements Routes, Membership {
         peers.maintain(links, address());
         Stream.concat(vpns.keySet().stream(), engine.local().vpnNames().stream())
                 .distinct()
-                .flatMap(name -> Stream.ofNullable(known(name)))
+                .flatMap(name -> Stream.ofNullable(findKnown(name)))
                 .forEach(vpn -> {
                     vpn.route().maintain(address());
                     vpn.sends().maintain();
@@ -169,7 +169,7 @@ public final class ClusterRoutes implements Routes, Membership {
 
     /** Returns a VPN without asking the database; null if this node does not know it. */
     @Nullable
-    ClusterVpn known(String name) {
+    ClusterVpn findKnown(String name) {
         ClusterVpn vpn = vpns.get(name);
         if (vpn != null && !vpn.deleted().getAsBoolean()) {
             return vpn;
@@ -192,7 +192,7 @@ public final class ClusterRoutes implements Routes, Membership {
                 engine,
                 links,
                 settings.publishTimeout(),
-                () -> deleted.getAsBoolean() ? missing(name) : absence());
+                () -> deleted.getAsBoolean() ? vpnNotFound(name) : notJoinedReason());
         SendQueue sends = new SendQueue(route, workers, MemoryBudget.of(engine.local()));
         return new ClusterVpn(
                 route,
@@ -204,16 +204,16 @@ public final class ClusterRoutes implements Routes, Membership {
 
     /** Returns a VPN, even if another node has only just created it. */
     ClusterVpn vpn(String name) {
-        ClusterVpn vpn = known(name);
+        ClusterVpn vpn = findKnown(name);
         if (vpn != null) {
             return vpn;
         }
-        BrokerException absence = absence();
+        BrokerException absence = notJoinedReason();
         if (absence != null) {
             throw absence;
         }
         engine.discoverVpns();
-        return Optional.ofNullable(known(name)).orElseThrow(() -> missing(name));
+        return Optional.ofNullable(findKnown(name)).orElseThrow(() -> vpnNotFound(name));
     }
 
     /** Like the engine, refuses an unknown VPN when a handle is created. */
@@ -222,13 +222,13 @@ public final class ClusterRoutes implements Routes, Membership {
         return RoutedManagement.of(this, name);
     }
 
-    private static BrokerException missing(String name) {
+    private static BrokerException vpnNotFound(String name) {
         return new BrokerException(ErrorCode.NOT_FOUND, "VPN '" + name + "' does not exist");
     }
 
     /** Returns why this node is not in the cluster; null if it is. */
     @Nullable
-    BrokerException absence() {
+    BrokerException notJoinedReason() {
         return switch (state) {
             case JOINING ->
                 new BrokerException(ErrorCode.VPN_STARTING, "This node has not joined the cluster: " + joinProblem);
@@ -244,7 +244,7 @@ public final class ClusterRoutes implements Routes, Membership {
 
     @Override
     public @Nullable Link link(String vpnName) {
-        ClusterVpn vpn = known(vpnName);
+        ClusterVpn vpn = findKnown(vpnName);
         return vpn != null && vpn.route().target() instanceof Target.Remote owner ? owner.link() : null;
     }
 

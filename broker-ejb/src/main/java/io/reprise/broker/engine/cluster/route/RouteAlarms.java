@@ -26,7 +26,7 @@ import javax.transaction.xa.Xid;
 /** Raises and clears the cluster's alarms for one VPN. */
 final class RouteAlarms {
 
-    private static final Duration LOSS_SHOWN = Duration.ofHours(24);
+    private static final Duration LOSS_ALARM_DURATION = Duration.ofHours(24);
     private static final System.Logger LOG = SafeLogger.of(RouteAlarms.class);
 
     private final OwnerRoute route;
@@ -62,7 +62,7 @@ final class RouteAlarms {
             lostAt = clock.instant();
             set(AlarmCode.COMMITS_LOST, Map.of("", loss));
         });
-        if (lostAt.isBefore(clock.instant().minus(LOSS_SHOWN))) {
+        if (lostAt.isBefore(clock.instant().minus(LOSS_ALARM_DURATION))) {
             set(AlarmCode.COMMITS_LOST, Map.of());
         }
         if (route.target() instanceof Target.Local own && own.epoch().hasPreparedBranches()) {

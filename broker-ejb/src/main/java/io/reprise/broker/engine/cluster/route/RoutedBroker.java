@@ -55,7 +55,7 @@ public final class RoutedBroker implements BrokerSpi {
         this.local = routes.local();
         this.routing = new RoutedRouting(routes);
         this.cluster = new ClusterView(
-                routes, routes.peers(), routes.engine().owners(), routes::absence, new VpnHandovers(routes));
+                routes, routes.peers(), routes.engine().owners(), routes::notJoinedReason, new VpnHandovers(routes));
         features.routeThrough(RoutingSpi.class, routing);
         features.routeThrough(RedeliverySpi.class, new RoutedRedelivery(routes));
         features.routeThrough(Replay.class, RoutedManagement.replay(routes));
@@ -164,7 +164,7 @@ public final class RoutedBroker implements BrokerSpi {
 
     @Override
     public List<HealthCheck> health() {
-        BrokerException absence = routes.absence();
+        BrokerException absence = routes.notJoinedReason();
         HealthCheck membership = absence == null
                 ? new HealthCheck(
                         "cluster",
@@ -181,7 +181,7 @@ public final class RoutedBroker implements BrokerSpi {
     /** A VPN that another node owns is healthy here if that node can be reached and can serve it. */
     private HealthCheck routed(HealthCheck check) {
         ClusterVpn vpn =
-                check.name().startsWith(VPN_CHECK) ? routes.known(check.name().substring(VPN_CHECK.length())) : null;
+                check.name().startsWith(VPN_CHECK) ? routes.findKnown(check.name().substring(VPN_CHECK.length())) : null;
         Target target = vpn == null ? null : vpn.route().target();
         if (vpn == null || target instanceof Target.Local) {
             return check;

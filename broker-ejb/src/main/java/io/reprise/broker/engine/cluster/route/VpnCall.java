@@ -32,10 +32,10 @@ sealed interface VpnCall {
         }
     }
 
-    record RequirePermission(EndpointKind kind, String endpointName, Permission wanted) implements VpnCall {
+    record RequirePermission(EndpointKind kind, String endpointName, Permission permission) implements VpnCall {
         @Override
         public byte[] run(ClusterEngine engine, Caller caller) {
-            engine.connection(caller).requirePermission(kind, endpointName, wanted);
+            engine.connection(caller).requirePermission(kind, endpointName, permission);
             return new byte[0];
         }
     }

@@ -71,7 +71,7 @@ final class VpnHandovers implements ClusterSpi.Handovers {
 
     @Override
     public List<ClusterSpi.Move> rebalance() {
-        BrokerException absence = routes.absence();
+        BrokerException absence = routes.notJoinedReason();
         if (absence != null) {
             throw absence;
         }
@@ -96,7 +96,7 @@ final class VpnHandovers implements ClusterSpi.Handovers {
         Map<String, Deque<String>> owned = new TreeMap<>();
         members().forEach(node -> owned.put(node, new ArrayDeque<>()));
         for (String name : routes.local().vpnNames()) {
-            Optional.ofNullable(routes.known(name))
+            Optional.ofNullable(routes.findKnown(name))
                     .map(vpn -> vpn.route().target())
                     .filter(target -> !target.isDamaged())
                     .map(target -> owned.get(nodeOf(target)))

@@ -27,10 +27,10 @@ final class HostedSends implements LinkHandler {
     private final SendService service;
     private final Link link;
     private final OwnedEpoch epoch;
-    private final Queue<Taken> ordered = new ConcurrentLinkedQueue<>();
+    private final Queue<ReceivedRequest> ordered = new ConcurrentLinkedQueue<>();
     private final SerialWork work;
 
-    private record Taken(SendRequest request, List<Long> handles, Reply reply, long arrivedNanos) {}
+    private record ReceivedRequest(SendRequest request, List<Long> handles, Reply reply, long arrivedNanos) {}
 
     HostedSends(SendService service, Link link, OwnedEpoch epoch) {
         this.service = service;
@@ -46,11 +46,11 @@ final class HostedSends implements LinkHandler {
             handles.add(handle);
             return delivery(handle);
         });
-        Taken taken = new Taken(request, handles, reply, System.nanoTime());
+        ReceivedRequest received = new ReceivedRequest(request, handles, reply, System.nanoTime());
         if (request.unit().publishes().isEmpty()) {
-            start(taken);
+            start(received);
         } else {
-            ordered.add(taken);
+            ordered.add(received);
             work.signal();
         }
     }
@@ -65,7 +65,7 @@ final class HostedSends implements LinkHandler {
     }
 
     private void startOrdered() {
-        for (Taken next = ordered.poll(); next != null; next = ordered.poll()) {
+        for (ReceivedRequest next = ordered.poll(); next != null; next = ordered.poll()) {
             if (System.nanoTime() - next.arrivedNanos() < service.timeout().toNanos()) {
                 start(next);
             } else {
@@ -79,42 +79,42 @@ final class HostedSends implements LinkHandler {
         }
     }
 
-    private void start(Taken taken) {
-        if (taken.request().step() == Step.COMMIT) {
-            run(taken);
+    private void start(ReceivedRequest received) {
+        if (received.request().step() == Step.COMMIT) {
+            run(received);
         } else {
-            link.workers().execute(() -> run(taken));
+            link.workers().execute(() -> run(received));
         }
     }
 
-    private void run(Taken taken) {
-        SendRequest request = taken.request();
+    private void run(ReceivedRequest received) {
+        SendRequest request = received.request();
         try {
             if (epoch.isEnding() || !link.isOpen()) {
                 throw new NotExecutedException("The link to the owner of VPN '" + link.vpnName() + "' is ending");
             }
             VpnSpi vpn = service.engine().connection(request.caller());
             request.run(request.clientName() == null ? vpn : vpn.named(request.clientName()))
-                    .whenSettled(Runnable::run, outcome -> answer(taken, outcome));
+                    .whenSettled(Runnable::run, outcome -> answer(received, outcome));
         } catch (RuntimeException e) {
-            taken.reply().fail(e);
+            received.reply().fail(e);
         }
     }
 
     /** Usually runs on the committer's thread, so it only queues the answer. */
-    private void answer(Taken taken, CommitOutcome outcome) {
+    private void answer(ReceivedRequest received, CommitOutcome outcome) {
         try {
-            taken.handles()
+            received.handles()
                     .forEach(handle -> link.handler(LinkedDelivery.Table.class).acknowledged(handle, outcome));
             if (outcome instanceof Rejected rejected
                     && NotExecutedException.isDeparture(rejected.code())
                     && epoch.isEnding()) {
-                taken.reply().fail(new NotExecutedException(rejected.text()));
+                received.reply().fail(new NotExecutedException(rejected.text()));
             } else {
-                taken.reply().answer(OutcomeCodec.encode(outcome));
+                received.reply().answer(OutcomeCodec.encode(outcome));
             }
         } catch (RuntimeException e) {
-            taken.reply().fail(new IllegalStateException("Cannot report " + outcome, e));
+            received.reply().fail(new IllegalStateException("Cannot report " + outcome, e));
         }
     }
 }

@@ -71,12 +71,12 @@ class LinkedDeliveryTest {
     }
 
     /** Formats a delivery as {@code text:count}, with {@code ?} if it may have been presented before. */
-    private static String shown(Delivery delivery) {
+    private static String describe(Delivery delivery) {
         return TestVpn.text(delivery) + ":" + delivery.deliveryCount() + (delivery.doubted() ? "?" : "");
     }
 
     private static List<String> receive(DeliverySession session, int count) {
-        return Stream.generate(() -> shown(requireNonNull(session.receive(WAIT))))
+        return Stream.generate(() -> describe(requireNonNull(session.receive(WAIT))))
                 .limit(count)
                 .toList();
     }
@@ -191,12 +191,12 @@ class LinkedDeliveryTest {
         session.beginBatch(first);
         List<Delivery> batch =
                 Stream.iterate(first, Objects::nonNull, session::extendBatch).toList();
-        assertThat(batch).map(LinkedDeliveryTest::shown).containsExactly("a:1", "b:1", "c:1");
+        assertThat(batch).map(LinkedDeliveryTest::describe).containsExactly("a:1", "b:1", "c:1");
 
         batch.forEach(session::release);
 
         Delivery again = requireNonNull(session.take(WAIT));
-        assertThat(shown(again)).isEqualTo("a:1?");
+        assertThat(describe(again)).isEqualTo("a:1?");
         assertThat(session.beginBatch(again)).isTrue();
         assertThat(session.extendBatch(again)).isNull();
     }
@@ -211,7 +211,7 @@ class LinkedDeliveryTest {
                         .attach(flow, new DeliveryHandler() {
                             @Override
                             public void onDelivery(Delivery delivery) {
-                                received.add(shown(delivery));
+                                received.add(describe(delivery));
                             }
 
                             @Override

@@ -71,7 +71,7 @@ class JGroupsTransportTest {
         "b, tx-a, db, unique jboss.tx.node.id",
         "a, tx-b, db, unique jboss.node.name"
     })
-    void refusesAConflictingNodeForGoodAndHidesItFromMembers(
+    void refusesAConflictingNodePermanentlyAndHidesItFromMembers(
             String name, String transactionNodeId, String database, String reason) throws Exception {
         Node first = new Node(FIRST, Duration.ZERO).start();
         Node second = new Node(new NodeIdentity(name, transactionNodeId, database), Duration.ZERO);

@@ -41,7 +41,7 @@ class LinksTest {
     private final List<InMemoryNetwork.Port> ports = new ArrayList<>();
     private final BlockingQueue<Reply> requests = new LinkedBlockingQueue<>();
     private final BlockingQueue<ClusterLink> accepted = new LinkedBlockingQueue<>();
-    private final BlockingQueue<String> ends = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> endReasons = new LinkedBlockingQueue<>();
     private final Member owner = join("a", "a", "db");
     private final Member caller = join("b", "b", "db");
 
@@ -66,7 +66,7 @@ class LinksTest {
 
         @Override
         public void ended(String reason) {
-            ends.add(reason);
+            endReasons.add(reason);
         }
     }
 
@@ -92,7 +92,7 @@ class LinksTest {
         return link;
     }
 
-    private static String endOf(ClusterLink link) {
+    private static String awaitEndReason(ClusterLink link) {
         link.settled().join();
         return String.valueOf(link.endReason());
     }
@@ -117,10 +117,10 @@ class LinksTest {
 
     @Test
     void refusesAGreetingWithTheReason() {
-        assertThat(endOf(greet(join("c", "c", "other")))).contains("a different database from node 'a'");
-        assertThat(endOf(greet(join("d", "a", "db"))))
+        assertThat(awaitEndReason(greet(join("c", "c", "other")))).contains("a different database from node 'a'");
+        assertThat(awaitEndReason(greet(join("d", "a", "db"))))
                 .contains("node 'a' already has the transaction node identifier 'a'");
-        assertThat(endOf(caller.links().open(owner.port().address(), "orders")))
+        assertThat(awaitEndReason(caller.links().open(owner.port().address(), "orders")))
                 .isEqualTo("node 'a' has not opened the VPN");
     }
 
@@ -158,14 +158,14 @@ class LinksTest {
         ClusterLink second = greet(caller);
 
         assertUnknown(running);
-        assertThat(ends.take()).endsWith("the caller opened a new link");
+        assertThat(endReasons.take()).endsWith("the caller opened a new link");
         assertThat(accepted).hasSize(1);
         reply.answer(EMPTY);
         soon().until(second::isOpen);
     }
 
     @Test
-    void aRetiringOwnerAnswersWhatItTookAndExecutesNothingElse() throws InterruptedException {
+    void aRetiringOwnerAnswersAcceptedRequestsAndExecutesNoOthers() throws InterruptedException {
         ClusterLink link = open();
         CompletableFuture<WireReader> taken = link.request(ServiceId.SEND, EMPTY);
         Reply reply = requests.take();
@@ -194,7 +194,7 @@ class LinksTest {
 
         assertUnknown(sent);
         assertNotExecuted(link.request(ServiceId.SEND, EMPTY));
-        assertThat(ends.take()).endsWith("the cluster was partitioned");
+        assertThat(endReasons.take()).endsWith("the cluster was partitioned");
     }
 
     @Test
@@ -204,7 +204,7 @@ class LinksTest {
 
         assertNotExecuted(link.request(ServiceId.SEND, new byte[Outbox.PACKET_BYTES]));
 
-        assertThat(endOf(link)).isEqualTo("packet 1 was lost");
+        assertThat(awaitEndReason(link)).isEqualTo("packet 1 was lost");
         assertThat(requests).isEmpty();
     }
 
@@ -216,7 +216,7 @@ class LinksTest {
         assertThat(link.isOpen()).isTrue();
         caller.links().secondPassed();
 
-        assertThat(endOf(link)).isEqualTo("nothing was received for 8 s");
+        assertThat(awaitEndReason(link)).isEqualTo("nothing was received for 8 s");
     }
 
     @Test

@@ -94,7 +94,7 @@ class ClusterSendTest {
     }
 
     @Test
-    void noSendFailsOrChangesPlaceDuringARollingRestart() {
+    void noSendFailsOrIsReorderedDuringARollingRestart() {
         Node sender = cluster.add("node2", "node2");
         cluster.awaitReady();
         MessageVpn held = sender.vpn();

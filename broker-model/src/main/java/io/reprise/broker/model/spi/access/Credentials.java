@@ -14,7 +14,7 @@ public final class Credentials {
     private volatile @Nullable CredentialCheck check;
 
     /** Sets the check that later logins use. */
-    public void checkedBy(CredentialCheck newCheck) {
+    public void setCheck(CredentialCheck newCheck) {
         check = newCheck;
     }
 
@@ -30,13 +30,13 @@ public final class Credentials {
         if (username == null || username.isEmpty()) {
             return ClientIdentity.DEFAULT;
         }
-        CredentialCheck asked = check;
-        if (asked == null) {
+        CredentialCheck currentCheck = check;
+        if (currentCheck == null) {
             throw new BrokerException(
                     ErrorCode.VPN_STARTING,
                     "user '" + username + "' can't be checked yet: broker-web.war of the broker has not started");
         }
-        return asked.check(username, password == null ? "" : password)
+        return currentCheck.check(username, password == null ? "" : password)
                 .orElseThrow(() -> BrokerException.refused(
                         ErrorCode.UNAUTHORIZED,
                         "connecting as user '" + username + "'",

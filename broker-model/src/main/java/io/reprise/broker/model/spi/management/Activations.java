@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * Activations::new)}. Thread-safe; it holds no lock while calling an activation.
  */
 public final class Activations {
-    private final ConcurrentSkipListMap<String, ManagedActivation> listed = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<String, ManagedActivation> byName = new ConcurrentSkipListMap<>();
 
     /**
      * Registers an activation.
@@ -19,22 +19,22 @@ public final class Activations {
      * @param name the preferred display name
      * @return the registered name, which has a numeric suffix if another adapter already uses the preferred one
      */
-    public String enter(String name, ManagedActivation activation) {
-        String unique = name;
-        for (int number = 2; listed.putIfAbsent(unique, activation) != null; number++) {
-            unique = name + "." + number;
+    public String register(String name, ManagedActivation activation) {
+        String uniqueName = name;
+        for (int number = 2; byName.putIfAbsent(uniqueName, activation) != null; number++) {
+            uniqueName = name + "." + number;
         }
-        return unique;
+        return uniqueName;
     }
 
     /** Removes an activation that has been deactivated. */
-    public void leave(String listedAs) {
-        listed.remove(listedAs);
+    public void unregister(String registeredName) {
+        byName.remove(registeredName);
     }
 
     /** Returns all activations, sorted by name. */
     public List<ActivationView> list() {
-        return listed.entrySet().stream()
+        return byName.entrySet().stream()
                 .map(entry -> entry.getValue().view(entry.getKey()))
                 .toList();
     }
@@ -68,7 +68,7 @@ public final class Activations {
     }
 
     private ManagedActivation required(String name) {
-        ManagedActivation activation = listed.get(name);
+        ManagedActivation activation = byName.get(name);
         if (activation == null) {
             throw new BrokerException(ErrorCode.NOT_FOUND, "activation '" + name + "' does not exist");
         }

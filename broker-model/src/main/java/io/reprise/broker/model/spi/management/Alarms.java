@@ -19,34 +19,34 @@ import java.util.Optional;
  */
 public final class Alarms {
     private static final System.Logger LOG = SafeLogger.of(Alarms.class);
-    private static final int KEPT = 100;
+    private static final int MAX_CLEARED_ALARMS = 100;
 
-    private final Map<Key, AlarmView> holding = new LinkedHashMap<>();
-    private final Deque<AlarmView> ended = new ArrayDeque<>();
+    private final Map<Key, AlarmView> active = new LinkedHashMap<>();
+    private final Deque<AlarmView> recentlyCleared = new ArrayDeque<>();
 
     private record Key(AlarmCode code, String vpn, String subject) {}
 
     /** Raises an alarm. If it is already active, only its detail changes. */
     public synchronized void raise(AlarmCode code, String vpn, String subject, String detail, Instant now) {
         Key key = new Key(code, vpn, subject);
-        AlarmView before = holding.get(key);
-        Instant since = before == null ? now : before.since();
-        holding.put(key, new AlarmView(code, vpn, subject, detail, since, Optional.empty()));
-        if (before == null) {
+        AlarmView previous = active.get(key);
+        Instant since = previous == null ? now : previous.since();
+        active.put(key, new AlarmView(code, vpn, subject, detail, since, Optional.empty()));
+        if (previous == null) {
             LOG.log(System.Logger.Level.WARNING, "[alarm {0}] VPN ''{1}'' {2}: {3}", code.slug(), vpn, subject, detail);
         }
     }
 
     /** Clears an alarm, if it is active. */
     public synchronized void clear(AlarmCode code, String vpn, String subject, Instant now) {
-        AlarmView before = holding.remove(new Key(code, vpn, subject));
-        if (before == null) {
+        AlarmView previous = active.remove(new Key(code, vpn, subject));
+        if (previous == null) {
             return;
         }
-        if (ended.size() == KEPT) {
-            ended.removeFirst();
+        if (recentlyCleared.size() == MAX_CLEARED_ALARMS) {
+            recentlyCleared.removeFirst();
         }
-        ended.addLast(new AlarmView(code, vpn, subject, before.detail(), before.since(), Optional.of(now)));
+        recentlyCleared.addLast(new AlarmView(code, vpn, subject, previous.detail(), previous.since(), Optional.of(now)));
         LOG.log(System.Logger.Level.INFO, "[alarm {0}] VPN ''{1}'' {2}: cleared", code.slug(), vpn, subject);
     }
 
@@ -56,7 +56,7 @@ public final class Alarms {
      * @param details the detail text for each affected subject
      */
     public synchronized void set(AlarmCode code, String vpn, Map<String, String> details, Instant now) {
-        for (Key key : List.copyOf(holding.keySet())) {
+        for (Key key : List.copyOf(active.keySet())) {
             if (key.code() == code && key.vpn().equals(vpn) && !details.containsKey(key.subject())) {
                 clear(code, vpn, key.subject(), now);
             }
@@ -64,20 +64,20 @@ public final class Alarms {
         details.forEach((subject, detail) -> raise(code, vpn, subject, detail, now));
     }
 
-    public synchronized boolean holds(AlarmCode code, String vpn, String subject) {
-        return holding.containsKey(new Key(code, vpn, subject));
+    public synchronized boolean isActive(AlarmCode code, String vpn, String subject) {
+        return active.containsKey(new Key(code, vpn, subject));
     }
 
     /** Returns a VPN's cleared alarms, oldest first, followed by its active ones. */
     public synchronized List<AlarmView> list(String vpn) {
-        List<AlarmView> all = new ArrayList<>(ended);
-        all.addAll(holding.values());
+        List<AlarmView> all = new ArrayList<>(recentlyCleared);
+        all.addAll(active.values());
         return all.stream().filter(alarm -> alarm.vpnName().equals(vpn)).toList();
     }
 
     /** Returns the number of a VPN's active alarms with the given code. */
-    public synchronized long holding(AlarmCode code, String vpn) {
-        return holding.keySet().stream()
+    public synchronized long activeCount(AlarmCode code, String vpn) {
+        return active.keySet().stream()
                 .filter(key -> key.code() == code && key.vpn().equals(vpn))
                 .count();
     }

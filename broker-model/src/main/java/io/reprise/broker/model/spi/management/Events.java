@@ -17,9 +17,9 @@ public final class Events {
     private record Key(EventCode code, String vpn) {}
 
     /** Adds occurrences to the event's counter, and logs one line. */
-    public void happened(EventCode code, String vpn, long times, String what) {
-        counts.computeIfAbsent(new Key(code, vpn), none -> new LongAdder()).add(times);
-        LOG.log(System.Logger.Level.INFO, "[event {0}] VPN ''{1}'': {2}", code.slug(), vpn, what);
+    public void record(EventCode code, String vpn, long occurrences, String detail) {
+        counts.computeIfAbsent(new Key(code, vpn), key -> new LongAdder()).add(occurrences);
+        LOG.log(System.Logger.Level.INFO, "[event {0}] VPN ''{1}'': {2}", code.slug(), vpn, detail);
     }
 
     /** Returns the number of occurrences since the broker started. */

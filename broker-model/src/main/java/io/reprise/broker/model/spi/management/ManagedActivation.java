@@ -5,7 +5,7 @@ package io.reprise.broker.model.spi.management;
  */
 public interface ManagedActivation {
     /** Returns the activation's current status, labelled with its registered name. */
-    ActivationView view(String listedAs);
+    ActivationView view(String registeredName);
 
     /**
      * Stops taking messages until {@link #resume} is called. Deliveries in progress continue. An activation that is

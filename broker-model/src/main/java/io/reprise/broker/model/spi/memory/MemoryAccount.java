@@ -11,7 +11,7 @@ public final class MemoryAccount implements AutoCloseable {
     public static final long PROGRESS_BYTES = 64 * 1024;
 
     /** A delay that a busy broker may have caused is divided by this factor. */
-    private static final int DOUBT_FACTOR = 50;
+    private static final int BROKER_DELAY_DIVISOR = 50;
 
     private final MemoryBudget budget;
     private final MemoryUse use;
@@ -105,7 +105,7 @@ public final class MemoryAccount implements AutoCloseable {
             return 0;
         }
         long nanos = budget.nanoTime() - behindSinceNanos;
-        return Math.max(1, holder.isClientAtFault() ? nanos : nanos / DOUBT_FACTOR);
+        return Math.max(1, holder.isClientAtFault() ? nanos : nanos / BROKER_DELAY_DIVISOR);
     }
 
     /** Returns the bytes held multiplied by the time without progress. The slowest client has the highest value. */

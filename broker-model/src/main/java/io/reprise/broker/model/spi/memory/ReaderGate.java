@@ -18,13 +18,13 @@ final class ReaderGate {
      * A reader that holds less than this may use the last quarter of the share, and others are shed to make room for
      * it.
      */
-    private static final long MODEST_BYTES = 1 << 20;
+    private static final long SMALL_READER_BYTES = 1 << 20;
 
     /**
      * A reader that has been stalled for this multiple of the stall threshold is shed without waiting for others to
      * make room.
      */
-    private static final int LONG_STALL = 10;
+    private static final int LONG_STALL_FACTOR = 10;
 
     private final MemoryBudget budget;
     private final MemoryUse use;
@@ -62,12 +62,12 @@ final class ReaderGate {
     private boolean hasRoomFor(MemoryAccount account) {
         long used = budget.usedBytes(use);
         return used < shareBytes() / 4 * 3
-                || (isModest(account) && (used < shareBytes() || !use.belongsToClient()))
+                || (isSmallReader(account) && (used < shareBytes() || !use.belongsToClient()))
                 || account.isClosed();
     }
 
-    private static boolean isModest(MemoryAccount account) {
-        return account.heldBytes() < MODEST_BYTES;
+    private static boolean isSmallReader(MemoryAccount account) {
+        return account.heldBytes() < SMALL_READER_BYTES;
     }
 
     private void schedule() {
@@ -89,12 +89,12 @@ final class ReaderGate {
 
     /** Returns how long a reader must have been stalled to be shed now; 0 if no reader should be shed. */
     private synchronized long stallToShed() {
-        if (budget.usedBytes(use) < shareBytes() || waiters.stream().noneMatch(each -> isModest(each.account()))) {
+        if (budget.usedBytes(use) < shareBytes() || waiters.stream().noneMatch(each -> isSmallReader(each.account()))) {
             fullSinceNanos = budget.nanoTime();
             return 0;
         }
         boolean stuck = budget.nanoTime() - fullSinceNanos >= use.stallNanos();
-        return stuck ? use.stallNanos() : LONG_STALL * use.stallNanos();
+        return stuck ? use.stallNanos() : LONG_STALL_FACTOR * use.stallNanos();
     }
 
     private synchronized List<Waiter> takeAdmitted() {

@@ -55,7 +55,7 @@ class MemoryBudgetTest {
         }
     }
 
-    private void pass(Duration time) {
+    private void advanceTime(Duration time) {
         nanos += time.toNanos();
         List<Runnable> due = List.copyOf(timers);
         timers.clear();
@@ -65,7 +65,7 @@ class MemoryBudgetTest {
     @Test
     void theSlowestReaderLosesItsDirectMessagesAndThenItsSubscription() {
         new Client("slow", MemoryUse.LIVE, 1, 4);
-        pass(Duration.ofSeconds(1));
+        advanceTime(Duration.ofSeconds(1));
         new Client("large but healthy", MemoryUse.LIVE, 12, 0);
 
         budget.relieve();
@@ -79,9 +79,9 @@ class MemoryBudgetTest {
     @Test
     void anOlderTransactionOutlastsAStalledReader() {
         new Client("transaction", MemoryUse.INBOUND, 0, 10);
-        pass(Duration.ofMinutes(1));
+        advanceTime(Duration.ofMinutes(1));
         new Client("slow", MemoryUse.LIVE, 7, 0);
-        pass(Duration.ofSeconds(1));
+        advanceTime(Duration.ofSeconds(1));
 
         budget.relieve();
 
@@ -108,7 +108,7 @@ class MemoryBudgetTest {
     void cachesShrinkBeforeAnyClientLosesAnything() {
         new Client("slow", MemoryUse.LIVE, 6, 0);
         new Client("cache", MemoryUse.CACHE, 0, 12);
-        pass(Duration.ofSeconds(1));
+        advanceTime(Duration.ofSeconds(1));
 
         budget.relieve();
 
@@ -132,10 +132,10 @@ class MemoryBudgetTest {
         assertThat(new Client("next", MemoryUse.OUTBOUND, 0, 0).hasRoom()).isFalse();
 
         for (int i = 0; i < 3; i++) {
-            pass(Duration.ofMillis(90));
+            advanceTime(Duration.ofMillis(90));
             busy.account.release(MIB);
         }
-        pass(Duration.ofMillis(10));
+        advanceTime(Duration.ofMillis(10));
 
         assertThat(events).containsExactly("resumed next");
     }
@@ -145,7 +145,7 @@ class MemoryBudgetTest {
         new Client("stalled", MemoryUse.OUTBOUND, 0, 10);
         assertThat(new Client("next", MemoryUse.OUTBOUND, 0, 0).hasRoom()).isFalse();
 
-        pass(Duration.ofMillis(100));
+        advanceTime(Duration.ofMillis(100));
 
         assertThat(events).containsExactly("shed stalled", "resumed next");
         assertThat(timers).isEmpty();
@@ -157,16 +157,16 @@ class MemoryBudgetTest {
         new Client("stalled", MemoryUse.OUTBOUND, 0, 3);
         assertThat(new Client("next", MemoryUse.OUTBOUND, 0, 0).hasRoom()).isFalse();
 
-        pass(Duration.ofSeconds(2));
+        advanceTime(Duration.ofSeconds(2));
 
         assertThat(events).containsExactly("shed stalled", "resumed next");
     }
 
     @Test
-    void nobodyIsShedForAReaderThatAlreadyHoldsMuch() {
+    void noClientIsShedForAReaderThatAlreadyHoldsMuchMemory() {
         assertThat(new Client("greedy", MemoryUse.UNSETTLED, 0, 10).hasRoom()).isFalse();
 
-        pass(Duration.ofMinutes(5));
+        advanceTime(Duration.ofMinutes(5));
 
         assertThat(events).isEmpty();
     }

@@ -34,7 +34,7 @@ public record Address(boolean queue, String name) {
     }
 
     public void refuseOptions(ErrorCode code, String use) {
-        if (DestinationOptions.mark(queue, name) >= 0) {
+        if (DestinationOptions.optionsIndex(queue, name) >= 0) {
             throw BrokerException.refused(
                     code, use + " " + text(), "destination options", "an address without options");
         }

@@ -2,7 +2,7 @@ package io.reprise.broker.ra.amqp.message;
 
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.ra.jms.message.ReceivedFacts;
+import io.reprise.broker.ra.jms.message.ReceivedProperties;
 import io.reprise.broker.ra.jms.message.VendorProperty;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -15,11 +15,11 @@ import org.apache.qpid.protonj2.types.Symbol;
 final class BrokerAnnotations {
     private static final String PREFIX = "x-opt-reprise-";
     private static final Symbol TOPIC = Symbol.valueOf(PREFIX + "topic");
-    private static final Map<VendorProperty, Symbol> FACTS = facts();
+    private static final Map<VendorProperty, Symbol> ANNOTATION_KEYS = annotationKeys();
 
     private BrokerAnnotations() {}
 
-    private static Map<VendorProperty, Symbol> facts() {
+    private static Map<VendorProperty, Symbol> annotationKeys() {
         Map<VendorProperty, Symbol> facts = new EnumMap<>(VendorProperty.class);
         for (VendorProperty property :
                 EnumSet.complementOf(EnumSet.of(VendorProperty.DELIVERY_MODE, VendorProperty.CONTENT_TYPE))) {
@@ -50,8 +50,8 @@ final class BrokerAnnotations {
         if (!message.topic().isQueueTopic()) {
             annotations.put(TOPIC, message.topic().text());
         }
-        ReceivedFacts facts = new ReceivedFacts(stored);
-        FACTS.forEach((property, key) -> {
+        ReceivedProperties facts = new ReceivedProperties(stored);
+        ANNOTATION_KEYS.forEach((property, key) -> {
             Object value = facts.value(property);
             if (value != null) {
                 annotations.put(key, value);

@@ -67,8 +67,8 @@ final class BytesBody extends MessageFacade implements JmsBytesMessageFacade {
 
     @Override
     public BytesBody copy() {
-        byte[] soFar = written == null ? bytes : written.toByteArray();
-        return new BytesBody(headers().copy(), properties().copy(), soFar);
+        byte[] content = written == null ? bytes : written.toByteArray();
+        return new BytesBody(headers().copy(), properties().copy(), content);
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class CorrelationId {
         if (text.startsWith(BINARY_PREFIX)) {
             try {
                 return HexFormat.of().parseHex(text, BINARY_PREFIX.length(), text.length());
-            } catch (IllegalArgumentException notOurs) {
+            } catch (IllegalArgumentException notHex) {
                 return text.getBytes(StandardCharsets.UTF_8);
             }
         }

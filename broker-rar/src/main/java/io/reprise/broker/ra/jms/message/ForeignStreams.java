@@ -20,7 +20,7 @@ public final class ForeignStreams {
     /**
      * Wraps a foreign StreamMessage so that it returns the marker for null items. Returns any other message unchanged.
      */
-    public static Message markingNulls(Message message) {
+    public static Message withNullMarkers(Message message) {
         if (message instanceof JmsMessage || !(message instanceof StreamMessage)) {
             return message;
         }
@@ -37,7 +37,7 @@ public final class ForeignStreams {
                 });
     }
 
-    static @Nullable Object unmarked(@Nullable Object item) {
+    static @Nullable Object restoreNull(@Nullable Object item) {
         return NULL_MARKER.equals(item) ? null : item;
     }
 }

@@ -16,27 +16,27 @@ public final class InboundMessages {
 
     /** Returns the delivery as a read-only message [JMS 3.1 §3.10]. Its {@code acknowledge()} does nothing. */
     public static jakarta.jms.Message of(StoredMessage delivery, MessageContext context) {
-        return sealed(unsealed(delivery, context));
+        return makeReadOnly(writable(delivery, context));
     }
 
     /** Like {@link #of}, with {@code JMSRedelivered} set even if no attempt was counted. */
     public static jakarta.jms.Message redelivered(StoredMessage delivery, MessageContext context) {
-        JmsMessage message = unsealed(delivery, context);
+        JmsMessage message = writable(delivery, context);
         message.getFacade().setRedelivered(true);
-        return sealed(message);
+        return makeReadOnly(message);
     }
 
-    private static JmsMessage sealed(JmsMessage message) {
+    private static JmsMessage makeReadOnly(JmsMessage message) {
         message.setReadOnlyBody(true);
         message.setReadOnlyProperties(true);
         return message;
     }
 
     /** Like {@link #of}, but not read-only yet. */
-    public static JmsMessage unsealed(StoredMessage delivery, MessageContext context) {
+    public static JmsMessage writable(StoredMessage delivery, MessageContext context) {
         Message stored = delivery.message();
         MessageHeaders headers = MessageHeaders.of(delivery, context);
-        MessageProperties properties = new MessageProperties(stored.properties(), new ReceivedFacts(delivery));
+        MessageProperties properties = new MessageProperties(stored.properties(), new ReceivedProperties(delivery));
         byte[] body = stored.body();
         return switch (stored.bodyKind()) {
             case NONE -> new ClientMessages.Empty(new MessageFacade(headers, properties));

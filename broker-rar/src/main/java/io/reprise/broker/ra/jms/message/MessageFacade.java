@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The state behind a Jakarta Messaging message: headers, properties and, in subclasses, the body. This class itself
  * represents a message without a body. It shares no mutable state with a stored message. Not thread-safe.
  */
-class MessageFacade implements DerivedFacade {
+class MessageFacade implements MessageFacadeDefaults {
     static final byte[] NO_BYTES = {};
 
     private static final String GROUP_ID = "JMSXGroupID";
@@ -71,8 +71,8 @@ class MessageFacade implements DerivedFacade {
     public Object encodeMessage() {
         try {
             return OutboundMessages.toStore(this);
-        } catch (BrokerException refused) {
-            return refused;
+        } catch (BrokerException invalid) {
+            return invalid;
         }
     }
 
@@ -266,7 +266,7 @@ class MessageFacade implements DerivedFacade {
 
     @Override
     public void setUserId(@Nullable String userId) {
-        properties.setPlain(USER_ID, userId);
+        properties.setUnchecked(USER_ID, userId);
     }
 
     @Override
@@ -276,7 +276,7 @@ class MessageFacade implements DerivedFacade {
 
     @Override
     public void setGroupId(@Nullable String groupId) {
-        properties.setPlain(GROUP_ID, groupId);
+        properties.setUnchecked(GROUP_ID, groupId);
     }
 
     @Override
@@ -286,6 +286,6 @@ class MessageFacade implements DerivedFacade {
 
     @Override
     public void setGroupSequence(int groupSequence) {
-        properties.setPlain(GROUP_SEQUENCE, groupSequence == 0 ? null : groupSequence);
+        properties.setUnchecked(GROUP_SEQUENCE, groupSequence == 0 ? null : groupSequence);
     }
 }

@@ -78,13 +78,13 @@ final class MessageHeaders {
      */
     private static long expirationMillis(StoredMessage delivery) {
         Message message = delivery.message();
-        long onEndpoint = delivery.expirationMillis();
+        long endpointExpiration = delivery.expirationMillis();
         if (message.ttlMillis() == 0) {
-            return onEndpoint;
+            return endpointExpiration;
         }
         long arrival = delivery.spooledTimeMillis();
-        if (onEndpoint > 0 && onEndpoint < saturatedSum(arrival, message.ttlMillis())) {
-            return onEndpoint;
+        if (endpointExpiration > 0 && endpointExpiration < saturatedSum(arrival, message.ttlMillis())) {
+            return endpointExpiration;
         }
         long sent = message.senderTimestampMillis();
         return saturatedSum(sent > 0 ? sent : arrival, message.ttlMillis());

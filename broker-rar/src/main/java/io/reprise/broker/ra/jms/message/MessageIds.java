@@ -25,7 +25,7 @@ public final class MessageIds implements JmsMessageIDPolicy {
      * Returns the selector for messages that were not published by this connection or, for a durable subscription, by
      * any connection with its client id [JMS 3.1 §8.3.1, §8.3.3].
      */
-    public static String notFrom(JmsConnectionInfo connection, boolean durable) {
+    public static String noLocalSelector(JmsConnectionInfo connection, boolean durable) {
         String origin = durable ? prefix(connection) : prefix(connection) + connection.getId() + ":";
         return "JMSMessageID IS NULL OR JMSMessageID NOT LIKE '" + origin + "%'";
     }

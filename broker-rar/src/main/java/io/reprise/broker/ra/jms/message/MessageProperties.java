@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class MessageProperties {
     private Map<String, Object> values;
     private boolean shared = true;
-    private @Nullable ReceivedFacts received;
+    private @Nullable ReceivedProperties received;
 
     MessageProperties() {
         this(Map.of(), null);
     }
 
-    MessageProperties(Map<String, Object> values, @Nullable ReceivedFacts received) {
+    MessageProperties(Map<String, Object> values, @Nullable ReceivedProperties received) {
         this.values = values;
         this.received = received;
     }
@@ -64,15 +64,15 @@ final class MessageProperties {
         if (value != null) {
             VendorProperty.check(name, value);
         }
-        setPlain(name, value);
+        setUnchecked(name, value);
     }
 
     /** Sets a property without validating its name or type. A null value removes it. */
-    void setPlain(String name, @Nullable Object value) {
+    void setUnchecked(String name, @Nullable Object value) {
         if (value != null) {
-            own().put(name, value);
+            mutableValues().put(name, value);
         } else if (values.containsKey(name)) {
-            own().remove(name);
+            mutableValues().remove(name);
         }
     }
 
@@ -102,7 +102,7 @@ final class MessageProperties {
         return result;
     }
 
-    private Map<String, Object> own() {
+    private Map<String, Object> mutableValues() {
         if (shared) {
             values = new LinkedHashMap<>(values);
             shared = false;

@@ -86,7 +86,7 @@ public final class OutboundMessages {
     }
 
     /** Returns whether the message sets the delivery mode property, which overrides the connection's default. */
-    public static boolean saysMode(JmsMessage message) {
+    public static boolean hasExplicitMode(JmsMessage message) {
         return explicitMode(((MessageFacade) message.getFacade()).properties()) != null;
     }
 

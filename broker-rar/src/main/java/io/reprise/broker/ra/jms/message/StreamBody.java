@@ -46,7 +46,7 @@ final class StreamBody extends MessageFacade implements JmsStreamMessageFacade {
 
     @Override
     public void put(@Nullable Object value) {
-        items().add(value instanceof byte[] bytes ? bytes.clone() : ForeignStreams.unmarked(value));
+        items().add(value instanceof byte[] bytes ? bytes.clone() : ForeignStreams.restoreNull(value));
         stored = null;
     }
 

@@ -116,14 +116,14 @@ public enum VendorProperty {
 
     private void checkValue(Object value) {
         if (type == Long.class ? !isWholeNumber(value) : !type.isInstance(value)) {
-            throw refused(value, "a " + type.getSimpleName());
+            throw invalidValue(value, "a " + type.getSimpleName());
         }
         if (this == DELIVERY_MODE) {
             checkMode((String) value);
         } else if (this == PUBLISHER_ID && (((String) value).isEmpty() || ((String) value).length() > 100)) {
-            throw refused(((String) value).length() + " characters", "1–100 characters");
+            throw invalidValue(((String) value).length() + " characters", "1–100 characters");
         } else if (this == PUBLISHER_SEQUENCE && ((Number) value).longValue() < 0) {
-            throw refused(value, "0 or more");
+            throw invalidValue(value, "0 or more");
         }
     }
 
@@ -133,10 +133,10 @@ public enum VendorProperty {
                 return;
             }
         }
-        throw refused(value, "DIRECT, NON_PERSISTENT, PERSISTENT");
+        throw invalidValue(value, "DIRECT, NON_PERSISTENT, PERSISTENT");
     }
 
-    private BrokerException refused(Object actual, String allowed) {
+    private BrokerException invalidValue(Object actual, String allowed) {
         return BrokerException.refused(ErrorCode.INVALID_PARAMETER, "property " + propertyName, actual, allowed);
     }
 
@@ -148,8 +148,8 @@ public enum VendorProperty {
         return TextBody.NULL_CONTENT_TYPE.equals(message.contentType()) ? null : message.contentType();
     }
 
-    private static @Nullable Object stamp(Message message, Function<PublisherStamp, Object> part) {
+    private static @Nullable Object stamp(Message message, Function<PublisherStamp, Object> getter) {
         PublisherStamp stamp = message.publisher();
-        return stamp == null ? null : part.apply(stamp);
+        return stamp == null ? null : getter.apply(stamp);
     }
 }

@@ -2,7 +2,7 @@ package io.reprise.broker.ra.jms.options;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.ra.live.LiveWish;
+import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -22,8 +22,8 @@ import org.apache.qpid.jms.JmsDestination;
  * @param replay the replay to start before the first delivery, if any
  * @param live the live subscription, if the consumer is a live subscriber
  */
-public record DestinationOptions(String name, Optional<ReplayWish> replay, Optional<LiveWish> live) {
-    private static final String REPLAY_OPTIONS = ReplayWish.FROM + " with " + ReplayWish.ID;
+public record DestinationOptions(String name, Optional<ReplayOptions> replay, Optional<LiveSubscriptionSpec> live) {
+    private static final String REPLAY_OPTIONS = ReplayOptions.FROM + " with " + ReplayOptions.ID;
     private static final String ALLOWED = REPLAY_OPTIONS + "; " + String.join(", ", LiveOptions.NAMES);
 
     /**
@@ -38,15 +38,15 @@ public record DestinationOptions(String name, Optional<ReplayWish> replay, Optio
 
     /** Parses the options in the address of a queue or topic. */
     public static DestinationOptions of(boolean queue, String address) {
-        int mark = mark(queue, address);
-        if (mark < 0) {
+        int optionsIndex = optionsIndex(queue, address);
+        if (optionsIndex < 0) {
             return new DestinationOptions(address, Optional.empty(), Optional.empty());
         }
-        Map<String, String> given = given(address, address.substring(mark + 1));
+        Map<String, String> values = parseOptions(address, address.substring(optionsIndex + 1));
         return new DestinationOptions(
-                address.substring(0, mark),
-                replay(address, given),
-                LiveOptions.read(given, (actual, allowed) -> refused(address, actual, allowed)));
+                address.substring(0, optionsIndex),
+                replay(address, values),
+                LiveOptions.read(values, (actual, allowed) -> invalidOption(address, actual, allowed)));
     }
 
     /**
@@ -56,28 +56,28 @@ public record DestinationOptions(String name, Optional<ReplayWish> replay, Optio
      * @param operation describes the operation in the error message
      * @throws BrokerException if the destination has options
      */
-    public static void refuse(JmsDestination destination, ErrorCode code, String use) {
-        int mark = mark(destination);
-        if (mark >= 0) {
+    public static void requireNone(JmsDestination destination, ErrorCode code, String operation) {
+        int optionsIndex = optionsIndex(destination);
+        if (optionsIndex >= 0) {
             throw BrokerException.refused(
-                    code, use + " " + destination, destination.getAddress().substring(mark), "without options");
+                    code, operation + " " + destination, destination.getAddress().substring(optionsIndex), "without options");
         }
     }
 
-    private static int mark(JmsDestination destination) {
-        return mark(destination.isQueue(), destination.getAddress());
+    private static int optionsIndex(JmsDestination destination) {
+        return optionsIndex(destination.isQueue(), destination.getAddress());
     }
 
     /** Returns the index of the {@code ?} that starts the options, or a negative number if there are none. */
-    public static int mark(boolean queue, String address) {
+    public static int optionsIndex(boolean queue, String address) {
         if (queue) {
             return address.indexOf('?');
         }
-        int mark = address.lastIndexOf('?');
-        boolean any = mark >= 0
-                && Arrays.stream(address.substring(mark + 1).split("&", -1))
+        int optionsIndex = address.lastIndexOf('?');
+        boolean hasOptions = optionsIndex >= 0
+                && Arrays.stream(address.substring(optionsIndex + 1).split("&", -1))
                         .anyMatch(DestinationOptions::looksLikeAnOption);
-        return any ? mark : -1;
+        return hasOptions ? optionsIndex : -1;
     }
 
     private static boolean looksLikeAnOption(String text) {
@@ -87,19 +87,19 @@ public record DestinationOptions(String name, Optional<ReplayWish> replay, Optio
                 || LiveOptions.NAMES.stream().anyMatch(name::equalsIgnoreCase);
     }
 
-    private static Map<String, String> given(String address, String options) {
+    private static Map<String, String> parseOptions(String address, String options) {
         Map<String, String> result = new LinkedHashMap<>();
         for (String option : options.split("&", -1)) {
             int equals = option.indexOf('=');
             String name = equals < 0 ? option : option.substring(0, equals);
             boolean known =
-                    name.equals(ReplayWish.FROM) || name.equals(ReplayWish.ID) || LiveOptions.NAMES.contains(name);
+                    name.equals(ReplayOptions.FROM) || name.equals(ReplayOptions.ID) || LiveOptions.NAMES.contains(name);
             if (!known) {
-                throw refused(address, "unknown option '" + name + "'", ALLOWED);
+                throw invalidOption(address, "unknown option '" + name + "'", ALLOWED);
             }
             String value = equals < 0 ? "" : decoded(address, option.substring(equals + 1));
             if (result.put(name, value) != null) {
-                throw refused(address, name + " is given twice", "once");
+                throw invalidOption(address, name + " is given twice", "once");
             }
         }
         return result;
@@ -110,28 +110,28 @@ public record DestinationOptions(String name, Optional<ReplayWish> replay, Optio
         try {
             return URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException malformed) {
-            throw refused(address, "'" + value + "'", "percent-encoded text");
+            throw invalidOption(address, "'" + value + "'", "percent-encoded text");
         }
     }
 
-    private static Optional<ReplayWish> replay(String address, Map<String, String> given) {
-        String from = given.get(ReplayWish.FROM);
-        String id = given.get(ReplayWish.ID);
+    private static Optional<ReplayOptions> replay(String address, Map<String, String> values) {
+        String from = values.get(ReplayOptions.FROM);
+        String id = values.get(ReplayOptions.ID);
         if (from == null && id == null) {
             return Optional.empty();
         }
         if (from == null || id == null) {
-            throw refused(address, (from == null ? ReplayWish.FROM : ReplayWish.ID) + " is missing", REPLAY_OPTIONS);
+            throw invalidOption(address, (from == null ? ReplayOptions.FROM : ReplayOptions.ID) + " is missing", REPLAY_OPTIONS);
         }
         try {
-            return Optional.of(ReplayWish.of(from, id));
+            return Optional.of(ReplayOptions.of(from, id));
         } catch (BrokerException malformed) {
             throw new BrokerException(
                     malformed.code(), "options of " + address + ": " + malformed.getMessage(), malformed);
         }
     }
 
-    private static BrokerException refused(String address, String actual, String allowed) {
+    private static BrokerException invalidOption(String address, String actual, String allowed) {
         return BrokerException.refused(ErrorCode.INVALID_PARAMETER, "options of " + address, actual, allowed);
     }
 }

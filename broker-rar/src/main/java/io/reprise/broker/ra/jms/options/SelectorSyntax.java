@@ -11,7 +11,7 @@ public final class SelectorSyntax {
      *
      * @throws BrokerException {@code INVALID_SELECTOR} with the position and the reason
      */
-    public static String checked(String text) {
+    public static String validate(String text) {
         SelectorParser.parse(text);
         return text;
     }

@@ -15,18 +15,18 @@ public enum AcknowledgeMode {
     TRANSACTED;
 
     /** The client library's session mode for {@link #INDIVIDUAL}. */
-    public static final int INDIVIDUAL_NUMBER = 101;
+    public static final int INDIVIDUAL_SESSION_MODE = 101;
 
-    public static AcknowledgeMode of(int number) throws JMSException {
-        return switch (number) {
+    public static AcknowledgeMode of(int sessionMode) throws JMSException {
+        return switch (sessionMode) {
             case Session.AUTO_ACKNOWLEDGE -> AUTO;
             case Session.DUPS_OK_ACKNOWLEDGE -> DUPS_OK;
             case Session.CLIENT_ACKNOWLEDGE -> CLIENT;
             case Session.SESSION_TRANSACTED -> TRANSACTED;
-            case INDIVIDUAL_NUMBER -> INDIVIDUAL;
+            case INDIVIDUAL_SESSION_MODE -> INDIVIDUAL;
             default ->
                 throw new JMSException(
-                        "acknowledge mode " + number + ": not supported by this version",
+                        "acknowledge mode " + sessionMode + ": not supported by this version",
                         ErrorCode.NOT_SUPPORTED.slug());
         };
     }

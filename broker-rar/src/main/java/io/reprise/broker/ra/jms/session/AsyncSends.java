@@ -12,18 +12,18 @@ public final class AsyncSends {
 
     /** Hands a message to the client library. */
     public interface Send {
-        void with(@Nullable CompletionListener listener) throws JMSException;
+        void run(@Nullable CompletionListener listener) throws JMSException;
     }
 
     /** Sends, and passes the listener the application's own message even if the library sent a converted copy. */
     public void send(Message original, @Nullable CompletionListener listener, Send send) throws JMSException {
         if (listener == null) {
-            send.with(null);
+            send.run(null);
             return;
         }
         count(1);
         try {
-            send.with(new CompletionListener() {
+            send.run(new CompletionListener() {
                 @Override
                 public void onCompletion(Message sent) {
                     complete(() -> listener.onCompletion(original));

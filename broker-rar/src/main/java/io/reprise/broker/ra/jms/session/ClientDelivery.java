@@ -52,31 +52,31 @@ public final class ClientDelivery {
 
     /** Marks the delivery as passed to the application. Returns false if it is already at or past that state. */
     public boolean present() {
-        return move(State.PRESENTED);
+        return transitionTo(State.PRESENTED);
     }
 
     /** Marks the delivery as acknowledged in a work unit. Returns false if it is already at or past that state. */
-    boolean putInUnit() {
-        return move(State.IN_UNIT);
+    boolean markInUnit() {
+        return transitionTo(State.IN_UNIT);
     }
 
     /** Stops tracking the delivery, because its acknowledgement is stored or the engine is now responsible for it. */
     void settle() {
-        if (end() != State.SETTLED) {
+        if (markSettled() != State.SETTLED) {
             link.settled(this);
         }
     }
 
     /** Returns the message to its endpoint and counts a failed attempt. */
     void fail() {
-        if (end() != State.SETTLED) {
+        if (markSettled() != State.SETTLED) {
             link.fail(this);
         }
     }
 
     /** Returns the message to its endpoint. The attempt is counted only if the application has seen the message. */
-    void takeBack() {
-        State before = end();
+    void returnToEndpoint() {
+        State before = markSettled();
         if (before == State.BUFFERED) {
             link.release(this);
         } else if (before != State.SETTLED) {
@@ -85,13 +85,13 @@ public final class ClientDelivery {
     }
 
     /** Marks the delivery as settled and returns its previous state. */
-    private synchronized State end() {
+    private synchronized State markSettled() {
         State before = state;
         state = State.SETTLED;
         return before;
     }
 
-    private synchronized boolean move(State next) {
+    private synchronized boolean transitionTo(State next) {
         if (!state.mayBecome(next)) {
             return false;
         }

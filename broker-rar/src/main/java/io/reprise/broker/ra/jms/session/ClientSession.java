@@ -17,7 +17,7 @@ public final class ClientSession {
     private final SessionWork work;
     private final Executor executor;
     private final Consumer<ClientDelivery> dispatch;
-    private final ListenerDelivery.Failures failures;
+    private final ListenerDelivery.FailureListener failures;
     private final Map<JmsConsumerId, ConsumerLink> links = new ConcurrentHashMap<>();
     private final Map<JmsConsumerId, ListenerDelivery> listeners = new ConcurrentHashMap<>();
 
@@ -31,7 +31,7 @@ public final class ClientSession {
             SessionWork work,
             Executor executor,
             Consumer<ClientDelivery> dispatch,
-            ListenerDelivery.Failures failures) {
+            ListenerDelivery.FailureListener failures) {
         this.work = work;
         this.executor = executor;
         this.dispatch = dispatch;

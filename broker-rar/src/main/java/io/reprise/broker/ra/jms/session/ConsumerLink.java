@@ -35,29 +35,29 @@ public final class ConsumerLink {
 
     private final JmsConsumerInfo info;
     private final ConsumerFlow flow;
-    private final ConsumerSession line;
+    private final ConsumerSession deliverySession;
     private final SynchronousReceiver synchronous;
     private final ConnectionResources resources;
     private final Runnable unbind;
     private final Set<ClientDelivery> unsettled = new LinkedHashSet<>();
     private boolean closing;
-    private int receiving;
+    private int activeReceives;
     private volatile boolean failed;
 
     public ConsumerLink(JmsConsumerInfo info, ConsumerFlow flow, ConnectionResources resources) {
         this.info = info;
         this.flow = flow;
-        this.line = flow.openSession();
-        this.synchronous = new SynchronousReceiver(line);
+        this.deliverySession = flow.openSession();
+        this.synchronous = new SynchronousReceiver(deliverySession);
         this.resources = resources;
-        this.unbind = unbinding(flow, line);
+        this.unbind = unbindAction(flow, deliverySession);
         resources.addIfLeaked(unbind);
     }
 
-    private static Runnable unbinding(ConsumerFlow flow, ConsumerSession line) {
+    private static Runnable unbindAction(ConsumerFlow flow, ConsumerSession deliverySession) {
         return () -> {
             flow.close();
-            line.close();
+            deliverySession.close();
         };
     }
 
@@ -66,7 +66,7 @@ public final class ConsumerLink {
     }
 
     CreditReceiver openReceiver(DeliverySettler vpn, Executor executor, ConsumerHandler handler) {
-        return CreditReceiver.of(vpn, flow, line, executor, handler, WaitPolicy.NONE);
+        return CreditReceiver.of(vpn, flow, deliverySession, executor, handler, WaitPolicy.NONE);
     }
 
     /**
@@ -78,7 +78,7 @@ public final class ConsumerLink {
      */
     @Nullable
     ClientDelivery receive(long timeoutMillis) throws JMSException {
-        ClientDelivery next = buffered(() -> await(timeoutMillis));
+        ClientDelivery next = bufferFrom(() -> await(timeoutMillis));
         if (next == null) {
             requireAlive();
         }
@@ -90,26 +90,26 @@ public final class ConsumerLink {
      * closing it would count an attempt for a message that the application has not seen.
      */
     @Nullable
-    ClientDelivery buffered(Supplier<@Nullable Delivery> source) {
+    ClientDelivery bufferFrom(Supplier<@Nullable Delivery> source) {
         synchronized (this) {
-            receiving++;
+            activeReceives++;
         }
         try {
             Delivery delivery = source.get();
             return delivery == null ? null : buffer(delivery);
         } finally {
             synchronized (this) {
-                receiving--;
+                activeReceives--;
             }
-            endIfSettled();
+            closeSessionIfSettled();
         }
     }
 
     private @Nullable Delivery await(long timeoutMillis) {
-        boolean returning = failed;
+        boolean expectsRedelivery = failed;
         failed = false;
         if (timeoutMillis == 0) {
-            Delivery returned = returning ? synchronous.receive(RETURN_WAIT) : null;
+            Delivery returned = expectsRedelivery ? synchronous.receive(RETURN_WAIT) : null;
             return returned != null ? returned : synchronous.receiveNow();
         }
         if (timeoutMillis > 0) {
@@ -118,11 +118,11 @@ public final class ConsumerLink {
         Delivery delivery;
         do {
             delivery = synchronous.receive(LONG_WAIT);
-        } while (delivery == null && isWaiting());
+        } while (delivery == null && shouldKeepWaiting());
         return delivery;
     }
 
-    private boolean isWaiting() {
+    private boolean shouldKeepWaiting() {
         return !isClosing() && flow.end().isEmpty() && !Thread.currentThread().isInterrupted();
     }
 
@@ -136,7 +136,7 @@ public final class ConsumerLink {
     /** Buffers a delivery. If the consumer is closing, returns the message to its endpoint uncounted instead. */
     private synchronized @Nullable ClientDelivery buffer(Delivery delivery) {
         if (closing) {
-            line.apply(delivery, DeliveryAction.RELEASE);
+            deliverySession.apply(delivery, DeliveryAction.RELEASE);
             return null;
         }
         ClientDelivery result = new ClientDelivery(this, delivery);
@@ -154,7 +154,7 @@ public final class ConsumerLink {
 
     /** Returns the messages that the application has not seen to their endpoint, without counting an attempt. */
     void releaseBuffered() {
-        take(delivery -> delivery.is(State.BUFFERED)).forEach(ClientDelivery::takeBack);
+        unsettledMatching(delivery -> delivery.is(State.BUFFERED)).forEach(ClientDelivery::returnToEndpoint);
     }
 
     /** Closes the consumer, so that no more messages are presented. */
@@ -167,19 +167,19 @@ public final class ConsumerLink {
         }
         flow.close();
         releaseBuffered();
-        endIfSettled();
+        closeSessionIfSettled();
     }
 
     /** Returns the message to its endpoint and counts a failed attempt. */
     void fail(ClientDelivery delivery) {
         failed = true;
-        line.apply(delivery.delivery(), DeliveryAction.FAIL);
+        deliverySession.apply(delivery.delivery(), DeliveryAction.FAIL);
         settled(delivery);
     }
 
     /** Returns the message to its endpoint without counting an attempt. */
     void release(ClientDelivery delivery) {
-        line.apply(delivery.delivery(), DeliveryAction.RELEASE);
+        deliverySession.apply(delivery.delivery(), DeliveryAction.RELEASE);
         settled(delivery);
     }
 
@@ -187,21 +187,21 @@ public final class ConsumerLink {
         synchronized (this) {
             unsettled.remove(delivery);
         }
-        endIfSettled();
+        closeSessionIfSettled();
     }
 
-    private void endIfSettled() {
+    private void closeSessionIfSettled() {
         boolean ended;
         synchronized (this) {
-            ended = closing && receiving == 0 && unsettled.isEmpty();
+            ended = closing && activeReceives == 0 && unsettled.isEmpty();
         }
         if (ended) {
             resources.remove(unbind);
-            line.close();
+            deliverySession.close();
         }
     }
 
-    private synchronized List<ClientDelivery> take(Predicate<ClientDelivery> which) {
-        return unsettled.stream().filter(which).toList();
+    private synchronized List<ClientDelivery> unsettledMatching(Predicate<ClientDelivery> condition) {
+        return unsettled.stream().filter(condition).toList();
     }
 }

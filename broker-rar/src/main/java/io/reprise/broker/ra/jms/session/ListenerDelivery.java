@@ -15,31 +15,31 @@ import org.jspecify.annotations.Nullable;
 /** Passes messages to a consumer's listener, one for each request of the client library. Thread-safe. */
 public final class ListenerDelivery implements ConsumerHandler {
     /** Receives the failures that cannot be thrown to a listener. */
-    public interface Failures {
+    public interface FailureListener {
         /** Reports that the broker ended the consumer. */
-        void ended(ConsumerLink link, JMSException why);
+        void onConsumerEnded(ConsumerLink link, JMSException cause);
 
         /** Reports that a message could not be read. The read will be retried. */
-        void failed(BrokerException why);
+        void onReadFailure(BrokerException cause);
     }
 
     private final ConsumerLink link;
     private final Consumer<ClientDelivery> dispatch;
-    private final Failures failures;
+    private final FailureListener failures;
     private final CreditReceiver receiver;
-    private boolean wanted;
+    private boolean requested;
 
     /**
      * Set if a request was pending when delivery paused. The next message is returned and fetched again, so that it
      * cannot overtake the messages that a rollback returns.
      */
-    private boolean retake;
+    private boolean refetch;
 
     ListenerDelivery(
             ConsumerLink link,
             Function<ConsumerHandler, CreditReceiver> opener,
             Consumer<ClientDelivery> dispatch,
-            Failures failures) {
+            FailureListener failures) {
         this.link = link;
         this.dispatch = dispatch;
         this.failures = failures;
@@ -49,15 +49,15 @@ public final class ListenerDelivery implements ConsumerHandler {
     /** Requests one message for the listener. */
     void request() {
         synchronized (this) {
-            wanted = true;
+            requested = true;
         }
         resume();
     }
 
     /** Stops delivery until the next request, for example during a rollback. */
     synchronized void pause() {
-        retake |= wanted;
-        wanted = false;
+        refetch |= requested;
+        requested = false;
         receiver.revokeCredit();
     }
 
@@ -86,34 +86,34 @@ public final class ListenerDelivery implements ConsumerHandler {
 
     @Override
     public void onError(RuntimeException cause) {
-        failures.failed(
-                cause instanceof BrokerException known
-                        ? known
+        failures.onReadFailure(
+                cause instanceof BrokerException brokerException
+                        ? brokerException
                         : new BrokerException(ErrorCode.INTERNAL_ERROR, cause.toString(), cause));
     }
 
     private void resume() {
         try {
-            if (isWanted()) {
+            if (canDeliver()) {
                 link.requireAlive();
                 receiver.requestOne();
             }
         } catch (JMSException e) {
-            failures.ended(link, e);
+            failures.onConsumerEnded(link, e);
         }
     }
 
-    private synchronized boolean isWanted() {
-        return wanted && link.info().isListener() && !link.isClosing() && !link.hasBuffered();
+    private synchronized boolean canDeliver() {
+        return requested && link.info().isListener() && !link.isClosing() && !link.hasBuffered();
     }
 
     private synchronized @Nullable ClientDelivery buffer(Delivery delivery) {
-        if (retake || !isWanted()) {
-            retake = false;
+        if (refetch || !canDeliver()) {
+            refetch = false;
             return null;
         }
-        ClientDelivery next = link.buffered(() -> receiver.present(delivery.token()) ? delivery : null);
-        wanted = next == null;
+        ClientDelivery next = link.bufferFrom(() -> receiver.present(delivery.token()) ? delivery : null);
+        requested = next == null;
         return next;
     }
 }

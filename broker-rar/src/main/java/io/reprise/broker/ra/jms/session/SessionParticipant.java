@@ -11,23 +11,23 @@ import org.jspecify.annotations.Nullable;
  * work would otherwise be committed on its own. Thread-safe.
  */
 public final class SessionParticipant implements BranchParticipant {
-    private final BranchSeat seat = new BranchSeat();
+    private final XaEnlistment enlistment = new XaEnlistment();
     private @Nullable Association current;
     private volatile @Nullable Branch endedElsewhere;
 
     private record Association(Branch branch, Thread thread) {}
 
     public SessionParticipant() {
-        seat.refuseWorkWhen(() -> endedElsewhere != null);
+        enlistment.refuseWorkWhen(() -> endedElsewhere != null);
     }
 
-    public BranchSeat seat() {
-        return seat;
+    public XaEnlistment enlistment() {
+        return enlistment;
     }
 
     @Override
     public synchronized void join(Branch branch) {
-        seat.join(branch.unit());
+        enlistment.join(branch.unit());
         current = new Association(branch, Thread.currentThread());
         endedElsewhere = null;
     }
@@ -38,26 +38,26 @@ public final class SessionParticipant implements BranchParticipant {
             endedElsewhere = current.branch();
         }
         current = null;
-        seat.leave();
+        enlistment.leave();
     }
 
     @Override
     public void settled(Branch branch) {
-        decided(branch);
-        seat.settled(branch.unit());
+        onBranchCompleted(branch);
+        enlistment.settled(branch.unit());
     }
 
     @Override
     public void returned(Branch branch) {
-        decided(branch);
-        seat.returned(branch.unit());
+        onBranchCompleted(branch);
+        enlistment.returned(branch.unit());
     }
 
     /**
      * Leaves the branch if it is still joined. A branch can be completed through another XAResource without having been
      * ended on this one.
      */
-    private synchronized void decided(Branch branch) {
+    private synchronized void onBranchCompleted(Branch branch) {
         if (current != null && current.branch().equals(branch)) {
             leave();
         }

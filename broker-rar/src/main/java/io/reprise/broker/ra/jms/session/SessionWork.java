@@ -30,18 +30,18 @@ public final class SessionWork {
     private static final System.Logger LOG = SafeLogger.of(SessionWork.class);
 
     private final VpnSpi vpn;
-    private final BranchSeat branch;
+    private final XaEnlistment enlistment;
     private final AcknowledgeMode mode;
     private final Executor executor;
     private final Set<ClientDelivery> presented = new LinkedHashSet<>();
     private WorkUnit transaction = new WorkUnit();
-    private List<ClientDelivery> inTransaction = new ArrayList<>();
-    private final Set<ConsumerLink> liveInTransaction = new LinkedHashSet<>();
-    private final Map<PendingOutcome, ClientDelivery> acknowledging = new LinkedHashMap<>();
+    private List<ClientDelivery> transactedDeliveries = new ArrayList<>();
+    private final Set<ConsumerLink> transactedLiveConsumers = new LinkedHashSet<>();
+    private final Map<PendingOutcome, ClientDelivery> pendingAcknowledgements = new LinkedHashMap<>();
 
-    public SessionWork(VpnSpi vpn, BranchSeat branch, AcknowledgeMode mode, Executor executor) {
+    public SessionWork(VpnSpi vpn, XaEnlistment enlistment, AcknowledgeMode mode, Executor executor) {
         this.vpn = vpn;
-        this.branch = branch;
+        this.enlistment = enlistment;
         this.mode = mode;
         this.executor = executor;
     }
@@ -51,8 +51,8 @@ public final class SessionWork {
     }
 
     /** Returns whether a send would be committed on its own, outside any transaction. */
-    public boolean sendsAlone() {
-        return !branch.isJoined() && mode != AcknowledgeMode.TRANSACTED;
+    public boolean isAutoCommit() {
+        return !enlistment.isJoined() && mode != AcknowledgeMode.TRANSACTED;
     }
 
     /**
@@ -62,15 +62,15 @@ public final class SessionWork {
     public void send(Message message) {
         if (message.deliveryMode() == DeliveryMode.DIRECT) {
             sendDirect(message);
-        } else if (sendsAlone()) {
-            sendAlone(message);
+        } else if (isAutoCommit()) {
+            sendAndCommit(message);
         } else {
             sendInTransaction(vpn.requirePublish(message)); // Check access now: the committing code does not know the sender.
         }
     }
 
     private void sendInTransaction(Message message) {
-        if (branch.publish(message)) {
+        if (enlistment.publish(message)) {
             return;
         }
         if (mode == AcknowledgeMode.TRANSACTED) {
@@ -80,16 +80,16 @@ public final class SessionWork {
             }
             return;
         }
-        sendAlone(message); // The branch ended concurrently.
+        sendAndCommit(message); // The branch ended concurrently.
     }
 
-    private void sendAlone(Message message) {
+    private void sendAndCommit(Message message) {
         requireNotRolledBack(null);
         vpn.commit(WorkUnit.sending(message)).orThrow();
     }
 
     private void sendDirect(Message message) {
-        if (!sendsAlone()) {
+        if (!isAutoCommit()) {
             throw BrokerException.refused(
                     ErrorCode.DIRECT_IN_TRANSACTION,
                     "message to " + message.topic(),
@@ -106,12 +106,12 @@ public final class SessionWork {
      * @param pendingDelivery a delivery that was about to reach the application, and is returned to its endpoint in
      *     that case
      */
-    public void requireNotRolledBack(@Nullable ClientDelivery unseen) {
-        if (!branch.refusesWork()) {
+    public void requireNotRolledBack(@Nullable ClientDelivery pendingDelivery) {
+        if (!enlistment.refusesWork()) {
             return;
         }
-        if (unseen != null) {
-            fail(unseen);
+        if (pendingDelivery != null) {
+            fail(pendingDelivery);
         }
         throw new BrokerException(
                 ErrorCode.NOT_ALLOWED,
@@ -133,7 +133,7 @@ public final class SessionWork {
             delivery.settle();
             return;
         }
-        if (delivery.present() && !branch.acknowledge(delivery)) {
+        if (delivery.present() && !enlistment.acknowledge(delivery)) {
             requireNotRolledBack(delivery);
             synchronized (this) {
                 presented.add(delivery);
@@ -144,8 +144,8 @@ public final class SessionWork {
     public void acknowledge(ClientDelivery delivery) {
         if (delivery.isLive()) {
             acknowledgeLive(delivery);
-        } else if (delivery.is(State.IN_UNIT) || branch.acknowledge(delivery)) {
-            forget(delivery);
+        } else if (delivery.is(State.IN_UNIT) || enlistment.acknowledge(delivery)) {
+            removePresented(delivery);
         } else {
             requireNotRolledBack(delivery);
             acknowledgeOutsideBranch(delivery);
@@ -169,29 +169,29 @@ public final class SessionWork {
         delivery.settle();
         if (mode == AcknowledgeMode.TRANSACTED) {
             synchronized (this) {
-                liveInTransaction.add(delivery.link());
+                transactedLiveConsumers.add(delivery.link());
             }
         }
     }
 
     private synchronized void acknowledgeInTransaction(ClientDelivery delivery) {
         presented.remove(delivery);
-        if (delivery.putInUnit()) {
+        if (delivery.markInUnit()) {
             transaction.acknowledge(delivery.delivery());
-            inTransaction.add(delivery);
+            transactedDeliveries.add(delivery);
         }
     }
 
     private void acknowledgeLazily(ClientDelivery delivery) {
-        delivery.putInUnit(); // Otherwise closing the consumer would return the message as undelivered.
+        delivery.markInUnit(); // Otherwise closing the consumer would return the message as undelivered.
         PendingOutcome pending = vpn.submit(WorkUnit.acknowledging(delivery.delivery()));
         synchronized (this) {
             presented.remove(delivery);
-            acknowledging.put(pending, delivery);
+            pendingAcknowledgements.put(pending, delivery);
         }
         pending.whenSettled(executor, outcome -> {
             synchronized (this) {
-                acknowledging.remove(pending);
+                pendingAcknowledgements.remove(pending);
             }
             if (outcome instanceof CommitOutcome.Stored) {
                 delivery.settle();
@@ -204,7 +204,7 @@ public final class SessionWork {
     private void acknowledgeNow(ClientDelivery delivery) {
         CommitOutcome outcome = vpn.commit(WorkUnit.acknowledging(delivery.delivery()));
         if (outcome instanceof CommitOutcome.Stored) {
-            forget(delivery);
+            removePresented(delivery);
             delivery.settle();
             return;
         }
@@ -227,14 +227,14 @@ public final class SessionWork {
 
     private void failAll(List<ClientDelivery> deliveries) {
         deliveries.forEach(delivery -> {
-            forget(delivery);
+            removePresented(delivery);
             delivery.fail();
         });
     }
 
     /** Acknowledges all presented deliveries. If the broker rejects this, the call can usually be retried. */
     public void acknowledgeAll() {
-        List<ClientDelivery> all = allPresented();
+        List<ClientDelivery> all = copyPresented();
         if (all.isEmpty()) {
             return;
         }
@@ -246,20 +246,20 @@ public final class SessionWork {
         }
         outcome.orThrow();
         all.forEach(delivery -> {
-            forget(delivery);
+            removePresented(delivery);
             delivery.settle();
         });
     }
 
     /** Returns one delivery to its endpoint. The attempt is counted if the application has seen the message. */
     public void fail(ClientDelivery delivery) {
-        forget(delivery);
-        delivery.takeBack();
+        removePresented(delivery);
+        delivery.returnToEndpoint();
     }
 
     /** Fails all unacknowledged deliveries, so that they are redelivered [JMS 3.1 §6.2.11]. */
     public void recover() {
-        allPresented().forEach(this::fail);
+        copyPresented().forEach(this::fail);
     }
 
     /**
@@ -267,7 +267,7 @@ public final class SessionWork {
      * failed attempts.
      */
     public CommitOutcome commit() throws JMSException {
-        if (branch.isJoined()) {
+        if (enlistment.isJoined()) {
             throw new jakarta.jms.IllegalStateException(
                     "cannot commit or roll back a session enlisted in an XA transaction");
         }
@@ -306,7 +306,7 @@ public final class SessionWork {
         List<ClientDelivery> deliveries;
         List<ConsumerLink> live;
         synchronized (this) {
-            live = List.copyOf(liveInTransaction);
+            live = List.copyOf(transactedLiveConsumers);
             deliveries = endTransaction();
         }
         live.forEach(ConsumerLink::releaseBuffered);
@@ -323,7 +323,7 @@ public final class SessionWork {
         rollbackAtClose();
         recover();
         for (Map.Entry<PendingOutcome, ClientDelivery> pending :
-                allAcknowledging().entrySet()) {
+                copyPendingAcknowledgements().entrySet()) {
             if (!(pending.getKey().await() instanceof CommitOutcome.Stored)) {
                 return;
             }
@@ -332,22 +332,22 @@ public final class SessionWork {
     }
 
     private List<ClientDelivery> endTransaction() {
-        List<ClientDelivery> deliveries = inTransaction;
+        List<ClientDelivery> deliveries = transactedDeliveries;
         transaction = new WorkUnit();
-        inTransaction = new ArrayList<>();
-        liveInTransaction.clear();
+        transactedDeliveries = new ArrayList<>();
+        transactedLiveConsumers.clear();
         return deliveries;
     }
 
-    private synchronized List<ClientDelivery> allPresented() {
+    private synchronized List<ClientDelivery> copyPresented() {
         return List.copyOf(presented);
     }
 
-    private synchronized Map<PendingOutcome, ClientDelivery> allAcknowledging() {
-        return new LinkedHashMap<>(acknowledging);
+    private synchronized Map<PendingOutcome, ClientDelivery> copyPendingAcknowledgements() {
+        return new LinkedHashMap<>(pendingAcknowledgements);
     }
 
-    private synchronized void forget(ClientDelivery delivery) {
+    private synchronized void removePresented(ClientDelivery delivery) {
         presented.remove(delivery);
     }
 }

@@ -17,7 +17,7 @@ public final class StartGate {
          * @param timeoutMillis 0 not to wait, or negative to wait indefinitely
          */
         @Nullable
-        T within(long timeoutMillis) throws JMSException;
+        T receive(long timeoutMillis) throws JMSException;
     }
 
     /** A check that throws if the consumer cannot receive. */
@@ -27,28 +27,28 @@ public final class StartGate {
 
     /** Passes one consumer's receive calls through the gate. */
     public final class Receiver {
-        private final Check usable;
-        private final BooleanSupplier over;
+        private final Check usableCheck;
+        private final BooleanSupplier consumerClosed;
 
-        private Receiver(Check usable, BooleanSupplier over) {
-            this.usable = usable;
-            this.over = over;
+        private Receiver(Check usableCheck, BooleanSupplier consumerClosed) {
+            this.usableCheck = usableCheck;
+            this.consumerClosed = consumerClosed;
         }
 
         /**
          * @param timeoutMillis 0 or negative to wait indefinitely
          */
         public <T> @Nullable T receive(long timeoutMillis, Receive<T> receive) throws JMSException {
-            usable.run();
-            return StartGate.this.receive(timeoutMillis == 0 ? -1 : timeoutMillis, over, receive);
+            usableCheck.run();
+            return StartGate.this.receive(timeoutMillis == 0 ? -1 : timeoutMillis, consumerClosed, receive);
         }
 
         /**
          * @param timeoutMillis 0 not to wait, or negative to wait indefinitely, as in the library's {@code receiveBody}
          */
         public <T> @Nullable T receiveBody(long timeoutMillis, Receive<T> receive) throws JMSException {
-            usable.run();
-            return timeoutMillis == 0 ? receive.within(0) : StartGate.this.receive(timeoutMillis, over, receive);
+            usableCheck.run();
+            return timeoutMillis == 0 ? receive.receive(0) : StartGate.this.receive(timeoutMillis, consumerClosed, receive);
         }
 
         /** Wakes waiting calls, so that they notice if the consumer was closed. */
@@ -57,14 +57,14 @@ public final class StartGate {
         }
     }
 
-    private static final long OVER = -1;
+    private static final long ABORTED = -1;
 
     private boolean open;
     /**
      * The number of times that the gate has closed. If it changes during a receive, a null result may be due to the
      * stop, so the receive is repeated.
      */
-    private long closings;
+    private long closeCount;
 
     /**
      * Creates the receiver for one consumer.
@@ -72,12 +72,12 @@ public final class StartGate {
      * @param usableCheck throws if the consumer is closed or has a listener
      * @param consumerClosed returns whether the consumer is closed
      */
-    public Receiver receiver(Check usable, BooleanSupplier over) {
-        return new Receiver(usable, over);
+    public Receiver receiver(Check usableCheck, BooleanSupplier consumerClosed) {
+        return new Receiver(usableCheck, consumerClosed);
     }
 
-    public synchronized void set(boolean started) {
-        closings += open && !started ? 1 : 0;
+    public synchronized void setOpen(boolean started) {
+        closeCount += open && !started ? 1 : 0;
         open = started;
         notifyAll();
     }
@@ -93,31 +93,31 @@ public final class StartGate {
      * @param consumerClosed returns whether the consumer is closed
      * @return null if no message arrived in time, the consumer was closed or the thread was interrupted
      */
-    private <T> @Nullable T receive(long timeoutMillis, BooleanSupplier over, Receive<T> receive) throws JMSException {
+    private <T> @Nullable T receive(long timeoutMillis, BooleanSupplier consumerClosed, Receive<T> receive) throws JMSException {
         long startNanos = System.nanoTime();
         while (true) {
-            long leftMillis = left(timeoutMillis, startNanos);
-            long openedAt = leftMillis == 0 ? OVER : await(leftMillis, over);
-            if (openedAt == OVER) {
+            long leftMillis = remainingMillis(timeoutMillis, startNanos);
+            long closeCountAtOpen = leftMillis == 0 ? ABORTED : await(leftMillis, consumerClosed);
+            if (closeCountAtOpen == ABORTED) {
                 return null;
             }
-            leftMillis = left(timeoutMillis, startNanos);
-            T result = leftMillis == 0 ? null : receive.within(leftMillis);
-            if (result != null || closings() == openedAt || over.getAsBoolean()) {
+            leftMillis = remainingMillis(timeoutMillis, startNanos);
+            T result = leftMillis == 0 ? null : receive.receive(leftMillis);
+            if (result != null || closeCount() == closeCountAtOpen || consumerClosed.getAsBoolean()) {
                 return result;
             }
         }
     }
 
     /** Returns the remaining time: 0 if the timeout has passed, or a negative number if there is no timeout. */
-    private static long left(long timeoutMillis, long startNanos) {
+    private static long remainingMillis(long timeoutMillis, long startNanos) {
         return timeoutMillis < 0
                 ? timeoutMillis
                 : Math.max(0, timeoutMillis - (System.nanoTime() - startNanos) / 1_000_000);
     }
 
-    private synchronized long closings() {
-        return closings;
+    private synchronized long closeCount() {
+        return closeCount;
     }
 
     /**
@@ -126,20 +126,20 @@ public final class StartGate {
      * @return the number of times that the gate has closed, or {@link #ABORTED} if the timeout passed, the consumer was
      *     closed or the thread was interrupted
      */
-    private synchronized long await(long timeoutMillis, BooleanSupplier over) {
+    private synchronized long await(long timeoutMillis, BooleanSupplier consumerClosed) {
         long startNanos = System.nanoTime();
         while (!open) {
-            long leftMillis = left(timeoutMillis, startNanos);
-            if (leftMillis == 0 || over.getAsBoolean()) {
-                return OVER;
+            long leftMillis = remainingMillis(timeoutMillis, startNanos);
+            if (leftMillis == 0 || consumerClosed.getAsBoolean()) {
+                return ABORTED;
             }
             try {
                 wait(Math.max(0, leftMillis));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                return OVER;
+                return ABORTED;
             }
         }
-        return closings;
+        return closeCount;
     }
 }

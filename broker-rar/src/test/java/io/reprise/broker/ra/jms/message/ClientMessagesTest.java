@@ -94,7 +94,7 @@ class ClientMessagesTest extends ClientFixture {
 
     private Message roundTrip(Message message) throws JMSException {
         producer.send(message);
-        return consumer.receive(LONG);
+        return consumer.receive(TIMEOUT_MILLIS);
     }
 
     private record Unreadable() implements Serializable {

@@ -63,7 +63,7 @@ final class ConversionTest {
     }
 
     @Property(tries = 200)
-    void textsComeBack(@ForAll String text) throws JMSException {
+    void textSurvivesARoundTrip(@ForAll String text) throws JMSException {
         String valid = new String(
                 text.getBytes(java.nio.charset.StandardCharsets.UTF_8), java.nio.charset.StandardCharsets.UTF_8);
 
@@ -72,7 +72,7 @@ final class ConversionTest {
     }
 
     @Test
-    void noTextIsNotAnEmptyText() throws JMSException {
+    void nullTextStaysDistinctFromEmptyText() throws JMSException {
         assertThat(((TextMessage) roundTrip(factory.createTextMessage())).getText())
                 .isNull();
         assertThat(((TextMessage) roundTrip(factory.createTextMessage(""))).getText())
@@ -80,7 +80,7 @@ final class ConversionTest {
     }
 
     @Property(tries = 100)
-    void bytesComeBack(@ForAll byte[] bytes) throws JMSException {
+    void bytesSurviveARoundTrip(@ForAll byte[] bytes) throws JMSException {
         BytesMessage message = factory.createBytesMessage();
         message.writeBytes(bytes);
 
@@ -94,7 +94,7 @@ final class ConversionTest {
     }
 
     @Property(tries = 200)
-    void mapsComeBackWithTheirTypes(@ForAll("maps") Map<String, Object> entries) throws JMSException {
+    void mapEntriesKeepTheirValuesAndTypes(@ForAll("maps") Map<String, Object> entries) throws JMSException {
         MapMessage message = factory.createMapMessage();
         for (var entry : entries.entrySet()) {
             message.setObject(entry.getKey(), entry.getValue());
@@ -110,7 +110,7 @@ final class ConversionTest {
     }
 
     @Property(tries = 200)
-    void streamsComeBackInOrderWithTheirTypes(@ForAll("streams") List<Object> items) throws JMSException {
+    void streamItemsKeepTheirOrderAndTypes(@ForAll("streams") List<Object> items) throws JMSException {
         StreamMessage message = factory.createStreamMessage();
         for (Object item : items) {
             message.writeObject(item);
@@ -127,7 +127,7 @@ final class ConversionTest {
     }
 
     @Property(tries = 200)
-    void propertiesComeBackWithTheirTypes(@ForAll("properties") Map<String, Object> properties) throws JMSException {
+    void propertiesKeepTheirValuesAndTypes(@ForAll("properties") Map<String, Object> properties) throws JMSException {
         jakarta.jms.Message message = factory.createMessage();
         for (var property : properties.entrySet()) {
             message.setObjectProperty(property.getKey(), property.getValue());
@@ -183,7 +183,7 @@ final class ConversionTest {
     }
 
     @Test
-    void objectsComeBackWhenAskedFor() throws JMSException {
+    void objectSurvivesARoundTrip() throws JMSException {
         ObjectMessage message = factory.createObjectMessage(new ArrayList<>(List.of("a", 1)));
 
         assertThat(((ObjectMessage) roundTrip(message)).getObject()).isEqualTo(List.of("a", 1));
@@ -192,7 +192,7 @@ final class ConversionTest {
     }
 
     @Test
-    void objectsOutsideTheAllowListStayAsleep() throws JMSException {
+    void classOutsideTheAllowListIsNotDeserialized() throws JMSException {
         Message stored = store(factory.createObjectMessage(new BigDecimal("1.5")));
         var allowed = DeserializationAllowList.parse("java.math");
         var others = DeserializationAllowList.parse("java.util, io.example.Order");
@@ -206,7 +206,7 @@ final class ConversionTest {
     }
 
     @Test
-    void allowListNamesClassesAndPackages() {
+    void allowListMatchesClassesAndPackages() {
         var list = DeserializationAllowList.parse("java.util,java.math.BigDecimal");
 
         assertThat(list.allows(java.util.concurrent.TimeUnit.class)).isTrue();
@@ -232,7 +232,7 @@ final class ConversionTest {
     }
 
     @Test
-    void everyHeaderComesBack() throws JMSException {
+    void everyHeaderSurvivesARoundTrip() throws JMSException {
         TextMessage message = factory.createTextMessage("a");
         message.setJMSDestination(new RepriseQueue("orders"));
         message.setJMSReplyTo(new RepriseTopic("answers/1"));
@@ -271,7 +271,7 @@ final class ConversionTest {
     }
 
     @Test
-    void expirationIsTheEndpointsWhereThatIsNearer() throws JMSException {
+    void endpointExpirationAppliesWhenItIsEarlier() throws JMSException {
         Message hour = Message.to(TopicName.queueTopic("q"))
                 .senderTimestampMillis(1_000)
                 .ttlMillis(3_600_000)
@@ -292,7 +292,7 @@ final class ConversionTest {
     }
 
     @Test
-    void correlationIdIsReadEitherWay() throws JMSException {
+    void correlationIdIsReadableAsStringAndAsBytes() throws JMSException {
         TextMessage message = factory.createTextMessage("a");
         message.setJMSCorrelationIDAsBytes(new byte[] {0, -1, 7});
         assertThat(roundTrip(message).getJMSCorrelationIDAsBytes()).containsExactly(0, -1, 7);
@@ -304,7 +304,7 @@ final class ConversionTest {
     }
 
     @Test
-    void whatTheBrokerKnowsIsReadableAsProperties() throws JMSException {
+    void brokerMetadataIsReadableAsProperties() throws JMSException {
         Message stored = Message.to(TopicName.of("t"))
                 .deliveryMode(DeliveryMode.DIRECT)
                 .retained(true)
@@ -386,7 +386,7 @@ final class ConversionTest {
     }
 
     @Test
-    void kindsOfBodyAreKept() throws JMSException {
+    void bodyTypeSurvivesARoundTrip() throws JMSException {
         assertThat(store(factory.createMessage()).bodyKind()).isEqualTo(BodyKind.NONE);
         assertThat(roundTrip(factory.createMessage()))
                 .isNotInstanceOfAny(TextMessage.class, BytesMessage.class, MapMessage.class, StreamMessage.class);
@@ -394,7 +394,7 @@ final class ConversionTest {
     }
 
     @Test
-    void charactersAreNoProperties() {
+    void characterPropertyIsRejected() {
         assertThatThrownBy(() -> factory.createMessage().setObjectProperty("c", 'x'))
                 .isInstanceOf(MessageFormatException.class);
     }

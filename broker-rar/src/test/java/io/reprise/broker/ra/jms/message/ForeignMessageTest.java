@@ -38,11 +38,11 @@ final class ForeignMessageTest extends ClientFixture {
             case "getPropertyNames" -> Collections.enumeration(List.of("region"));
             case "getObjectProperty", "getStringProperty" -> fields.get("StringProperty:" + arguments[0]);
             case "getText" -> fields.get("Text");
-            default -> fields.getOrDefault(name.substring(3), nothing(method.getReturnType()));
+            default -> fields.getOrDefault(name.substring(3), defaultValue(method.getReturnType()));
         };
     }
 
-    private static @Nullable Object nothing(Class<?> type) {
+    private static @Nullable Object defaultValue(Class<?> type) {
         if (type == int.class) {
             return 0;
         }
@@ -53,14 +53,14 @@ final class ForeignMessageTest extends ClientFixture {
     }
 
     @Test
-    void foreignMessageArrivesAsOneOfOurs() throws JMSException {
+    void foreignMessageIsConvertedOnSend() throws JMSException {
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         Message foreign = foreign("a");
         foreign.setJMSCorrelationID("c-1");
 
         session.createProducer(orders).send(foreign);
 
-        TextMessage received = (TextMessage) session.createConsumer(orders).receive(LONG);
+        TextMessage received = (TextMessage) session.createConsumer(orders).receive(TIMEOUT_MILLIS);
         assertThat(received.getText()).isEqualTo("a");
         assertThat(received.getStringProperty("region")).isEqualTo("north");
         assertThat(received.getJMSCorrelationID()).isEqualTo("c-1");
@@ -68,7 +68,7 @@ final class ForeignMessageTest extends ClientFixture {
     }
 
     @Test
-    void foreignQueueIsTheQueueOfItsName() throws JMSException {
+    void foreignQueueIsResolvedByName() throws JMSException {
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         Queue foreign = () -> "orders";
 

@@ -16,7 +16,7 @@ import org.apache.qpid.jms.message.JmsTextMessage;
  */
 @SuppressWarnings("SystemOut")
 public final class MessageCost {
-    private static final int ROUND = 200_000;
+    private static final int ITERATIONS = 200_000;
     private static final String TEXT = "x".repeat(1024);
     private static long sink;
 
@@ -68,17 +68,17 @@ public final class MessageCost {
                 + (int) message.getLongProperty("at");
     }
 
-    private static void measure(String what, Step step) throws JMSException {
+    private static void measure(String label, Step step) throws JMSException {
         com.sun.management.ThreadMXBean threads =
                 (com.sun.management.ThreadMXBean) java.lang.management.ManagementFactory.getThreadMXBean();
         long bytes = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
         long start = System.nanoTime();
-        for (int i = 0; i < ROUND; i++) {
+        for (int i = 0; i < ITERATIONS; i++) {
             step.run();
         }
         long nanos = System.nanoTime() - start;
         bytes = threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - bytes;
-        System.out.printf("%-45s %6d ns %6d bytes%n", what, nanos / ROUND, bytes / ROUND);
+        System.out.printf("%-45s %6d ns %6d bytes%n", label, nanos / ITERATIONS, bytes / ITERATIONS);
     }
 
     /** The operation to measure. */

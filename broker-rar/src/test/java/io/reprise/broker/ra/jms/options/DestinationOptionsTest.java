@@ -42,42 +42,42 @@ public class DestinationOptionsTest extends ClientFixture {
     }
 
     @Test
-    void askForAReplayBeforeAMessageIsTaken() throws JMSException {
+    void replayIsRequestedBeforeAnyMessageIsReceived() throws JMSException {
         put("a");
 
         MessageConsumer consumer =
                 session.createConsumer(session.createQueue("orders?replayFrom=beginning&replayId=audit"));
 
-        assertThat(replays().asked()).containsExactly("audit with 0 sessions");
-        assertThat(replays().granted("audit")).isEqualTo(ReplayRequest.from(new ReplayStart.Beginning()));
+        assertThat(replays().requests()).containsExactly("audit with 0 sessions");
+        assertThat(replays().acceptedRequest("audit")).isEqualTo(ReplayRequest.from(new ReplayStart.Beginning()));
         assertThat(receive(consumer)).isEqualTo("a");
     }
 
     @Test
-    void mayComeInAnyOrderAndPercentEncoded() throws JMSException {
+    void optionsMayBeInAnyOrderAndPercentEncoded() throws JMSException {
         replays().acceptAnyStart();
         session.createConsumer(session.createQueue("orders?replayId=a%26b%3Dc&replayFrom=2026-11-30T10%3A00:00+01:00"));
 
-        assertThat(replays().granted("a&b=c"))
+        assertThat(replays().acceptedRequest("a&b=c"))
                 .isEqualTo(ReplayRequest.from(new ReplayStart.FromTime(Instant.parse("2026-11-30T09:00:00Z"))));
     }
 
     @Test
-    void nameAMessage() throws JMSException {
+    void replayFromAcceptsAMessageId() throws JMSException {
         replays().acceptAnyStart();
         session.createConsumer(session.createQueue("orders?replayFrom=" + ID + "&replayId=x"));
 
-        assertThat(replays().granted("x")).isEqualTo(ReplayRequest.from(new ReplayStart.AfterMessage(ID)));
+        assertThat(replays().acceptedRequest("x")).isEqualTo(ReplayRequest.from(new ReplayStart.AfterMessage(ID)));
     }
 
     @Test
-    void countBackFromWhenTheConsumerIsMade() throws JMSException {
+    void relativeStartIsResolvedWhenTheConsumerIsCreated() throws JMSException {
         replays().acceptAnyStart();
         Instant before = Instant.now().minus(Duration.ofMinutes(20));
 
         session.createConsumer(session.createQueue("orders?replayFrom=-PT20M&replayId=x"));
 
-        assertThat(Objects.requireNonNull(replays().granted("x")).from())
+        assertThat(Objects.requireNonNull(replays().acceptedRequest("x")).from())
                 .isInstanceOfSatisfying(
                         ReplayStart.FromTime.class,
                         from -> assertThat(from.time())
@@ -85,18 +85,18 @@ public class DestinationOptionsTest extends ClientFixture {
     }
 
     @Test
-    void startNothingASecondTime() throws JMSException {
+    void repeatedReplayIdStartsNoSecondReplay() throws JMSException {
         Queue queue = session.createQueue("orders?replayFrom=beginning&replayId=audit");
 
         session.createConsumer(queue).close();
         session.createConsumer(queue);
 
-        assertThat(replays().asked()).hasSize(2);
-        assertThat(replays().grantedCount()).isEqualTo(1);
+        assertThat(replays().requests()).hasSize(2);
+        assertThat(replays().acceptedCount()).isEqualTo(1);
     }
 
     @Test
-    void workForADurableSubscription() throws JMSException {
+    void durableSubscriptionCanRequestAReplay() throws JMSException {
         connection.close();
         connection = factory.createConnection();
         connection.setClientID("me");
@@ -107,7 +107,7 @@ public class DestinationOptionsTest extends ClientFixture {
         assertThat(Objects.requireNonNull(vpn.topicEndpoint("me.sub")).view().subscriptions())
                 .extracting(Object::toString)
                 .containsExactly("quakes/>");
-        assertThat(vpn.topicEndpoint("me.sub").replays().granted("late")).isNotNull();
+        assertThat(vpn.topicEndpoint("me.sub").replays().acceptedRequest("late")).isNotNull();
     }
 
     @ParameterizedTest
@@ -126,12 +126,12 @@ public class DestinationOptionsTest extends ClientFixture {
                 "orders?replayFrom=%zz&replayId=x                        | '%zz'; allowed: percent-encoded",
                 "orders?replayFrom=beginning&replayId=                   | replayId: ''; allowed: 1–200 characters"
             })
-    void areRefusedByNameAndNothingIsBound(String address, String reason) {
+    void invalidOptionIsRejectedByNameAndLeavesNoFlow(String address, String reason) {
         assertRefused("invalid-parameter", reason, () -> session.createConsumer(session.createQueue(address)));
     }
 
     @Test
-    void bindNothingIfTheReplayIsRefused() {
+    void rejectedReplayLeavesNoFlow() {
         replays().refuse(ErrorCode.REPLAY_DISABLED);
 
         assertRefused(
@@ -141,7 +141,7 @@ public class DestinationOptionsTest extends ClientFixture {
     }
 
     @Test
-    void areNotForBrowsers() {
+    void browserRejectsReplayOptions() {
         assertRefused(
                 "replay-browser",
                 "browsing orders",
@@ -149,7 +149,7 @@ public class DestinationOptionsTest extends ClientFixture {
     }
 
     @Test
-    void areNotForTemporaryEndpoints() throws JMSException {
+    void nonDurableConsumerRejectsReplayOptions() throws JMSException {
         Topic topic = session.createTopic("t?replayFrom=beginning&replayId=x");
 
         assertRefused("replay-temporary-endpoint", "no durable subscription", () -> session.createConsumer(topic));
@@ -160,7 +160,7 @@ public class DestinationOptionsTest extends ClientFixture {
     }
 
     @Test
-    void areNotForSharedSubscriptionsAndMakeNone() throws JMSException {
+    void sharedSubscriptionRejectsReplayOptionsAndIsNotCreated() throws JMSException {
         Topic topic = session.createTopic("t?replayFrom=beginning&replayId=x");
 
         assertRefused(
@@ -172,7 +172,7 @@ public class DestinationOptionsTest extends ClientFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"queue", "topic"})
-    void areNotForSending(String kind) throws JMSException {
+    void producerRejectsDestinationOptions(String kind) throws JMSException {
         String options = "?replayFrom=beginning&replayId=x";
         Destination destination =
                 kind.equals("queue") ? session.createQueue("orders" + options) : session.createTopic("t" + options);
@@ -185,7 +185,7 @@ public class DestinationOptionsTest extends ClientFixture {
     }
 
     @Test
-    void areNotForReplies() throws JMSException {
+    void replyToWithOptionsIsRejected() throws JMSException {
         var producer = session.createProducer(orders);
         var message = session.createTextMessage("a");
         message.setJMSReplyTo(session.createQueue("orders?replayFrom=beginning&replayId=x"));
@@ -195,7 +195,7 @@ public class DestinationOptionsTest extends ClientFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"search?q=x", "what?", "a?b?c=replayFrom"})
-    void areNothingThatATopicOtherwiseHasAfterAQuestionMark(String topic) throws JMSException {
+    void otherTextAfterAQuestionMarkIsPartOfTheTopic(String topic) throws JMSException {
         session.createProducer(session.createTopic(topic)).send(session.createTextMessage("a"));
 
         assertThat(vpn.published().get(0).topic().text()).isEqualTo(topic);
@@ -208,6 +208,6 @@ public class DestinationOptionsTest extends ClientFixture {
                 .extracting(e -> ((JMSException) e).getErrorCode())
                 .isEqualTo(code);
         assertThat(requireNonNull(vpn.queue("orders")).openFlows()).isZero();
-        assertThat(replays().grantedCount()).isZero();
+        assertThat(replays().acceptedCount()).isZero();
     }
 }

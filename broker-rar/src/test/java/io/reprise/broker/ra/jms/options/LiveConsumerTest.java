@@ -34,8 +34,8 @@ final class LiveConsumerTest extends ClientFixture {
         session = session(Session.AUTO_ACKNOWLEDGE);
     }
 
-    private MessageConsumer consumer(Session of, String options) throws JMSException {
-        return of.createConsumer(of.createTopic("s?" + options));
+    private MessageConsumer consumer(Session consumerSession, String options) throws JMSException {
+        return consumerSession.createConsumer(consumerSession.createTopic("s?" + options));
     }
 
     @ParameterizedTest
@@ -49,7 +49,7 @@ final class LiveConsumerTest extends ClientFixture {
         "epoch=7&seq=0, 'AfterPosition[position=SubjectPosition[epoch=7, seq=0]]'",
         "conflate=20, Snapshot[]"
     })
-    void beginWithWhatTheyAskFor(String options, String start) throws JMSException {
+    void optionsSelectTheStartAndConflationOfTheSubscription(String options, String start) throws JMSException {
         consumer(session, options);
 
         assertThat(vpn.live().requests()).singleElement().satisfies(request -> {
@@ -62,7 +62,7 @@ final class LiveConsumerTest extends ClientFixture {
     }
 
     @Test
-    void guaranteedIsAsWithoutOptions() throws JMSException {
+    void guaranteedTopicDeliveryUsesATemporaryEndpoint() throws JMSException {
         consumer(session, "topicDelivery=guaranteed");
 
         assertThat(vpn.live().requests()).isEmpty();
@@ -86,7 +86,7 @@ final class LiveConsumerTest extends ClientFixture {
                 "snapshot=false&history=2 | snapshot=false with history",
                 "topicDelivery=direct&qos=2 | unknown option 'qos'"
             })
-    void areRefusedWhatMakesNoSense(String options, String text) {
+    void invalidOrConflictingOptionsAreRejected(String options, String text) {
         assertThatThrownBy(() -> consumer(session, options))
                 .isInstanceOf(JMSException.class)
                 .hasMessageContaining(text);
@@ -94,7 +94,7 @@ final class LiveConsumerTest extends ClientFixture {
     }
 
     @Test
-    void haveNoQueueAndNoSubscriptionThatOthersShareOrThatLasts() {
+    void liveOptionsAreRejectedForQueuesAndSharedOrDurableSubscriptions() {
         assertThatThrownBy(() -> session.createConsumer(session.createQueue("orders?topicDelivery=direct")))
                 .isInstanceOf(JMSException.class)
                 .hasMessageContaining("a queue");
@@ -118,12 +118,12 @@ final class LiveConsumerTest extends ClientFixture {
     }
 
     @Test
-    void readTypePositionAndLossesAsProperties() throws JMSException {
+    void typePositionAndDiscardCountAreReadableAsProperties() throws JMSException {
         MessageConsumer consumer = consumer(session, "topicDelivery=direct");
         vpn.live().stream().received(LiveMessageType.SNAPSHOT, "a", 5, 0);
         vpn.live().stream().received(LiveMessageType.UPDATE, "b", 6, 3);
 
-        Message snapshot = consumer.receive(LONG);
+        Message snapshot = consumer.receive(TIMEOUT_MILLIS);
         assertThat(text(snapshot)).isEqualTo("a");
         assertThat(snapshot.getStringProperty("JMS_Reprise_MessageType")).isEqualTo("SNAPSHOT");
         assertThat(snapshot.getStringProperty("JMS_Reprise_QoS")).isEqualTo("GUARANTEED");
@@ -135,17 +135,17 @@ final class LiveConsumerTest extends ClientFixture {
         assertThat(snapshot.propertyExists("JMS_Reprise_ReplicationGroupMsgId")).isFalse();
         assertThat(Collections.list(snapshot.getPropertyNames()).toString()).contains("JMS_Reprise_MessageType");
 
-        Message update = consumer.receive(LONG);
+        Message update = consumer.receive(TIMEOUT_MILLIS);
         assertThat(update.getStringProperty("JMS_Reprise_MessageType")).isEqualTo("UPDATE");
         assertThat(update.getLongProperty("JMS_Reprise_Discarded")).isEqualTo(3);
     }
 
     @Test
-    void getGuaranteedMessagesAsDirectOnes() throws JMSException {
+    void guaranteedMessageIsDeliveredAsDirect() throws JMSException {
         MessageConsumer consumer = consumer(session, "topicDelivery=direct");
         vpn.live().stream().update("a", 1);
 
-        Message message = consumer.receive(LONG);
+        Message message = consumer.receive(TIMEOUT_MILLIS);
 
         assertThat(message.getJMSDeliveryMode()).isEqualTo(DeliveryMode.NON_PERSISTENT);
         assertThat(message.getStringProperty("JMS_Reprise_DeliveryMode")).isEqualTo("DIRECT");
@@ -153,16 +153,16 @@ final class LiveConsumerTest extends ClientFixture {
     }
 
     @Test
-    void acknowledgeNothing() throws JMSException {
+    void liveConsumerSendsNoAcknowledgementInAnyMode() throws JMSException {
         for (int mode : new int[] {Session.AUTO_ACKNOWLEDGE, Session.DUPS_OK_ACKNOWLEDGE, Session.CLIENT_ACKNOWLEDGE}) {
-            Session of = session(mode);
-            MessageConsumer consumer = consumer(of, "topicDelivery=direct");
+            Session consumerSession = session(mode);
+            MessageConsumer consumer = consumer(consumerSession, "topicDelivery=direct");
             vpn.live().stream().update("a", 1);
-            Message message = consumer.receive(LONG);
+            Message message = consumer.receive(TIMEOUT_MILLIS);
 
             message.acknowledge();
             if (mode == Session.CLIENT_ACKNOWLEDGE) {
-                of.recover();
+                consumerSession.recover();
             }
 
             assertThat(consumer.receiveNoWait()).isNull();
@@ -171,7 +171,7 @@ final class LiveConsumerTest extends ClientFixture {
     }
 
     @Test
-    void aRollbackBringsNothingBackAndLosesNothing() throws JMSException {
+    void rollbackNeitherRedeliversNorLosesLiveMessages() throws JMSException {
         Session transacted = session(Session.SESSION_TRANSACTED);
         MessageConsumer consumer = consumer(transacted, "topicDelivery=direct");
         vpn.live().stream().update("a", 1);
@@ -186,16 +186,16 @@ final class LiveConsumerTest extends ClientFixture {
     }
 
     @Test
-    void aListenerGetsThemInOrderAlsoOverARollback() throws Exception {
+    void listenerReceivesMessagesInOrderDespiteRollbacks() throws Exception {
         Session transacted = session(Session.SESSION_TRANSACTED);
         MessageConsumer consumer = consumer(transacted, "topicDelivery=direct");
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         consumer.setMessageListener(message -> {
             try {
-                heard.add(text(message));
+                received.add(text(message));
                 transacted.rollback();
             } catch (JMSException e) {
-                heard.add(e.toString());
+                received.add(e.toString());
             }
         });
 
@@ -204,12 +204,12 @@ final class LiveConsumerTest extends ClientFixture {
         }
 
         for (int seq = 1; seq <= 20; seq++) {
-            assertThat(heard.poll(10, TimeUnit.SECONDS)).isEqualTo("m" + seq);
+            assertThat(received.poll(10, TimeUnit.SECONDS)).isEqualTo("m" + seq);
         }
     }
 
     @Test
-    void aSelectorChooses() throws JMSException {
+    void selectorFiltersLiveMessages() throws JMSException {
         MessageConsumer consumer =
                 session.createConsumer(session.createTopic("s?topicDelivery=direct"), "JMSType = 'b'");
         vpn.live().stream().update("a", 1);
@@ -228,18 +228,18 @@ final class LiveConsumerTest extends ClientFixture {
     }
 
     @Test
-    void oneWhoseStreamCantGoOnIsEndedWithTheReason() throws JMSException {
+    void receiveThrowsTheReasonWhenTheStreamCannotResume() throws JMSException {
         MessageConsumer consumer = consumer(session, "topicDelivery=direct");
-        vpn.live().down();
+        vpn.live().refuseSubscriptions();
         vpn.live().stream().end("VPN steps down");
 
-        assertThatThrownBy(() -> consumer.receive(LONG))
+        assertThatThrownBy(() -> consumer.receive(TIMEOUT_MILLIS))
                 .isInstanceOf(JMSException.class)
                 .hasMessageContaining("VPN steps down");
     }
 
     @Test
-    void aPositionIsTakenUpAgain() throws JMSException {
+    void epochAndSeqOptionsResumeAfterThatPosition() throws JMSException {
         consumer(session, "epoch=3&seq=9");
 
         assertThat(vpn.live().requests().get(0).start())

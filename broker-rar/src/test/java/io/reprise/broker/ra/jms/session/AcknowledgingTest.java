@@ -26,18 +26,18 @@ public class AcknowledgingTest extends ClientFixture {
         assertThat(receive(consumer)).isEqualTo("a");
 
         connection.close();
-        assertThat(waiting()).isEqualTo("b:0");
+        assertThat(queuedMessages()).isEqualTo("b:0");
     }
 
     @Test
-    void receivingParksNothing() throws JMSException {
+    void synchronousConsumerPrefetchesNothing() throws JMSException {
         put("a", "b", "c");
         MessageConsumer consumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders);
 
-        assertThat(waiting()).isEqualTo("a:0 b:0 c:0");
+        assertThat(queuedMessages()).isEqualTo("a:0 b:0 c:0");
         receive(consumer);
 
-        assertThat(waiting()).isEqualTo("b:0 c:0");
+        assertThat(queuedMessages()).isEqualTo("b:0 c:0");
     }
 
     @Test
@@ -46,11 +46,11 @@ public class AcknowledgingTest extends ClientFixture {
         MessageConsumer consumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders);
         vpn.script(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));
 
-        assertThatThrownBy(() -> consumer.receive(LONG))
+        assertThatThrownBy(() -> consumer.receive(TIMEOUT_MILLIS))
                 .isInstanceOf(JMSException.class)
                 .hasMessageContaining("stopping");
 
-        assertThat(waiting()).isEqualTo("a:0");
+        assertThat(queuedMessages()).isEqualTo("a:0");
         assertThat(receive(consumer)).isEqualTo("a");
     }
 
@@ -69,7 +69,7 @@ public class AcknowledgingTest extends ClientFixture {
     }
 
     /** Returns a DUPS_OK session with two acknowledgements still pending. */
-    private Session acknowledgingTwo() throws JMSException {
+    private Session sessionWithTwoPendingAcks() throws JMSException {
         put("a", "b");
         vpn.hold();
         Session session = session(Session.DUPS_OK_ACKNOWLEDGE);
@@ -82,7 +82,7 @@ public class AcknowledgingTest extends ClientFixture {
     @ParameterizedTest
     @ValueSource(strings = {"session", "connection"})
     void closingWaitsForTheAcknowledgementsOfDupsOk(String closed) throws JMSException {
-        Session session = acknowledgingTwo();
+        Session session = sessionWithTwoPendingAcks();
         int before = vpn.committed().size();
 
         if (closed.equals("session")) {
@@ -95,8 +95,8 @@ public class AcknowledgingTest extends ClientFixture {
     }
 
     @Test
-    void closingWaitsForOneAcknowledgementInVainNotForEach() throws JMSException {
-        Session session = acknowledgingTwo();
+    void closeStopsWaitingAfterTheFirstFailedAcknowledgement() throws JMSException {
+        Session session = sessionWithTwoPendingAcks();
         int before = vpn.committed().size();
         vpn.script(new CommitOutcome.Unknown("database lost"));
 
@@ -110,7 +110,7 @@ public class AcknowledgingTest extends ClientFixture {
         put("a", "b", "c");
         MessageConsumer consumer = session(Session.CLIENT_ACKNOWLEDGE).createConsumer(orders);
         receive(consumer);
-        Message second = consumer.receive(LONG);
+        Message second = consumer.receive(TIMEOUT_MILLIS);
         int before = vpn.committed().size();
 
         second.acknowledge();
@@ -118,37 +118,37 @@ public class AcknowledgingTest extends ClientFixture {
         assertThat(vpn.committed()).hasSize(before + 1);
         assertThat(vpn.committed().get(before).acknowledgements()).hasSize(2);
         connection.close();
-        assertThat(waiting()).isEqualTo("c:0");
+        assertThat(queuedMessages()).isEqualTo("c:0");
     }
 
     @Test
-    void acknowledgementThatWasRefusedCanBeTriedAgain() throws JMSException {
+    void rejectedAcknowledgementCanBeRetried() throws JMSException {
         put("a");
         MessageConsumer consumer = session(Session.CLIENT_ACKNOWLEDGE).createConsumer(orders);
-        Message message = consumer.receive(LONG);
+        Message message = consumer.receive(TIMEOUT_MILLIS);
         vpn.script(new CommitOutcome.Rejected(ErrorCode.VPN_STARTING, "recovering"));
 
         assertThatThrownBy(message::acknowledge).isInstanceOf(JMSException.class);
         message.acknowledge();
 
         connection.close();
-        assertThat(waiting()).isEmpty();
+        assertThat(queuedMessages()).isEmpty();
     }
 
     @Test
-    void whatMayNotBeAcknowledgedComesAgainCounted() throws JMSException {
+    void acknowledgementWithUnknownOutcomeCountsAFailedAttempt() throws JMSException {
         put("a");
         MessageConsumer consumer = session(Session.CLIENT_ACKNOWLEDGE).createConsumer(orders);
-        Message message = consumer.receive(LONG);
+        Message message = consumer.receive(TIMEOUT_MILLIS);
         vpn.script(new CommitOutcome.Unknown("database lost"));
 
         assertThatThrownBy(message::acknowledge).isInstanceOf(OutcomeUnknownException.class);
 
-        assertThat(waiting()).isEqualTo("a:1");
+        assertThat(queuedMessages()).isEqualTo("a:1");
     }
 
     @Test
-    void recoverReturnsWhatWasPresentedCounted() throws JMSException {
+    void recoverCountsAnAttemptOnlyForReceivedMessages() throws JMSException {
         put("a", "b");
         Session session = session(Session.CLIENT_ACKNOWLEDGE);
         MessageConsumer consumer = session.createConsumer(orders);
@@ -156,32 +156,32 @@ public class AcknowledgingTest extends ClientFixture {
 
         session.recover();
 
-        assertThat(waiting()).isEqualTo("a:1 b:0");
-        Message again = consumer.receive(LONG);
+        assertThat(queuedMessages()).isEqualTo("a:1 b:0");
+        Message again = consumer.receive(TIMEOUT_MILLIS);
         assertThat(text(again)).isEqualTo("a");
         assertThat(again.getJMSRedelivered()).isTrue();
         assertThat(again.getIntProperty("JMSXDeliveryCount")).isEqualTo(2);
     }
 
     @Test
-    void closingTheSessionReturnsWhatWasPresentedCounted() throws JMSException {
+    void closingTheSessionCountsAnAttemptOnlyForReceivedMessages() throws JMSException {
         put("a", "b");
         Session session = session(Session.CLIENT_ACKNOWLEDGE);
         receive(session.createConsumer(orders));
 
         session.close();
 
-        assertThat(waiting()).isEqualTo("a:1 b:0");
+        assertThat(queuedMessages()).isEqualTo("a:1 b:0");
     }
 
     @Test
-    void closingTheConnectionReturnsWhatWasPresentedCounted() throws JMSException {
+    void closingTheConnectionCountsAnAttemptForReceivedMessages() throws JMSException {
         put("a");
         receive(session(Session.CLIENT_ACKNOWLEDGE).createConsumer(orders));
 
         connection.close();
 
-        assertThat(waiting()).isEqualTo("a:1");
+        assertThat(queuedMessages()).isEqualTo("a:1");
         assertThat(requireNonNull(vpn.queue("orders")).openFlows()).isZero();
     }
 
@@ -189,46 +189,46 @@ public class AcknowledgingTest extends ClientFixture {
     void messagesOfAClosedConsumerCanStillBeAcknowledged() throws JMSException {
         put("a");
         MessageConsumer consumer = session(Session.CLIENT_ACKNOWLEDGE).createConsumer(orders);
-        Message message = consumer.receive(LONG);
+        Message message = consumer.receive(TIMEOUT_MILLIS);
 
         consumer.close();
-        assertThat(waiting()).isEmpty();
+        assertThat(queuedMessages()).isEmpty();
         message.acknowledge();
 
         connection.close();
-        assertThat(waiting()).isEmpty();
+        assertThat(queuedMessages()).isEmpty();
     }
 
     @Test
-    void individualAcknowledgesOneMessageAlone() throws JMSException {
+    void individualModeAcknowledgesOnlyOneMessage() throws JMSException {
         put("a", "b");
-        MessageConsumer consumer = session(AcknowledgeMode.INDIVIDUAL_NUMBER).createConsumer(orders);
+        MessageConsumer consumer = session(AcknowledgeMode.INDIVIDUAL_SESSION_MODE).createConsumer(orders);
         receive(consumer);
-        consumer.receive(LONG).acknowledge();
+        consumer.receive(TIMEOUT_MILLIS).acknowledge();
 
         connection.close();
 
-        assertThat(waiting()).isEqualTo("a:1");
+        assertThat(queuedMessages()).isEqualTo("a:1");
     }
 
     @Test
-    void receiveBodyOfAnotherTypeChangesNothingAndStaysFirst() throws JMSException {
+    void receiveBodyWithTheWrongTypeLeavesTheMessageFirstAndUncounted() throws JMSException {
         put("a", "b");
         try (var context = factory.createContext()) {
             var consumer = context.createConsumer(orders);
 
-            assertThatThrownBy(() -> consumer.receiveBody(Integer.class, LONG))
+            assertThatThrownBy(() -> consumer.receiveBody(Integer.class, TIMEOUT_MILLIS))
                     .isInstanceOf(jakarta.jms.MessageFormatRuntimeException.class);
 
-            assertThat(consumer.receiveBody(String.class, LONG)).isEqualTo("a");
-            assertThatThrownBy(() -> consumer.receiveBody(Integer.class, LONG))
+            assertThat(consumer.receiveBody(String.class, TIMEOUT_MILLIS)).isEqualTo("a");
+            assertThatThrownBy(() -> consumer.receiveBody(Integer.class, TIMEOUT_MILLIS))
                     .isInstanceOf(jakarta.jms.MessageFormatRuntimeException.class);
         }
-        assertThat(waiting()).isEqualTo("b:0");
+        assertThat(queuedMessages()).isEqualTo("b:0");
     }
 
     @Test
-    void refusesAcknowledgeModesItDoesNotKnow() {
+    void refusesUnknownAcknowledgeModes() {
         assertThatThrownBy(() -> session(257)).isInstanceOf(JMSException.class).hasMessageContaining("257");
         assertThatThrownBy(() -> factory.createContext(100)).isInstanceOf(jakarta.jms.JMSRuntimeException.class);
     }

@@ -20,7 +20,7 @@ class CloseDuringReceiveTest extends ClientFixture {
             assertThat(consumer.receiveNoWait()).isNull();
         }
 
-        assertThat(waiting()).isEqualTo("a:0");
+        assertThat(queuedMessages()).isEqualTo("a:0");
         assertThat(requireNonNull(vpn.queue("orders")).openSessions()).isZero();
     }
 }

@@ -31,7 +31,7 @@ final class ConnectionBranchTest extends ClientFixture {
     }
 
     @Test
-    void gathersSendsAndReceivesOfAllSessions() throws JMSException {
+    void branchCollectsSendsAndReceivesOfAllSessions() throws JMSException {
         int before = vpn.committed().size();
         receive(consumer);
         session.createProducer(orders).send(session.createTextMessage("c"));
@@ -46,17 +46,17 @@ final class ConnectionBranchTest extends ClientFixture {
         branch.settled(unit);
 
         connection.close();
-        assertThat(waiting()).isEqualTo("c:0");
+        assertThat(queuedMessages()).isEqualTo("c:0");
     }
 
     @Test
-    void returnsWhatItReceivedCountedWhenItCameToNothing() throws JMSException {
+    void rollbackReturnsReceivedMessagesAndCountsAnAttempt() throws JMSException {
         receive(consumer);
         branch.leave();
 
         branch.returned(unit);
 
-        assertThat(waiting()).isEqualTo("a:1 b:0");
+        assertThat(queuedMessages()).isEqualTo("a:1 b:0");
         assertThat(receive(consumer)).isEqualTo("a");
     }
 
@@ -70,7 +70,7 @@ final class ConnectionBranchTest extends ClientFixture {
         vpn.spi().commit(unit);
         branch.settled(unit);
 
-        assertThat(waiting()).isEqualTo("b:0 c:0");
+        assertThat(queuedMessages()).isEqualTo("b:0 c:0");
     }
 
     @Test
@@ -78,11 +78,11 @@ final class ConnectionBranchTest extends ClientFixture {
         receive(consumer);
 
         connection.close();
-        assertThat(waiting()).isEqualTo("b:0");
+        assertThat(queuedMessages()).isEqualTo("b:0");
         branch.leave();
         branch.returned(unit);
 
-        assertThat(waiting()).isEqualTo("a:1 b:0");
+        assertThat(queuedMessages()).isEqualTo("a:1 b:0");
     }
 
     @Test
@@ -92,11 +92,11 @@ final class ConnectionBranchTest extends ClientFixture {
         receive(consumer);
 
         assertThat(unit.isEmpty()).isTrue();
-        assertThat(waiting()).isEqualTo("b:0");
+        assertThat(queuedMessages()).isEqualTo("b:0");
     }
 
     @Test
-    void twoUnitsInTurnKeepTheirDeliveriesApart() throws JMSException {
+    void consecutiveWorkUnitsKeepTheirDeliveriesSeparate() throws JMSException {
         WorkUnit second = new WorkUnit();
         receive(consumer);
         branch.leave();
@@ -108,18 +108,18 @@ final class ConnectionBranchTest extends ClientFixture {
         vpn.spi().commit(second);
         branch.settled(second);
 
-        assertThat(waiting()).isEqualTo("a:1");
+        assertThat(queuedMessages()).isEqualTo("a:1");
     }
 
     @Test
-    void sessionTransactionCannotBeCommittedInside() throws JMSException {
+    void enlistedSessionCannotCommitLocally() throws JMSException {
         Session transacted = session(Session.SESSION_TRANSACTED);
 
         assertThatThrownBy(transacted::commit).isInstanceOf(jakarta.jms.IllegalStateException.class);
     }
 
     @Test
-    void joinsOneUnitAtATime() {
+    void joiningASecondWorkUnitFails() {
         assertThatThrownBy(() -> branch.join(new WorkUnit())).isInstanceOf(IllegalStateException.class);
     }
 }

@@ -16,24 +16,24 @@ import org.junit.jupiter.api.Test;
 
 /** Message listeners in a plain JVM. */
 public class ListenerTest extends ClientFixture {
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 
     private String next() throws InterruptedException {
-        return heard.poll(LONG, MILLISECONDS);
+        return received.poll(TIMEOUT_MILLIS, MILLISECONDS);
     }
 
-    private void note(Message message) {
+    private void recordMessage(Message message) {
         try {
-            heard.add(text(message) + ":" + message.getIntProperty("JMSXDeliveryCount"));
+            received.add(text(message) + ":" + message.getIntProperty("JMSXDeliveryCount"));
         } catch (JMSException e) {
             throw new AssertionError(e);
         }
     }
 
     @Test
-    void getsWhatIsThereAndWhatComes() throws Exception {
+    void listenerReceivesTheBacklogAndLaterMessages() throws Exception {
         put("a", "b");
-        session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders).setMessageListener(this::note);
+        session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders).setMessageListener(this::recordMessage);
         assertThat(next()).isEqualTo("a:1");
         assertThat(next()).isEqualTo("b:1");
 
@@ -41,22 +41,22 @@ public class ListenerTest extends ClientFixture {
 
         assertThat(next()).isEqualTo("c:1");
         connection.close();
-        assertThat(waiting()).isEmpty();
+        assertThat(queuedMessages()).isEmpty();
     }
 
     @Test
-    void runtimeExceptionCountsAndTheMessageComesAgain() throws Exception {
+    void runtimeExceptionCausesACountedRedelivery() throws Exception {
         put("a");
         session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders).setMessageListener(message -> {
-            note(message);
-            if (heard.size() < 3) {
+            recordMessage(message);
+            if (received.size() < 3) {
                 throw new IllegalArgumentException("not yet");
             }
         });
 
-        org.awaitility.Awaitility.await().until(() -> heard.size() == 3);
+        org.awaitility.Awaitility.await().until(() -> received.size() == 3);
 
-        assertThat(heard).containsExactly("a:1", "a:2", "a:3");
+        assertThat(received).containsExactly("a:1", "a:2", "a:3");
     }
 
     @Test
@@ -64,7 +64,7 @@ public class ListenerTest extends ClientFixture {
         put("a", "b");
         Session session = session(Session.SESSION_TRANSACTED);
         session.createConsumer(orders).setMessageListener(message -> {
-            note(message);
+            recordMessage(message);
             try {
                 if (message.getIntProperty("JMSXDeliveryCount") == 1) {
                     session.rollback();
@@ -81,18 +81,18 @@ public class ListenerTest extends ClientFixture {
         assertThat(next()).isEqualTo("b:1");
         assertThat(next()).isEqualTo("b:2");
         connection.close();
-        assertThat(waiting()).isEmpty();
+        assertThat(queuedMessages()).isEmpty();
     }
 
     @Test
-    void whatTheListenerHasNotSeenReturnsUncountedWhenItCloses() throws Exception {
+    void closeReturnsUndeliveredMessagesUncounted() throws Exception {
         put("a", "b");
         CountDownLatch inside = new CountDownLatch(1);
         CountDownLatch go = new CountDownLatch(1);
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         MessageConsumer consumer = session.createConsumer(orders);
         consumer.setMessageListener(message -> {
-            note(message);
+            recordMessage(message);
             inside.countDown();
             awaitUninterruptibly(go);
         });
@@ -102,19 +102,19 @@ public class ListenerTest extends ClientFixture {
         closer.start();
         org.awaitility.Awaitility.await().until(() -> closer.getState() == Thread.State.WAITING);
         go.countDown();
-        closer.join(LONG);
+        closer.join(TIMEOUT_MILLIS);
 
         assertThat(closer.isAlive()).isFalse();
-        assertThat(heard).containsExactly("a:1");
-        assertThat(waiting()).isEqualTo("b:0");
+        assertThat(received).containsExactly("a:1");
+        assertThat(queuedMessages()).isEqualTo("b:0");
     }
 
     @Test
     void stoppedConnectionPresentsNothing() throws Exception {
         connection.stop();
-        session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders).setMessageListener(this::note);
+        session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders).setMessageListener(this::recordMessage);
         put("a");
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
 
         connection.start();
 
@@ -122,18 +122,18 @@ public class ListenerTest extends ClientFixture {
     }
 
     @Test
-    void exceptionListenerHearsOfAConsumerThatTheBrokerEnded() throws Exception {
+    void exceptionListenerIsNotifiedWhenTheBrokerClosesAConsumer() throws Exception {
         BlockingQueue<JMSException> errors = new LinkedBlockingQueue<>();
         connection.setExceptionListener(errors::add);
-        session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders).setMessageListener(this::note);
+        session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders).setMessageListener(this::recordMessage);
 
         broker.administration("default").deleteEndpoint(EndpointKind.QUEUE, "orders");
 
-        assertThat(errors.poll(LONG, MILLISECONDS)).hasMessageContaining("queue 'orders' was deleted");
+        assertThat(errors.poll(TIMEOUT_MILLIS, MILLISECONDS)).hasMessageContaining("queue 'orders' was deleted");
     }
 
     @Test
-    void receiverHearsOfAnEndedConsumer() throws Exception {
+    void receiveThrowsWhenTheBrokerClosesTheConsumer() throws Exception {
         MessageConsumer consumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders);
         BlockingQueue<Exception> errors = new LinkedBlockingQueue<>();
         Thread receiver = new Thread(() -> {
@@ -147,11 +147,11 @@ public class ListenerTest extends ClientFixture {
 
         broker.administration("default").deleteEndpoint(EndpointKind.QUEUE, "orders");
 
-        assertThat(errors.poll(LONG, MILLISECONDS)).hasMessageContaining("queue 'orders' was deleted");
+        assertThat(errors.poll(TIMEOUT_MILLIS, MILLISECONDS)).hasMessageContaining("queue 'orders' was deleted");
     }
 
     @Test
-    void closingTheConsumerEndsAReceiveThatWaits() throws Exception {
+    void closingTheConsumerMakesABlockedReceiveReturnNull() throws Exception {
         MessageConsumer consumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders);
         BlockingQueue<String> results = new LinkedBlockingQueue<>();
         Thread receiver = new Thread(() -> {
@@ -166,7 +166,7 @@ public class ListenerTest extends ClientFixture {
 
         consumer.close();
 
-        assertThat(results.poll(LONG, MILLISECONDS)).isEqualTo("null");
+        assertThat(results.poll(TIMEOUT_MILLIS, MILLISECONDS)).isEqualTo("null");
     }
 
     private static void close(Session session) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 public class ReceivingTest extends ClientFixture {
     private final BlockingQueue<String> results = new LinkedBlockingQueue<>();
 
-    private Thread receiving(MessageConsumer consumer, long timeoutMillis) {
+    private Thread startReceiver(MessageConsumer consumer, long timeoutMillis) {
         Thread thread = new Thread(() -> {
             try {
                 results.add(String.valueOf(text(consumer.receive(timeoutMillis))));
@@ -34,7 +34,7 @@ public class ReceivingTest extends ClientFixture {
     }
 
     private String result() throws InterruptedException {
-        return results.poll(LONG, MILLISECONDS);
+        return results.poll(TIMEOUT_MILLIS, MILLISECONDS);
     }
 
     private static void awaitWaiting(Thread thread) {
@@ -46,9 +46,9 @@ public class ReceivingTest extends ClientFixture {
     void waitsUntilTheConnectionIsStarted() throws Exception {
         put("a");
         connection.stop();
-        Thread receiver = receiving(session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders), 0);
+        Thread receiver = startReceiver(session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders), 0);
         awaitWaiting(receiver);
-        assertThat(waiting()).isEqualTo("a:0");
+        assertThat(queuedMessages()).isEqualTo("a:0");
 
         connection.start();
 
@@ -56,8 +56,8 @@ public class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void goesOnAfterTheConnectionWasStoppedMeanwhile() throws Exception {
-        Thread receiver = receiving(session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders), 0);
+    void blockedReceiveContinuesAfterTheConnectionIsRestarted() throws Exception {
+        Thread receiver = startReceiver(session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders), 0);
         awaitWaiting(receiver);
         connection.stop();
         try (var other = factory.createConnection()) {
@@ -72,7 +72,7 @@ public class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void onAStoppedConnectionItsTimeRunsToo() throws Exception {
+    void receiveTimesOutOnAStoppedConnection() throws Exception {
         put("a");
         connection.stop();
         MessageConsumer consumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders);
@@ -80,19 +80,19 @@ public class ReceivingTest extends ClientFixture {
         assertThat(consumer.receive(50)).isNull();
         assertThat(consumer.receiveNoWait()).isNull();
 
-        assertThat(waiting()).isEqualTo("a:0");
+        assertThat(queuedMessages()).isEqualTo("a:0");
     }
 
     @Test
-    void closingTheConnectionEndsItWhereverItWaits() throws Exception {
+    void closingAStartedOrStoppedConnectionEndsABlockedReceive() throws Exception {
         MessageConsumer started = session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders);
-        Thread one = receiving(started, 0);
-        awaitWaiting(one);
+        Thread first = startReceiver(started, 0);
+        awaitWaiting(first);
         connection.close();
         assertThat(result()).isEqualTo("null");
 
         connection = factory.createConnection();
-        Thread other = receiving(session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders), 0);
+        Thread other = startReceiver(session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders), 0);
         awaitWaiting(other);
         connection.close();
         assertThat(result()).isEqualTo("null");
@@ -125,7 +125,7 @@ public class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void interruptDoesNotBreakOffASend() throws JMSException {
+    void interruptDoesNotAbortASend() throws JMSException {
         Thread.currentThread().interrupt();
         try {
             put("a");
@@ -134,7 +134,7 @@ public class ReceivingTest extends ClientFixture {
             Thread.interrupted();
         }
 
-        assertThat(waiting()).isEqualTo("a:0");
+        assertThat(queuedMessages()).isEqualTo("a:0");
     }
 
     @Test
@@ -148,7 +148,7 @@ public class ReceivingTest extends ClientFixture {
     }
 
     @Test
-    void selectorsThatAreNoneAreInvalid() {
+    void malformedSelectorIsRejected() {
         assertThatThrownBy(() -> session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders, "a = ="))
                 .isInstanceOf(InvalidSelectorException.class);
     }

@@ -15,19 +15,19 @@ import org.junit.jupiter.api.Timeout;
 final class StartGateTest {
     private final StartGate gate = new StartGate();
     private final StartGate.Receiver receiver = gate.receiver(() -> {}, () -> false);
-    private final Deque<Runnable> meanwhile = new ArrayDeque<>();
+    private final Deque<Runnable> actionsDuringReceive = new ArrayDeque<>();
 
     @BeforeEach
     void open() {
-        gate.set(true);
+        gate.setOpen(true);
     }
 
     private String receive(long timeoutMillis) throws JMSException {
         String received = receiver.receive(timeoutMillis, leftMillis -> {
-            if (meanwhile.isEmpty()) {
+            if (actionsDuringReceive.isEmpty()) {
                 return "a";
             }
-            meanwhile.remove().run();
+            actionsDuringReceive.remove().run();
             return null;
         });
         return String.valueOf(received);
@@ -38,30 +38,30 @@ final class StartGateTest {
      * the connection has been started again by the time it checks.
      */
     @Test
-    void goesOnAfterAStopAndAStartMeanwhile() throws JMSException {
-        meanwhile.addAll(List.of(
+    void receiveRetriesIfTheConnectionWasStoppedAndRestarted() throws JMSException {
+        actionsDuringReceive.addAll(List.of(
                 () -> {
-                    gate.set(false);
-                    gate.set(true);
+                    gate.setOpen(false);
+                    gate.setOpen(true);
                 },
                 () -> {
-                    gate.set(false);
-                    gate.set(true);
+                    gate.setOpen(false);
+                    gate.setOpen(true);
                 }));
 
         assertThat(receive(0)).isEqualTo("a");
     }
 
     @Test
-    void hasNothingWhenTheLibraryHadNothingAllTheTime() throws JMSException {
-        meanwhile.add(() -> gate.set(true));
+    void receiveReturnsNullIfNoMessageArrivesWithoutAStop() throws JMSException {
+        actionsDuringReceive.add(() -> gate.setOpen(true));
 
         assertThat(receive(30_000)).isEqualTo("null");
     }
 
     @Test
-    void hasNothingInAStopThatOutlastsItsTime() throws JMSException {
-        meanwhile.add(() -> gate.set(false));
+    void receiveReturnsNullIfAStopOutlastsTheTimeout() throws JMSException {
+        actionsDuringReceive.add(() -> gate.setOpen(false));
 
         assertThat(receive(20)).isEqualTo("null");
     }

@@ -35,7 +35,7 @@ public class TransactedSessionTest extends ClientFixture {
     }
 
     @Test
-    void commitsWhatWasReceivedAndSentAsOneUnit() throws JMSException {
+    void commitsReceivesAndSendsAsOneWorkUnit() throws JMSException {
         int before = vpn.committed().size();
         receive(consumer);
         producer.send(session.createTextMessage("c"));
@@ -47,16 +47,16 @@ public class TransactedSessionTest extends ClientFixture {
         WorkUnit unit = vpn.committed().get(before);
         assertThat(unit.acknowledgements()).hasSize(1);
         assertThat(unit.publishes()).hasSize(1);
-        assertThat(waiting()).isEqualTo("b:0 c:0");
+        assertThat(queuedMessages()).isEqualTo("b:0 c:0");
     }
 
     /** The user is recorded at the send, because another user may commit the work unit. */
     @Test
-    void whatIsSentIsTheMessageOfWhoSendsIt() throws JMSException {
+    void publisherStampCarriesTheSendersUsername() throws JMSException {
         broker.shared(Credentials.class, Credentials::new)
-                .checkedBy((username, password) -> Optional.of(ClientIdentity.inServer(username)));
+                .setCheck((username, password) -> Optional.of(ClientIdentity.inServer(username)));
         try (var ann = factory.createContext("ann", "secret", Session.SESSION_TRANSACTED)) {
-            ann.createProducer().send(orders, stamped(ann.createTextMessage("c")));
+            ann.createProducer().send(orders, withPublisherStamp(ann.createTextMessage("c")));
 
             ann.commit();
         }
@@ -70,29 +70,29 @@ public class TransactedSessionTest extends ClientFixture {
     }
 
     @Test
-    void rollbackReturnsWhatWasReceivedCountedAndDropsWhatWasSent() throws JMSException {
+    void rollbackCountsAnAttemptForReceivesAndDiscardsSends() throws JMSException {
         receive(consumer);
         producer.send(session.createTextMessage("c"));
 
         session.rollback();
 
-        assertThat(waiting()).isEqualTo("a:1 b:0");
+        assertThat(queuedMessages()).isEqualTo("a:1 b:0");
         assertThat(receive(consumer)).isEqualTo("a");
     }
 
     @Test
     void eachRollbackCountsOnce() throws JMSException {
         for (int i = 0; i < 3; i++) {
-            assertThat(consumer.receive(LONG).getIntProperty("JMSXDeliveryCount"))
+            assertThat(consumer.receive(TIMEOUT_MILLIS).getIntProperty("JMSXDeliveryCount"))
                     .isEqualTo(i + 1);
             session.rollback();
         }
 
-        assertThat(waiting()).isEqualTo("a:3 b:0");
+        assertThat(queuedMessages()).isEqualTo("a:3 b:0");
     }
 
     @Test
-    void commitThatIsRefusedRollsBackWithTheReason() throws JMSException {
+    void rejectedCommitRollsBackWithTheReason() throws JMSException {
         receive(consumer);
         producer.send(session.createTextMessage("c"));
         vpn.script(new CommitOutcome.Rejected(ErrorCode.QUEUE_QUOTA_EXCEEDED, "queue 'orders' is full"));
@@ -103,14 +103,14 @@ public class TransactedSessionTest extends ClientFixture {
                 .extracting(e -> ((JMSException) e).getErrorCode())
                 .isEqualTo("queue-quota-exceeded");
 
-        assertThat(waiting()).isEqualTo("a:1 b:0");
+        assertThat(queuedMessages()).isEqualTo("a:1 b:0");
         receive(consumer);
         session.commit();
-        assertThat(waiting()).isEqualTo("b:0");
+        assertThat(queuedMessages()).isEqualTo("b:0");
     }
 
     @Test
-    void commitOfUnknownOutcomeIsItsOwnError() throws JMSException {
+    void commitWithUnknownOutcomeThrowsOutcomeUnknownException() throws JMSException {
         receive(consumer);
         vpn.script(new CommitOutcome.Unknown("database lost"));
 
@@ -121,7 +121,7 @@ public class TransactedSessionTest extends ClientFixture {
     }
 
     @Test
-    void commitOfNothingAsksNobody() throws JMSException {
+    void emptyCommitDoesNotCallTheEngine() throws JMSException {
         int before = vpn.committed().size();
 
         session.commit();
@@ -136,17 +136,17 @@ public class TransactedSessionTest extends ClientFixture {
 
         session.close();
 
-        assertThat(waiting()).isEqualTo("a:1 b:0");
+        assertThat(queuedMessages()).isEqualTo("a:1 b:0");
     }
 
     @Test
-    void whatAClosedConsumerReceivedIsStillCommitted() throws JMSException {
+    void commitAcknowledgesMessagesOfAClosedConsumer() throws JMSException {
         receive(consumer);
         consumer.close();
 
         session.commit();
 
         connection.close();
-        assertThat(waiting()).isEqualTo("b:0");
+        assertThat(queuedMessages()).isEqualTo("b:0");
     }
 }

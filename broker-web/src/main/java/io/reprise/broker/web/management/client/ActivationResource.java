@@ -57,7 +57,7 @@ public final class ActivationResource extends EngineResource {
                 .filter(activation -> activation.vpnName().equals(call.vpn()))
                 .map(activation -> row(call, activation))
                 .toList();
-        return ListQuery.answer(call.semp(), new RowListing(COLUMNS, rows));
+        return ListQuery.respond(call.semp(), new RowListing(COLUMNS, rows));
     }
 
     @GET
@@ -65,7 +65,7 @@ public final class ActivationResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam VpnCall call, @PathParam("name") String name) {
         ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS);
-        return query.answer(row(call, existing(activations(call.vpn()), call.vpn(), name)))
+        return query.respond(row(call, requireActivation(activations(call.vpn()), call.vpn(), name)))
                 .build();
     }
 
@@ -80,15 +80,15 @@ public final class ActivationResource extends EngineResource {
             InputStream json) {
         JsonFields.requireEmptyBody(call.semp().uri(), json);
         Activations activations = activations(call.vpn());
-        existing(activations, call.vpn(), name);
-        ActivationView after = switch (action) {
+        requireActivation(activations, call.vpn(), name);
+        ActivationView updated = switch (action) {
             case "pause" -> activations.pause(name);
             case "resume" -> activations.resume(name);
             default ->
                 throw BrokerException.refused(
                         ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", "pause, resume");
         };
-        return ObjectQuery.read(call.semp(), COLUMNS).answer(row(call, after)).build();
+        return ObjectQuery.read(call.semp(), COLUMNS).respond(row(call, updated)).build();
     }
 
     private Activations activations(String vpn) {
@@ -97,7 +97,7 @@ public final class ActivationResource extends EngineResource {
         return broker.shared(Activations.class, Activations::new);
     }
 
-    private static ActivationView existing(Activations activations, String vpn, String name) {
+    private static ActivationView requireActivation(Activations activations, String vpn, String name) {
         ActivationView view = activations.view(name);
         if (!view.vpnName().equals(vpn)) {
             throw new BrokerException(

@@ -48,13 +48,13 @@ public final class ClientProfiles extends EngineResource {
     public static final Columns COLUMNS = Columns.none()
             .and(VpnCall.VPN_NAME, String.class)
             .and(NAME, String.class)
-            .andLike(VALUES);
+            .andTypesOf(VALUES);
 
     @GET
     @Path(READ)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call, @PathParam("api") String api) {
-        return ListQuery.answer(call.semp(), new RowListing(COLUMNS, List.of(row(call, api, DEFAULT))));
+        return ListQuery.respond(call.semp(), new RowListing(COLUMNS, List.of(row(call, api, DEFAULT))));
     }
 
     @GET
@@ -62,7 +62,7 @@ public final class ClientProfiles extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam VpnCall call, @PathParam("api") String api, @PathParam("name") String name) {
         return ObjectQuery.read(call.semp(), COLUMNS)
-                .answer(row(call, api, name))
+                .respond(row(call, api, name))
                 .build();
     }
 

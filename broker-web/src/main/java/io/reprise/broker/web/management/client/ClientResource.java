@@ -55,7 +55,7 @@ public final class ClientResource extends EngineResource {
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        return ListQuery.answer(
+        return ListQuery.respond(
                 call.semp(),
                 new RowListing(
                         COLUMNS,
@@ -69,7 +69,7 @@ public final class ClientResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam VpnCall call, @PathParam("client") String client) {
         ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS);
-        return query.answer(row(call, administration(call).client(client))).build();
+        return query.respond(row(call, administration(call).client(client))).build();
     }
 
     private AdministrationSpi administration(VpnCall call) {

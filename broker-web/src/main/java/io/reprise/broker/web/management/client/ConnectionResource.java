@@ -62,14 +62,14 @@ public final class ConnectionResource extends EngineResource {
         List<Row> rows = registry(call).listeners().stream()
                 .map(listener -> row(call, listener))
                 .toList();
-        return ListQuery.answer(call.semp(), new RowListing(LISTENER_COLUMNS, rows));
+        return ListQuery.respond(call.semp(), new RowListing(LISTENER_COLUMNS, rows));
     }
 
     @GET
     @Path("monitor/msgVpns/{vpn}/connections")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        return ListQuery.answer(
+        return ListQuery.respond(
                 call.semp(),
                 new RowListing(
                         COLUMNS,
@@ -83,7 +83,7 @@ public final class ConnectionResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam VpnCall call, @PathParam("id") String id) {
         return ObjectQuery.read(call.semp(), COLUMNS)
-                .answer(row(call, existing(call, id)))
+                .respond(row(call, requireConnection(call, id)))
                 .build();
     }
 
@@ -94,9 +94,9 @@ public final class ConnectionResource extends EngineResource {
     public Response disconnect(@BeanParam VpnCall call, @PathParam("id") String id, InputStream json) {
         JsonFields.requireEmptyBody(call.semp().uri(), json);
         ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS);
-        ConnectionView connection = existing(call, id);
+        ConnectionView connection = requireConnection(call, id);
         registry(call).disconnect(connection.id());
-        return query.answer(row(call, connection)).build();
+        return query.respond(row(call, connection)).build();
     }
 
     private WireRegistry registry(VpnCall call) {
@@ -111,7 +111,7 @@ public final class ConnectionResource extends EngineResource {
                 .filter(connection -> connection.vpnName().equals(call.vpn()));
     }
 
-    private ConnectionView existing(VpnCall call, String id) {
+    private ConnectionView requireConnection(VpnCall call, String id) {
         return connections(call)
                 .filter(connection -> Long.toString(connection.id()).equals(id))
                 .findFirst()

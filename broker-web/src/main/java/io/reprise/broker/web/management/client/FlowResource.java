@@ -40,7 +40,7 @@ public final class FlowResource extends EngineResource {
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
-        return ListQuery.answer(
+        return ListQuery.respond(
                 call.semp(),
                 new RowListing(
                         columns(call.collection()),
@@ -56,8 +56,8 @@ public final class FlowResource extends EngineResource {
                 .filter(flow -> Long.toString(flow.id()).equals(flowId))
                 .findFirst()
                 .orElseThrow(() -> new BrokerException(
-                        ErrorCode.NOT_FOUND, "flow '" + flowId + "' of " + call.subject() + " does not exist"));
-        return query.answer(row(call, found)).build();
+                        ErrorCode.NOT_FOUND, "flow '" + flowId + "' of " + call.description() + " does not exist"));
+        return query.respond(row(call, found)).build();
     }
 
     private List<FlowView> flows(EndpointCall call) {
@@ -105,11 +105,11 @@ public final class FlowResource extends EngineResource {
         String id = Long.toString(flow.id());
         String uri = call.semp()
                 .link("monitor", "msgVpns", call.vpn(), call.collection().segment(), call.name(), SEGMENT, id);
-        return new Row(inOrder(flow.id()), attributes, Map.of("uri", uri));
+        return new Row(zeroPadded(flow.id()), attributes, Map.of("uri", uri));
     }
 
     /** Pads a number with zeros, so that text order equals numeric order. */
-    private static String inOrder(long number) {
+    private static String zeroPadded(long number) {
         String digits = Long.toString(number);
         return "0".repeat(19 - digits.length()) + digits;
     }

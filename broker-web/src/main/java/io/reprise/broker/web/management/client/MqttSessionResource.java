@@ -13,7 +13,7 @@ import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -59,7 +59,7 @@ public final class MqttSessionResource extends EngineResource {
     @Path("monitor/" + COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        return ListQuery.answer(
+        return ListQuery.respond(
                 call.semp(),
                 new RowListing(
                         COLUMNS,
@@ -73,7 +73,7 @@ public final class MqttSessionResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam VpnCall call, @PathParam("clientId") String clientId) {
         return ObjectQuery.read(call.semp(), COLUMNS)
-                .answer(row(call, find(call, clientId)))
+                .respond(row(call, find(call, clientId)))
                 .build();
     }
 
@@ -81,7 +81,7 @@ public final class MqttSessionResource extends EngineResource {
     @Path("monitor/" + COLLECTION + "/{clientId}/subscriptions")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response subscriptions(@BeanParam VpnCall call, @PathParam("clientId") String clientId) {
-        return ListQuery.answer(
+        return ListQuery.respond(
                 call.semp(),
                 new RowListing(
                         SUBSCRIPTION_COLUMNS,
@@ -97,9 +97,9 @@ public final class MqttSessionResource extends EngineResource {
     public Response delete(@BeanParam VpnCall call, @PathParam("clientId") String clientId, InputStream json) {
         JsonFields.requireEmptyBody(call.semp().uri(), json);
         if (!sessions().delete(call.vpn(), clientId)) {
-            throw missing(call, clientId);
+            throw notFound(call, clientId);
         }
-        return SempAnswers.done(call.semp());
+        return SempResponses.done(call.semp());
     }
 
     private MqttSessions sessions() {
@@ -107,10 +107,10 @@ public final class MqttSessionResource extends EngineResource {
     }
 
     private MqttSessionView find(VpnCall call, String clientId) {
-        return sessions().find(call.vpn(), clientId).orElseThrow(() -> missing(call, clientId));
+        return sessions().find(call.vpn(), clientId).orElseThrow(() -> notFound(call, clientId));
     }
 
-    private static BrokerException missing(VpnCall call, String clientId) {
+    private static BrokerException notFound(VpnCall call, String clientId) {
         return new BrokerException(
                 ErrorCode.NOT_FOUND, "MQTT session '" + clientId + "' does not exist in VPN '" + call.vpn() + "'");
     }

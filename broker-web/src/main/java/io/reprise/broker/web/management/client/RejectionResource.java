@@ -51,7 +51,7 @@ public final class RejectionResource extends EngineResource {
     }
 
     private static Response list(VpnCall call, Supplier<Map<ErrorCode, Long>> rejections, String link) {
-        return ListQuery.answer(
+        return ListQuery.respond(
                 call.semp(),
                 new RowListing(
                         COLUMNS,

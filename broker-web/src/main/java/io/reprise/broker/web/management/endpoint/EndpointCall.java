@@ -35,29 +35,29 @@ public final class EndpointCall extends VpnCall {
     }
 
     /** Describes the endpoint for error messages. */
-    public String subject() {
+    public String description() {
         return kind().text() + " '" + name + "' of VPN '" + vpn() + "'";
     }
 
     /** Returns the endpoint, or throws NOT_FOUND. */
-    public EndpointView existing(VpnEndpoints endpoints) {
-        return endpoints.endpoint(kind(), name).orElseThrow(this::missing);
+    public EndpointView requireEndpoint(VpnEndpoints endpoints) {
+        return endpoints.endpoint(kind(), name).orElseThrow(this::notFound);
     }
 
-    BrokerException missing() {
-        return new BrokerException(ErrorCode.NOT_FOUND, subject() + " does not exist");
+    BrokerException notFound() {
+        return new BrokerException(ErrorCode.NOT_FOUND, description() + " does not exist");
     }
 
     /** Returns the links of an endpoint in this collection. */
     public Map<String, String> links(String api, String objectName) {
-        List<String> below =
+        List<String> childCollections =
                 api.equals("monitor") ? List.of("subscriptions", "msgs", "txFlows") : List.of("subscriptions");
-        return links(below, api, collection().segment(), objectName);
+        return links(childCollections, api, collection().segment(), objectName);
     }
 
     /** Returns the messages of the endpoint, or throws NOT_FOUND. */
     public EndpointMessages messages(RoutingSpi routing, RedeliverySpi redelivery) {
-        existing(routing.endpoints(management()));
-        return redelivery.messages(management(), kind(), name);
+        requireEndpoint(routing.endpoints(managementCaller()));
+        return redelivery.messages(managementCaller(), kind(), name);
     }
 }

@@ -20,14 +20,14 @@ import java.util.function.Function;
 public record EndpointListing(VpnEndpoints vpn, EndpointKind kind, Columns columns, Function<EndpointView, Row> toRow)
         implements Listing {
     @Override
-    public Piece after(String afterName, int limit) {
+    public Batch readAfter(String afterName, int limit) {
         List<EndpointView> views = vpn.endpoints(kind, afterName, limit);
         List<Row> rows = new ArrayList<>(views.size());
         for (EndpointView view : views) {
-            unlessDeleted(() -> rows.add(toRow.apply(view)));
+            ignoreNotFound(() -> rows.add(toRow.apply(view)));
         }
         String lastName = views.isEmpty() ? "" : views.get(views.size() - 1).name();
-        return new Piece(rows, lastName, views.size() < limit);
+        return new Batch(rows, lastName, views.size() < limit);
     }
 
     @Override
@@ -35,12 +35,12 @@ public record EndpointListing(VpnEndpoints vpn, EndpointKind kind, Columns colum
         return vpn.endpointCount(kind);
     }
 
-    static void unlessDeleted(Runnable read) {
+    static void ignoreNotFound(Runnable read) {
         try {
             read.run();
-        } catch (BrokerException refusal) {
-            if (refusal.code() != ErrorCode.NOT_FOUND) {
-                throw refusal;
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.NOT_FOUND) {
+                throw e;
             }
         }
     }

@@ -47,7 +47,7 @@ record EndpointSearch(EndpointListing all, NavigableMap<String, EndpointView> by
                         view -> emptyLast(
                                 vpn.endpointStatistics(view.kind(), view.name()).oldestMsgId()));
             default -> {
-                problems.refuse("parameter sort", "'" + sort + "'", "name, depth, age");
+                problems.addInvalid("parameter sort", "'" + sort + "'", "name, depth, age");
                 yield all;
             }
         };
@@ -61,7 +61,7 @@ record EndpointSearch(EndpointListing all, NavigableMap<String, EndpointView> by
         NavigableMap<String, EndpointView> matches = new TreeMap<>();
         for (EndpointView view : all.vpn().endpoints(all.kind(), "", Integer.MAX_VALUE)) {
             if (view.name().toLowerCase(Locale.ROOT).contains(search)) {
-                EndpointListing.unlessDeleted(
+                EndpointListing.ignoreNotFound(
                         () -> matches.put(HexFormat.of().toHexDigits(rank.applyAsLong(view)) + view.name(), view));
             }
         }
@@ -74,19 +74,19 @@ record EndpointSearch(EndpointListing all, NavigableMap<String, EndpointView> by
     }
 
     @Override
-    public Piece after(String position, int limit) {
+    public Batch readAfter(String position, int limit) {
         List<Row> rows = new ArrayList<>();
         String last = "";
         for (Map.Entry<String, EndpointView> match :
                 byPosition.tailMap(position, false).entrySet()) {
             if (rows.size() == limit) {
-                return new Piece(rows, last, false);
+                return new Batch(rows, last, false);
             }
             last = match.getKey();
-            EndpointListing.unlessDeleted(
-                    () -> rows.add(all.toRow().apply(match.getValue()).named(match.getKey())));
+            EndpointListing.ignoreNotFound(
+                    () -> rows.add(all.toRow().apply(match.getValue()).withName(match.getKey())));
         }
-        return new Piece(rows, last, true);
+        return new Batch(rows, last, true);
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.management.VpnTraffic;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.Figures;
+import io.reprise.broker.web.management.StatisticsAttributes;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.CollectionCounts;
 import io.reprise.broker.web.semp.Columns;
@@ -37,11 +37,11 @@ public final class MonitorEndpoints extends EngineResource {
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
-        VpnEndpoints vpn = routing.endpoints(call.management());
+        VpnEndpoints vpn = routing.endpoints(call.managementCaller());
         VpnTraffic traffic = broker().administration(call.vpn()).traffic();
         EndpointListing all =
                 new EndpointListing(vpn, call.kind(), columns(call), view -> row(call, vpn, traffic, view));
-        return ListQuery.answer(
+        return ListQuery.respond(
                 call.semp(),
                 EndpointSearch.PARAMETERS,
                 (parameters, problems) -> EndpointSearch.open(all, parameters, problems));
@@ -52,9 +52,9 @@ public final class MonitorEndpoints extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam EndpointCall call) {
         ObjectQuery query = ObjectQuery.read(call.semp(), columns(call));
-        VpnEndpoints vpn = routing.endpoints(call.management());
+        VpnEndpoints vpn = routing.endpoints(call.managementCaller());
         VpnTraffic traffic = broker().administration(call.vpn()).traffic();
-        return query.answer(row(call, vpn, traffic, call.existing(vpn))).build();
+        return query.respond(row(call, vpn, traffic, call.requireEndpoint(vpn))).build();
     }
 
     private static Columns columns(EndpointCall call) {
@@ -64,8 +64,8 @@ public final class MonitorEndpoints extends EngineResource {
     public static Columns columns(EndpointCollection collection) {
         return collection
                 .columns()
-                .andFiguresOf(EndpointStatistics.class)
-                .andFiguresOf(ReplayFigures.class)
+                .andComponentsOf(EndpointStatistics.class)
+                .andComponentsOf(EndpointReplayStatistics.class)
                 .and(Statistic.ofEndpoints())
                 .and("durable", Boolean.class)
                 .and(CollectionCounts.MSGS, Long.class)
@@ -73,13 +73,13 @@ public final class MonitorEndpoints extends EngineResource {
                 .and("subscriptions.count", Long.class);
     }
 
-    private Row row(EndpointCall call, VpnEndpoints vpn, VpnTraffic all, EndpointView view) {
+    private Row row(EndpointCall call, VpnEndpoints vpn, VpnTraffic vpnTraffic, EndpointView view) {
         Map<String, Object> attributes = call.collection().attributes(call.vpn(), view);
         EndpointStatistics statistics = vpn.endpointStatistics(view.kind(), view.name());
-        Figures.addTo(attributes, statistics);
-        Figures.addTo(attributes, ReplayFigures.of(replay.status(call.management(), view.kind(), view.name())));
-        Map<Statistic, Long> traffic = all.ofEndpoint(view.kind(), view.name());
-        Figures.addTo(attributes, traffic);
+        StatisticsAttributes.addTo(attributes, statistics);
+        StatisticsAttributes.addTo(attributes, EndpointReplayStatistics.of(replay.status(call.managementCaller(), view.kind(), view.name())));
+        Map<Statistic, Long> traffic = vpnTraffic.ofEndpoint(view.kind(), view.name());
+        StatisticsAttributes.addTo(attributes, traffic);
         if (call.semp().isAtRoot()) {
             // In SEMP this is a counter, and the depth is msgs.count.
             attributes.put("spooledMsgCount", Objects.requireNonNull(traffic.get(Statistic.RX_MSG_COUNT)));

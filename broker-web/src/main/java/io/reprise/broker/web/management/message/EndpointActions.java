@@ -9,7 +9,7 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -33,9 +33,9 @@ import java.util.Set;
 @Consumes(MediaType.APPLICATION_JSON)
 public final class EndpointActions extends EngineResource {
     private static final String ENDPOINT = "action/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}";
-    private static final String ALLOWED =
+    private static final String SUPPORTED_ACTIONS =
             "startReplay, cancelReplay, copyMsgFromReplayLog, copyMsgFromQueue, retryMsgs, deleteMsgs, deadLetterMsgs, releaseMsgs, clearStats";
-    private static final Set<String> NOT_BUILT = Set.of("pause", "resume");
+    private static final Set<String> UNSUPPORTED_ACTIONS = Set.of("pause", "resume");
 
     private static final String MESSAGE = "replicationGroupMsgId";
     private static final String SOURCE_QUEUE = "sourceQueueName";
@@ -51,13 +51,13 @@ public final class EndpointActions extends EngineResource {
         String selector = readSelector(call, json);
         requireQueue(call);
         RetryResult result = call.messages(routing, redelivery).retry(selector);
-        Map<String, Object> stayed = new LinkedHashMap<>();
+        Map<String, Object> notRetried = new LinkedHashMap<>();
         result.stayed().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(entry -> stayed.put(entry.getKey().text(), entry.getValue()));
-        return SempAnswers.done(
+                .forEach(entry -> notRetried.put(entry.getKey().text(), entry.getValue()));
+        return SempResponses.done(
                 call.semp(),
-                Map.of("retriedMsgCount", result.retried(), "stayedMsgCount", result.stayedMsgs(), "stayed", stayed));
+                Map.of("retriedMsgCount", result.retried(), "stayedMsgCount", result.stayedMsgs(), "stayed", notRetried));
     }
 
     /** Deletes messages that are not in flight, and returns their number. */
@@ -66,7 +66,7 @@ public final class EndpointActions extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response deleteMsgs(@BeanParam EndpointCall call, InputStream json) {
         String selector = readSelector(call, json);
-        return SempAnswers.done(
+        return SempResponses.done(
                 call.semp(),
                 Map.of("deletedMsgCount", call.messages(routing, redelivery).delete(selector)));
     }
@@ -77,7 +77,7 @@ public final class EndpointActions extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response deadLetterMsgs(@BeanParam EndpointCall call, InputStream json) {
         String selector = readSelector(call, json);
-        return SempAnswers.done(
+        return SempResponses.done(
                 call.semp(),
                 Map.of(
                         "deadLetteredMsgCount",
@@ -90,7 +90,7 @@ public final class EndpointActions extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response releaseMsgs(@BeanParam EndpointCall call, InputStream json) {
         JsonFields.requireEmptyBody(call.semp().uri(), json);
-        return SempAnswers.done(
+        return SempResponses.done(
                 call.semp(),
                 Map.of("releasedMsgCount", call.messages(routing, redelivery).releaseDelayed()));
     }
@@ -107,26 +107,26 @@ public final class EndpointActions extends EngineResource {
         Optional<String> queue = fields.text(SOURCE_QUEUE, "the name of a queue");
         fields.problems().throwIfAny();
         long msgId = call.messages(routing, redelivery).copyFrom(queue.orElseThrow(), message.orElseThrow());
-        return SempAnswers.done(call.semp(), Map.of("msgId", msgId));
+        return SempResponses.done(call.semp(), Map.of("msgId", msgId));
     }
 
     @PUT
     @Path(ENDPOINT + "/{action}")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response other(@BeanParam EndpointCall call, @PathParam("action") String action) {
-        throw NOT_BUILT.contains(action)
+        throw UNSUPPORTED_ACTIONS.contains(action)
                 ? new BrokerException(
                         ErrorCode.NOT_SUPPORTED,
-                        "action " + action + " on " + call.subject() + " is not supported in this version; allowed: "
-                                + ALLOWED)
-                : BrokerException.refused(ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", ALLOWED);
+                        "action " + action + " on " + call.description() + " is not supported in this version; allowed: "
+                                + SUPPORTED_ACTIONS)
+                : BrokerException.refused(ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", SUPPORTED_ACTIONS);
     }
 
     /** Only a queue can be a dead message queue. */
     static void requireQueue(EndpointCall call) {
         if (call.kind() != EndpointKind.QUEUE) {
             throw new BrokerException(
-                    ErrorCode.NOT_ALLOWED, call.subject() + " has no dead messages to retry; allowed: a queue");
+                    ErrorCode.NOT_ALLOWED, call.description() + " has no dead messages to retry; allowed: a queue");
         }
     }
 

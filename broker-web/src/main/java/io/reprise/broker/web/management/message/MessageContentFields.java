@@ -14,7 +14,7 @@ public final class MessageContentFields {
 
     /** Returns the given columns plus the content columns. */
     public static Columns addTo(Columns columns, boolean showsPayloads) {
-        Columns read = columns.and("messageId", String.class)
+        Columns withContent = columns.and("messageId", String.class)
                 .and("correlationId", String.class)
                 .and("type", String.class)
                 .and("contentType", String.class)
@@ -22,7 +22,7 @@ public final class MessageContentFields {
                 .and("properties", Map.class)
                 .and("bodyKind", String.class)
                 .and("payloadSize", Long.class);
-        return showsPayloads ? read.and("payloadPreview", String.class) : read;
+        return showsPayloads ? withContent.and("payloadPreview", String.class) : withContent;
     }
 
     public static void addTo(Map<String, Object> attributes, Message message, boolean showsPayloads) {

@@ -16,20 +16,20 @@ import java.util.Map;
 public record MessageListing(EndpointMessages messages, EndpointCall call, boolean withContent) implements Listing {
     @Override
     public Columns columns() {
-        return withContent ? MessageContentFields.addTo(searchable(), true) : searchable();
+        return withContent ? MessageContentFields.addTo(searchableColumns(), true) : searchableColumns();
     }
 
     @Override
-    public Columns searchable() {
-        return MessageRows.columns(call.collection(), call.showsPayloads());
+    public Columns searchableColumns() {
+        return MessageRows.columns(call.collection(), call.maySeePayloads());
     }
 
     /** A damaged message is shown without its content, so that it can still be inspected. */
     @Override
-    public Row complete(Row row) {
+    public Row loadDetails(Row row) {
         Map<String, Object> attributes = new LinkedHashMap<>(row.attributes());
         try {
-            messages.content(msgId(row.name()))
+            messages.content(parseMsgId(row.name()))
                     .ifPresent(message -> MessageContentFields.addTo(attributes, message, true));
         } catch (BrokerException unreadable) {
             if (unreadable.code() != ErrorCode.CORRUPT_BODY) {
@@ -40,12 +40,12 @@ public record MessageListing(EndpointMessages messages, EndpointCall call, boole
     }
 
     @Override
-    public Piece after(String afterName, int limit) {
-        long afterMsgId = afterName.isEmpty() ? 0 : msgId(afterName);
+    public Batch readAfter(String afterName, int limit) {
+        long afterMsgId = afterName.isEmpty() ? 0 : parseMsgId(afterName);
         List<MessageView> views = messages.after(afterMsgId, limit);
         String lastName =
                 views.isEmpty() ? "" : Long.toString(views.get(views.size() - 1).msgId());
-        return new Piece(
+        return new Batch(
                 views.stream().map(view -> MessageRows.row(call, view)).toList(), lastName, views.size() < limit);
     }
 
@@ -57,7 +57,7 @@ public record MessageListing(EndpointMessages messages, EndpointCall call, boole
     /**
      * @throws BrokerException {@code INVALID_PARAMETER} if the text is not a message id
      */
-    public static long msgId(String text) {
+    public static long parseMsgId(String text) {
         if (!text.matches("[0-9]{1,18}")) {
             throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, "msgId", "'" + text + "'", "a number");
         }

@@ -46,13 +46,13 @@ final class MessagePreview {
      */
     static String payload(Message message) {
         int length = Math.min(message.body().length, PREVIEW_BYTES);
-        ByteBuffer beginning = ByteBuffer.wrap(message.body(), 0, length);
+        ByteBuffer prefix = ByteBuffer.wrap(message.body(), 0, length);
         return message.bodyKind() == BodyKind.TEXT
-                ? wholeCharacters(beginning)
-                : new String(Base64.getEncoder().encode(beginning).array(), StandardCharsets.ISO_8859_1);
+                ? decodeCompleteCharacters(prefix)
+                : new String(Base64.getEncoder().encode(prefix).array(), StandardCharsets.ISO_8859_1);
     }
 
-    private static String wholeCharacters(ByteBuffer utf8) {
+    private static String decodeCompleteCharacters(ByteBuffer utf8) {
         CharBuffer characters = CharBuffer.allocate(utf8.remaining());
         StandardCharsets.UTF_8
                 .newDecoder()

@@ -53,15 +53,15 @@ public final class MessageRows {
         attributes.put("size", (long) message.sizeBytes());
         attributes.put("priority", (long) message.priority());
         attributes.put("spooledTime", message.spooledTimeMillis() / 1_000);
-        attributes.put("expiryTime", seconds(message.expirationMillis()));
+        attributes.put("expiryTime", toSecondsRoundedUp(message.expirationMillis()));
         attributes.put("deliveryCount", (long) message.deliveryCount());
         attributes.put("redelivered", message.deliveryCount() > 0);
         attributes.put("state", message.state().text());
-        attributes.put("delayedUntil", seconds(message.delayedUntilMillis()));
+        attributes.put("delayedUntil", toSecondsRoundedUp(message.delayedUntilMillis()));
         attributes.put("heldReason", message.heldReason());
         attributes.put(
                 "deathReason",
-                message.deadLetter().map(death -> death.reason().text()).orElse(""));
+                message.deadLetter().map(deadLetter -> deadLetter.reason().text()).orElse(""));
         attributes.put(
                 "deathEndpointName",
                 message.deadLetter().map(DeadLetter::endpointName).orElse(""));
@@ -69,8 +69,8 @@ public final class MessageRows {
                 "deathTime", message.deadLetter().map(DeadLetter::timeMillis).orElse(0L) / 1_000);
         attributes.put(
                 "deathCount",
-                message.deadLetter().map(death -> (long) death.deliveryCount()).orElse(0L));
-        if (call.showsPayloads()) {
+                message.deadLetter().map(deadLetter -> (long) deadLetter.deliveryCount()).orElse(0L));
+        if (call.maySeePayloads()) {
             attributes.put(
                     "lastExceptionClass",
                     message.lastFailure().map(DeliveryFailure::exceptionClass).orElse(""));
@@ -85,7 +85,7 @@ public final class MessageRows {
     }
 
     /** Converts to seconds, rounding up, so that a deadline is never shown as passed too early. */
-    public static long seconds(long millis) {
+    public static long toSecondsRoundedUp(long millis) {
         return millis / 1_000 + (millis % 1_000 > 0 ? 1 : 0);
     }
 }

@@ -10,7 +10,7 @@ import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -38,12 +38,12 @@ public final class Messages extends EngineResource {
     @Path(MONITOR)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
-        return ListQuery.answer(call.semp(), Set.of("content"), (parameters, problems) -> {
+        return ListQuery.respond(call.semp(), Set.of("content"), (parameters, problems) -> {
             String content = Objects.requireNonNullElse(parameters.get("content"), "false");
             if (content.equals("true")) {
                 Payloads.requireAccess(call);
             } else if (!content.equals("false")) {
-                problems.refuse("parameter content", "'" + content + "'", "true, false");
+                problems.addInvalid("parameter content", "'" + content + "'", "true, false");
             }
             return new MessageListing(call.messages(routing, redelivery), call, content.equals("true"));
         });
@@ -53,14 +53,14 @@ public final class Messages extends EngineResource {
     @Path(MONITOR + "/{msgId}")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam EndpointCall call, @PathParam("msgId") String msgId) {
-        MessageListing listing = new MessageListing(call.messages(routing, redelivery), call, call.showsPayloads());
+        MessageListing listing = new MessageListing(call.messages(routing, redelivery), call, call.maySeePayloads());
         ObjectQuery query = ObjectQuery.read(call.semp(), listing.columns());
         MessageView message = listing.messages()
-                .message(MessageListing.msgId(msgId))
+                .message(MessageListing.parseMsgId(msgId))
                 .orElseThrow(() ->
-                        new BrokerException(ErrorCode.NOT_FOUND, "message " + msgId + " is not on " + call.subject()));
+                        new BrokerException(ErrorCode.NOT_FOUND, "message " + msgId + " is not on " + call.description()));
         Row row = MessageRows.row(call, message);
-        return query.answer(listing.withContent() ? listing.complete(row) : row).build();
+        return query.respond(listing.withContent() ? listing.loadDetails(row) : row).build();
     }
 
     @GET
@@ -68,10 +68,10 @@ public final class Messages extends EngineResource {
     @Produces(MediaType.WILDCARD)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response payload(@BeanParam EndpointCall call, @PathParam("msgId") String text) {
-        long msgId = MessageListing.msgId(text);
-        return Payloads.answer(
+        long msgId = MessageListing.parseMsgId(text);
+        return Payloads.respond(
                 call,
-                "message " + msgId + " on " + call.subject(),
+                "message " + msgId + " on " + call.description(),
                 () -> call.messages(routing, redelivery).content(msgId));
     }
 
@@ -84,7 +84,7 @@ public final class Messages extends EngineResource {
             @PathParam("action") String action,
             InputStream json) {
         JsonFields.requireEmptyBody(call.semp().uri(), json);
-        long msgId = MessageListing.msgId(text);
+        long msgId = MessageListing.parseMsgId(text);
         switch (action) {
             case "retry" -> {
                 EndpointActions.requireQueue(call);
@@ -96,6 +96,6 @@ public final class Messages extends EngineResource {
                 throw BrokerException.refused(
                         ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", "retry, delete, release");
         }
-        return SempAnswers.done(call.semp());
+        return SempResponses.done(call.semp());
     }
 }

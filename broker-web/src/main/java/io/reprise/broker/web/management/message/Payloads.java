@@ -28,15 +28,15 @@ public final class Payloads {
      *
      * @param description names the message in the error if it does not exist
      */
-    public static Response answer(VpnCall call, String subject, Supplier<Optional<Message>> lookup) {
+    public static Response respond(VpnCall call, String description, Supplier<Optional<Message>> lookup) {
         requireAccess(call);
         Problems problems = new Problems();
         int maxBytes = QueryParameters.read(call.semp().parameters(), Set.of(MAX_BYTES), problems)
-                .positive(MAX_BYTES, Integer.MAX_VALUE, problems)
+                .positiveInt(MAX_BYTES, Integer.MAX_VALUE, problems)
                 .orElse(Integer.MAX_VALUE);
         problems.throwIfAny();
         Message message =
-                lookup.get().orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, subject + " does not exist"));
+                lookup.get().orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, description + " does not exist"));
         byte[] body = BodyJson.typedText(message).orElseGet(message::body);
         return Response.ok(
                         body.length > maxBytes ? Arrays.copyOf(body, maxBytes) : body,
@@ -53,7 +53,7 @@ public final class Payloads {
     }
 
     static void requireAccess(VpnCall call) {
-        if (!call.showsPayloads()) {
+        if (!call.maySeePayloads()) {
             throw new BrokerException(
                     ErrorCode.ACCESS_DENIED, "reading message content requires the role " + Roles.BROWSE);
         }

@@ -22,7 +22,7 @@ public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi admini
     static final String SEGMENT = "snapshots";
     static final String SUBJECT = "subject";
 
-    private static Columns heads() {
+    private static Columns metadataColumns() {
         return Columns.none()
                 .and(VpnCall.VPN_NAME, String.class)
                 .and(SUBJECT, String.class)
@@ -32,7 +32,7 @@ public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi admini
     }
 
     public static Columns columns(boolean showsPayloads) {
-        return MessageContentFields.addTo(heads(), showsPayloads);
+        return MessageContentFields.addTo(metadataColumns(), showsPayloads);
     }
 
     @Override
@@ -41,15 +41,15 @@ public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi admini
     }
 
     @Override
-    public Columns searchable() {
-        return heads();
+    public Columns searchableColumns() {
+        return metadataColumns();
     }
 
     @Override
-    public Piece after(String afterName, int limit) {
+    public Batch readAfter(String afterName, int limit) {
         List<SnapshotView> page = administration.snapshots(afterName, limit);
         String lastName = page.isEmpty() ? "" : page.get(page.size() - 1).subject();
-        return new Piece(page.stream().map(this::row).toList(), lastName, page.size() < limit);
+        return new Batch(page.stream().map(this::row).toList(), lastName, page.size() < limit);
     }
 
     @Override
@@ -76,7 +76,7 @@ public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi admini
 
     /** Adds the content attributes, unless the snapshot has been deleted in the meantime. */
     @Override
-    public Row complete(Row row) {
+    public Row loadDetails(Row row) {
         Map<String, Object> attributes = new LinkedHashMap<>(row.attributes());
         vpn.live()
                 .snapshot(TopicName.of(row.name()))

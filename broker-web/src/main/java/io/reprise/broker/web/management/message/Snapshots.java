@@ -12,7 +12,7 @@ import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -36,7 +36,7 @@ public final class Snapshots extends EngineResource {
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        return ListQuery.answer(call.semp(), listing(call));
+        return ListQuery.respond(call.semp(), listing(call));
     }
 
     @GET
@@ -48,8 +48,8 @@ public final class Snapshots extends EngineResource {
         Row row = listing.administration()
                 .snapshot(TopicName.of(subject).text())
                 .map(listing::row)
-                .orElseThrow(() -> missing(call.vpn(), subject));
-        return query.answer(listing.complete(row)).build();
+                .orElseThrow(() -> notFound(call.vpn(), subject));
+        return query.respond(listing.loadDetails(row)).build();
     }
 
     @GET
@@ -57,7 +57,7 @@ public final class Snapshots extends EngineResource {
     @Produces(MediaType.WILDCARD)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response payload(@BeanParam VpnCall call, @PathParam("subject") String subject) {
-        return Payloads.answer(
+        return Payloads.respond(
                 call,
                 "snapshot of subject '" + subject + "'",
                 () -> listing(call).vpn().live().snapshot(TopicName.of(subject)).map(LiveMessage::message));
@@ -71,18 +71,18 @@ public final class Snapshots extends EngineResource {
     public Response delete(@BeanParam VpnCall call, @PathParam("subject") String subject, InputStream json) {
         JsonFields.requireEmptyBody(call.semp().uri(), json);
         if (!broker().vpn(call.vpn()).live().deleteSnapshot(TopicName.of(subject))) {
-            throw missing(call.vpn(), subject);
+            throw notFound(call.vpn(), subject);
         }
-        return SempAnswers.done(call.semp());
+        return SempResponses.done(call.semp());
     }
 
     private SnapshotListing listing(VpnCall call) {
         BrokerSpi broker = broker();
         return new SnapshotListing(
-                call, broker.vpn(call.vpn()), broker.administration(call.vpn()), call.showsPayloads());
+                call, broker.vpn(call.vpn()), broker.administration(call.vpn()), call.maySeePayloads());
     }
 
-    private static BrokerException missing(String vpn, String subject) {
+    private static BrokerException notFound(String vpn, String subject) {
         return new BrokerException(
                 ErrorCode.NOT_FOUND, "snapshot of subject '" + subject + "' of VPN '" + vpn + "' does not exist");
     }

@@ -10,13 +10,13 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
-import io.reprise.broker.web.management.NewestVersion;
+import io.reprise.broker.web.management.OptimisticRetry;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -48,9 +48,9 @@ public final class ConfigObjects extends EngineResource {
     private static final String WRITE = "config/msgVpns/{vpn}/";
     private static final String COLLECTION = "{collection:aclProfiles|clientUsernames|restDeliveryPoints}";
     private static final String OBJECT = COLLECTION + "/{name}";
-    private static final String OWNED = "aclProfiles/{owner}/"
+    private static final String CHILD_COLLECTION = "aclProfiles/{owner}/"
             + "{collection:clientConnectExceptions|publishTopicExceptions|subscribeTopicExceptions}";
-    private static final String OWNED_OBJECT = OWNED + "/{name}";
+    private static final String CHILD_OBJECT = CHILD_COLLECTION + "/{name}";
     private static final String CONFIG = "config";
 
     @GET
@@ -59,11 +59,11 @@ public final class ConfigObjects extends EngineResource {
     public Response list(@BeanParam ObjectCall call, @PathParam("api") String api) {
         VpnObjects objects = objects(call);
         call.requireOwner(objects);
-        return ListQuery.answer(call.semp(), new ObjectListing(call, api, broker(), objects));
+        return ListQuery.respond(call.semp(), new ObjectListing(call, api, broker(), objects));
     }
 
     @GET
-    @Path(READ + OWNED)
+    @Path(READ + CHILD_COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response listOwned(@BeanParam ObjectCall call, @PathParam("api") String api) {
         return list(call, api);
@@ -75,17 +75,17 @@ public final class ConfigObjects extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam ObjectCall call, @PathParam("api") String api) {
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(api));
-        ObjectView view = call.existing(objects(call));
-        if (ObjectCall.hasFigures(call.kind(), api)) {
-            Response known = call.preconditions().unchangedUnversioned();
-            return known == null ? query.answer(call.row(view, api, broker())).build() : known;
+        ObjectView view = call.requireObject(objects(call));
+        if (ObjectCall.hasStatistics(call.kind(), api)) {
+            Response notModified = call.preconditions().notModifiedResponseUnversioned();
+            return notModified == null ? query.respond(call.row(view, api, broker())).build() : notModified;
         }
-        Response unchanged = call.preconditions().unchanged(view.version());
-        return unchanged == null ? answer(query, call, view, api) : unchanged;
+        Response notModified = call.preconditions().notModifiedResponse(view.version());
+        return notModified == null ? respond(query, call, view, api) : notModified;
     }
 
     @GET
-    @Path(READ + OWNED_OBJECT)
+    @Path(READ + CHILD_OBJECT)
     @Conditional
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response readOwned(@BeanParam ObjectCall call, @PathParam("api") String api) {
@@ -99,18 +99,18 @@ public final class ConfigObjects extends EngineResource {
         VpnObjects objects = objects(call);
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(CONFIG), problems);
-        JsonFields body = fixed(call, JsonText.readObject(json), problems);
+        JsonFields body = bodyWithFixedNames(call, JsonText.readObject(json), problems);
         String name = body.takeName(
                 call.kind().nameAttribute(),
                 "the name of the new " + call.kind().text(),
                 call.kind()::checkName);
         AttributeValues values = body.applyTo(call.kind().attributes().defaults(), AttributeValues::with);
         problems.throwIfAny();
-        return answer(query, call, objects.create(call.named(name), values), CONFIG);
+        return respond(query, call, objects.create(call.objectName(name), values), CONFIG);
     }
 
     @POST
-    @Path(WRITE + OWNED)
+    @Path(WRITE + CHILD_COLLECTION)
     @RolesAllowed(Roles.ADMIN)
     public Response createOwned(@BeanParam ObjectCall call, InputStream json) {
         return create(call, json);
@@ -123,7 +123,7 @@ public final class ConfigObjects extends EngineResource {
     public Response replace(@BeanParam ObjectCall call, InputStream json) {
         VpnObjects objects = objects(call);
         Map<String, @Nullable Object> body = JsonText.readObject(json);
-        return NewestVersion.on(() -> {
+        return OptimisticRetry.run(() -> {
             Optional<ObjectView> existing = objects.find(call.name());
             AttributeValues base = existing.map(view -> view.values().withoutSettings())
                     .orElseGet(call.kind().attributes()::defaults);
@@ -132,12 +132,12 @@ public final class ConfigObjects extends EngineResource {
             AttributeValues values = body(call, body, problems).applyTo(base, AttributeValues::with);
             problems.check(() -> call.kind().checkName(call.name().name()));
             problems.throwIfAny();
-            return answer(query, call, replaceOrCreate(objects, call, existing, values), CONFIG);
+            return respond(query, call, replaceOrCreate(objects, call, existing, values), CONFIG);
         });
     }
 
     @PUT
-    @Path(WRITE + OWNED_OBJECT)
+    @Path(WRITE + CHILD_OBJECT)
     @Conditional
     @RolesAllowed(Roles.ADMIN)
     public Response replaceOwned(@BeanParam ObjectCall call, InputStream json) {
@@ -152,26 +152,26 @@ public final class ConfigObjects extends EngineResource {
     public Response change(@BeanParam ObjectCall call, InputStream json) {
         VpnObjects objects = objects(call);
         Map<String, @Nullable Object> body = JsonText.readObject(json);
-        return NewestVersion.on(() -> {
-            ObjectView view = call.existing(objects);
+        return OptimisticRetry.run(() -> {
+            ObjectView view = call.requireObject(objects);
             Problems problems = new Problems();
             ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(CONFIG), problems);
             AttributeValues values = body(call, body, problems).applyTo(view.values(), AttributeValues::with);
             problems.throwIfAny();
-            return answer(query, call, changed(objects, call, view, values), CONFIG);
+            return respond(query, call, update(objects, call, view, values), CONFIG);
         });
     }
 
     /** Always fails, because an ACL exception consists only of its name. */
     @PATCH
-    @Path(WRITE + OWNED_OBJECT)
+    @Path(WRITE + CHILD_OBJECT)
     @Conditional
     @Consumes({MediaType.APPLICATION_JSON, "application/merge-patch+json"})
     @RolesAllowed(Roles.ADMIN)
     public Response changeOwned(@BeanParam ObjectCall call) {
         throw new BrokerException(
                 ErrorCode.NOT_ALLOWED,
-                call.existing(objects(call)).name().label()
+                call.requireObject(objects(call)).name().label()
                         + ": has no attribute to change; allowed: DELETE it and POST another");
     }
 
@@ -183,16 +183,16 @@ public final class ConfigObjects extends EngineResource {
     public Response delete(@BeanParam ObjectCall call) {
         VpnObjects objects = objects(call);
         call.semp().requireNoParameters();
-        return NewestVersion.on(() -> {
-            ObjectView view = call.existing(objects);
+        return OptimisticRetry.run(() -> {
+            ObjectView view = call.requireObject(objects);
             call.preconditions().require(view.version());
             objects.delete(view.name(), view.version());
-            return SempAnswers.done(call.semp());
+            return SempResponses.done(call.semp());
         });
     }
 
     @DELETE
-    @Path(WRITE + OWNED_OBJECT)
+    @Path(WRITE + CHILD_OBJECT)
     @Conditional
     @RolesAllowed(Roles.ADMIN)
     public Response deleteOwned(@BeanParam ObjectCall call) {
@@ -207,7 +207,7 @@ public final class ConfigObjects extends EngineResource {
             VpnObjects objects, ObjectCall call, Optional<ObjectView> existing, AttributeValues values) {
         if (existing.isPresent()) {
             if (!call.kind().attributes().all().isEmpty()) {
-                return changed(objects, call, existing.get(), values);
+                return update(objects, call, existing.get(), values);
             }
             call.preconditions().require(existing.get().version());
             return existing.get();
@@ -216,12 +216,12 @@ public final class ConfigObjects extends EngineResource {
         return objects.create(call.name(), values);
     }
 
-    private static ObjectView changed(VpnObjects objects, ObjectCall call, ObjectView view, AttributeValues values) {
+    private static ObjectView update(VpnObjects objects, ObjectCall call, ObjectView view, AttributeValues values) {
         call.preconditions().require(view.version());
         return objects.change(view.name(), values, view.version());
     }
 
-    private static JsonFields fixed(ObjectCall call, Map<String, @Nullable Object> json, Problems problems) {
+    private static JsonFields bodyWithFixedNames(ObjectCall call, Map<String, @Nullable Object> json, Problems problems) {
         JsonFields body = JsonFields.ofConfig(json, problems);
         call.fixedNames().forEach(body::takeSame);
         return body;
@@ -229,11 +229,11 @@ public final class ConfigObjects extends EngineResource {
 
     private static JsonFields body(ObjectCall call, Map<String, @Nullable Object> json, Problems problems) {
         ObjectName name = call.name();
-        return fixed(call, json, problems).takeSame(name.kind().nameAttribute(), name.name());
+        return bodyWithFixedNames(call, json, problems).takeSame(name.kind().nameAttribute(), name.name());
     }
 
-    private Response answer(ObjectQuery query, ObjectCall call, ObjectView view, String api) {
-        return query.answer(call.row(view, api, broker()))
+    private Response respond(ObjectQuery query, ObjectCall call, ObjectView view, String api) {
+        return query.respond(call.row(view, api, broker()))
                 .tag(Preconditions.tag(view.version()))
                 .build();
     }

@@ -9,7 +9,7 @@ import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.web.condition.Preconditions;
-import io.reprise.broker.web.management.Figures;
+import io.reprise.broker.web.management.StatisticsAttributes;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Row;
@@ -53,7 +53,7 @@ public final class ObjectCall extends VpnCall {
     ObjectName name() {
         String name = segment == null ? "" : segment;
         if (kind().syntaxAttribute().isEmpty()) {
-            return named(name);
+            return objectName(name);
         }
         if (!name.startsWith(SYNTAX_PREFIX)) {
             throw BrokerException.refused(
@@ -62,26 +62,26 @@ public final class ObjectCall extends VpnCall {
                     "'" + name + "'",
                     "the syntax and the topic, separated by a comma: " + SYNTAX_PREFIX + "<topic>");
         }
-        return named(name.substring(SYNTAX_PREFIX.length()));
+        return objectName(name.substring(SYNTAX_PREFIX.length()));
     }
 
-    ObjectName named(String name) {
+    ObjectName objectName(String name) {
         return new ObjectName(kind(), owner(), name);
     }
 
     /** Returns the object, or throws NOT_FOUND. */
-    ObjectView existing(VpnObjects objects) {
-        return objects.find(name()).orElseThrow(() -> missing(name()));
+    ObjectView requireObject(VpnObjects objects) {
+        return objects.find(name()).orElseThrow(() -> notFound(name()));
     }
 
     /** Throws NOT_FOUND if the collection's parent object does not exist. */
     void requireOwner(VpnObjects objects) {
-        if (kind().parent().isPresent() && objects.find(named("").owner()).isEmpty()) {
-            throw missing(named("").owner());
+        if (kind().parent().isPresent() && objects.find(objectName("").owner()).isEmpty()) {
+            throw notFound(objectName("").owner());
         }
     }
 
-    private BrokerException missing(ObjectName name) {
+    private BrokerException notFound(ObjectName name) {
         return new BrokerException(ErrorCode.NOT_FOUND, name.label() + " of VPN '" + vpn() + "' does not exist");
     }
 
@@ -101,7 +101,7 @@ public final class ObjectCall extends VpnCall {
     }
 
     public Columns columns(String api) {
-        return columns(kind(), api).andLike(semp().sempDefaults(kind().text()));
+        return columns(kind(), api).andTypesOf(semp().sempDefaults(kind().text()));
     }
 
     /**
@@ -110,10 +110,10 @@ public final class ObjectCall extends VpnCall {
      */
     public static Columns columns(ObjectKind kind, String api) {
         Columns configured = columns(kind);
-        return hasFigures(kind, api) ? configured.andFiguresOf(PushStatistics.class) : configured;
+        return hasStatistics(kind, api) ? configured.andComponentsOf(PushStatistics.class) : configured;
     }
 
-    public static boolean hasFigures(ObjectKind kind, String api) {
+    public static boolean hasStatistics(ObjectKind kind, String api) {
         return api.equals("monitor") && kind.isPushing();
     }
 
@@ -138,8 +138,8 @@ public final class ObjectCall extends VpnCall {
         attributes.put(kind().nameAttribute(), view.name().name());
         attributes.putAll(view.values().toMap());
         attributes.putAll(semp().sempDefaults(kind().text()));
-        if (hasFigures(kind(), api)) {
-            Figures.addTo(attributes, broker.cluster().pushStatistics(vpn(), view.name()));
+        if (hasStatistics(kind(), api)) {
+            StatisticsAttributes.addTo(attributes, broker.cluster().pushStatistics(vpn(), view.name()));
         }
         return new Row(view.name().name(), attributes, SempCall.links(link(api, view.name()), childCollections()));
     }
@@ -154,6 +154,6 @@ public final class ObjectCall extends VpnCall {
         path.add(kind().collection());
         String collectionLink = semp().link(path.toArray(String[]::new));
         String prefix = kind().syntaxAttribute().isEmpty() ? "" : SYNTAX_PREFIX;
-        return collectionLink + "/" + prefix + semp().segment(name.name());
+        return collectionLink + "/" + prefix + semp().encodeSegment(name.name());
     }
 }

@@ -15,10 +15,10 @@ record ObjectListing(ObjectCall call, String api, BrokerSpi broker, VpnObjects o
     }
 
     @Override
-    public Piece after(String afterName, int limit) {
+    public Batch readAfter(String afterName, int limit) {
         List<ObjectView> page = objects.page(call.kind(), call.owner(), afterName, limit);
         String lastName = page.isEmpty() ? "" : page.get(page.size() - 1).name().name();
-        return new Piece(
+        return new Batch(
                 page.stream().map(view -> call.row(view, api, broker)).toList(), lastName, page.size() < limit);
     }
 

@@ -7,7 +7,7 @@ import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.replay.ReplayTime;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import io.reprise.broker.web.semp.SempCall;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
@@ -25,11 +25,11 @@ final class LogTimeline {
 
     private LogTimeline() {}
 
-    static Response answer(SempCall call, ReplayLog log, InstantSource clock) {
+    static Response respond(SempCall call, ReplayLog log, InstantSource clock) {
         Problems problems = new Problems();
         QueryParameters query =
                 QueryParameters.read(call.parameters(), Set.of("fromTime", "toTime", "buckets"), problems);
-        int buckets = query.positive("buckets", MAX_BUCKETS, problems).orElse(DEFAULT_BUCKETS);
+        int buckets = query.positiveInt("buckets", MAX_BUCKETS, problems).orElse(DEFAULT_BUCKETS);
         problems.throwIfAny();
 
         ReplayLogStatus status = log.status();
@@ -45,12 +45,12 @@ final class LogTimeline {
         for (long start = from; start <= to; start += width) {
             counts.add(log.count(Instant.ofEpochSecond(start), Instant.ofEpochSecond(Math.min(start + width, to + 1))));
         }
-        return SempAnswers.done(call, Map.of("fromTime", from, "bucketSeconds", width, "msgCounts", counts));
+        return SempResponses.done(call, Map.of("fromTime", from, "bucketSeconds", width, "msgCounts", counts));
     }
 
     private static Optional<Long> seconds(QueryParameters query, String name, InstantSource clock) {
         return Optional.ofNullable(query.get(name))
                 .map(text ->
-                        ReplayTime.parse("parameter " + name, text).at(clock).getEpochSecond());
+                        ReplayTime.parse("parameter " + name, text).resolve(clock).getEpochSecond());
     }
 }

@@ -22,7 +22,7 @@ import java.util.Set;
  * The messages of the replay log, in ascending or descending order. A row's name is its message id, so trimming does
  * not shift the pages.
  */
-record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, Order order) implements Listing {
+record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder order) implements Listing {
     private static final String ORDER = "order";
     private static final String FROM_TIME = "fromTime";
     private static final String FROM_MSG = "fromMsg";
@@ -37,23 +37,23 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, Order order) 
      * @param time the start time; a descending listing starts with the last message spooled before it
      * @param msgId the first message, inclusive
      */
-    record Order(boolean falling, Optional<Instant> time, Optional<Long> msgId) {
+    record SortOrder(boolean descending, Optional<Instant> time, Optional<Long> msgId) {
         /**
          * Parses the parameters, and adds any errors to {@code problems}.
          *
          * @param origin the origin that a message id of this VPN must have
          */
-        static Order read(QueryParameters parameters, long origin, InstantSource clock, Problems problems) {
+        static SortOrder read(QueryParameters parameters, long origin, InstantSource clock, Problems problems) {
             String order = parameters.get(ORDER);
             if (order != null && !order.equals("asc") && !order.equals("desc")) {
-                problems.refuse("parameter " + ORDER, "'" + order + "'", "asc, desc");
+                problems.addInvalid("parameter " + ORDER, "'" + order + "'", "asc, desc");
             }
             String time = parameters.get(FROM_TIME);
             String message = parameters.get(FROM_MSG);
             if (time != null && message != null) {
-                problems.refuse("parameters " + FROM_TIME + " and " + FROM_MSG, "both", "one of the two");
+                problems.addInvalid("parameters " + FROM_TIME + " and " + FROM_MSG, "both", "one of the two");
             }
-            return new Order(
+            return new SortOrder(
                     "desc".equals(order),
                     Optional.ofNullable(time).flatMap(text -> time(text, clock, problems)),
                     Optional.ofNullable(message).flatMap(text -> msgId(text, origin, problems)));
@@ -62,7 +62,7 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, Order order) 
         private static Optional<Instant> time(String text, InstantSource clock, Problems problems) {
             try {
                 return Optional.of(
-                        ReplayTime.parse("parameter " + FROM_TIME, text).at(clock));
+                        ReplayTime.parse("parameter " + FROM_TIME, text).resolve(clock));
             } catch (BrokerException malformed) {
                 problems.add(malformed);
                 return Optional.empty();
@@ -75,9 +75,9 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, Order order) 
                 if (id.origin() == origin) {
                     return Optional.of(id.msgId());
                 }
-                problems.refuse("parameter " + FROM_MSG, "'" + text + "'", "the id of a message of this VPN");
+                problems.addInvalid("parameter " + FROM_MSG, "'" + text + "'", "the id of a message of this VPN");
             } catch (BrokerException malformed) {
-                problems.refuse("parameter " + FROM_MSG, "'" + text + "'", JsonFields.MESSAGE_ID);
+                problems.addInvalid("parameter " + FROM_MSG, "'" + text + "'", JsonFields.MESSAGE_ID);
             }
             return Optional.empty();
         }
@@ -89,40 +89,40 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, Order order) 
     }
 
     @Override
-    public Columns searchable() {
-        return LoggedMessageRows.heads();
+    public Columns searchableColumns() {
+        return LoggedMessageRows.metadataColumns();
     }
 
     @Override
-    public Piece after(String afterName, int limit) {
+    public Batch readAfter(String afterName, int limit) {
         List<LoggedMessage> messages =
-                afterName.isEmpty() ? first(limit) : next(MessageListing.msgId(afterName), limit);
+                afterName.isEmpty() ? first(limit) : next(MessageListing.parseMsgId(afterName), limit);
         String lastName = messages.isEmpty()
                 ? ""
                 : Long.toString(messages.get(messages.size() - 1).msgId());
-        return new Piece(messages.stream().map(rows::row).toList(), lastName, messages.size() < limit);
+        return new Batch(messages.stream().map(rows::row).toList(), lastName, messages.size() < limit);
     }
 
     private List<LoggedMessage> next(long msgId, int limit) {
-        return order.falling() ? log.before(msgId, limit) : log.after(msgId, limit);
+        return order.descending() ? log.before(msgId, limit) : log.after(msgId, limit);
     }
 
     private List<LoggedMessage> first(int limit) {
         if (order.time().isPresent()) {
             long earlier = log.beforeTime(order.time().get());
-            return next(order.falling() ? earlier + 1 : earlier, limit);
+            return next(order.descending() ? earlier + 1 : earlier, limit);
         }
-        long beginning = order.falling() ? Long.MAX_VALUE : 0;
+        long defaultStart = order.descending() ? Long.MAX_VALUE : 0;
         return next(
                 order.msgId()
-                        .map(msgId -> order.falling() ? msgId + 1 : msgId - 1)
-                        .orElse(beginning),
+                        .map(msgId -> order.descending() ? msgId + 1 : msgId - 1)
+                        .orElse(defaultStart),
                 limit);
     }
 
     @Override
-    public Row complete(Row row) {
-        return rows.complete(row);
+    public Row loadDetails(Row row) {
+        return rows.loadDetails(row);
     }
 
     @Override

@@ -22,7 +22,7 @@ public record LoggedMessageRows(ReplayLogCall call, ReplayLog log, boolean shows
     static final String SEGMENT = "msgs";
 
     /** Returns the columns that are available without reading the message. */
-    static Columns heads() {
+    static Columns metadataColumns() {
         return Columns.none()
                 .and(VpnCall.VPN_NAME, String.class)
                 .and(ReplayLogCall.NAME, String.class)
@@ -42,7 +42,7 @@ public record LoggedMessageRows(ReplayLogCall call, ReplayLog log, boolean shows
     }
 
     public static Columns columns(boolean showsPayloads) {
-        return MessageContentFields.addTo(heads(), showsPayloads);
+        return MessageContentFields.addTo(metadataColumns(), showsPayloads);
     }
 
     Row row(LoggedMessage message) {
@@ -56,15 +56,15 @@ public record LoggedMessageRows(ReplayLogCall call, ReplayLog log, boolean shows
         attributes.put("priority", (long) message.priority());
         attributes.put("persistent", message.persistent());
         attributes.put("spooledTime", message.spooledTimeMillis() / 1_000);
-        attributes.put("expiryTime", MessageRows.seconds(message.expirationMillis()));
+        attributes.put("expiryTime", MessageRows.toSecondsRoundedUp(message.expirationMillis()));
         String name = Long.toString(message.msgId());
-        return new Row(name, attributes, Payloads.links(call.linkOfLog("monitor", call.name(), SEGMENT, name)));
+        return new Row(name, attributes, Payloads.links(call.logLink("monitor", call.name(), SEGMENT, name)));
     }
 
     /** Adds the content attributes, unless the message has been trimmed in the meantime. */
-    Row complete(Row row) {
+    Row loadDetails(Row row) {
         Map<String, Object> attributes = new LinkedHashMap<>(row.attributes());
-        log.message(MessageListing.msgId(row.name()))
+        log.message(MessageListing.parseMsgId(row.name()))
                 .ifPresent(message -> MessageContentFields.addTo(attributes, message, showsPayloads));
         return new Row(row.name(), attributes, row.links());
     }

@@ -42,11 +42,11 @@ public final class LoggedMessages extends EngineResource {
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam ReplayLogCall call, @Context SecurityContext caller) {
-        ReplayLogAdministration vpn = replay.logs(call.management());
-        call.existing(vpn);
+        ReplayLogAdministration vpn = replay.logs(call.managementCaller());
+        call.requireLog(vpn);
         LoggedMessageRows rows = rows(call, vpn, caller);
-        return ListQuery.answer(call.semp(), LoggedMessageListing.PARAMETERS, (parameters, problems) -> {
-            LoggedMessageListing.Order order = LoggedMessageListing.Order.read(
+        return ListQuery.respond(call.semp(), LoggedMessageListing.PARAMETERS, (parameters, problems) -> {
+            LoggedMessageListing.SortOrder order = LoggedMessageListing.SortOrder.read(
                     parameters, broker().administration(call.vpn()).vpn().origin(), clock, problems);
             return new LoggedMessageListing(vpn.replayLog(), rows, order);
         });
@@ -57,18 +57,18 @@ public final class LoggedMessages extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(
             @BeanParam ReplayLogCall call, @PathParam("msgId") String text, @Context SecurityContext caller) {
-        ReplayLogAdministration vpn = replay.logs(call.management());
-        call.existing(vpn);
+        ReplayLogAdministration vpn = replay.logs(call.managementCaller());
+        call.requireLog(vpn);
         LoggedMessageRows rows = rows(call, vpn, caller);
         ObjectQuery query = ObjectQuery.read(call.semp(), rows.columns());
-        long msgId = MessageListing.msgId(text);
+        long msgId = MessageListing.parseMsgId(text);
         Row row = vpn.replayLog().after(msgId - 1, 1).stream()
                 .filter(message -> message.msgId() == msgId)
                 .findFirst()
                 .map(rows::row)
                 .orElseThrow(() ->
-                        new BrokerException(ErrorCode.NOT_FOUND, "message " + msgId + " is not in " + call.subject()));
-        return query.answer(rows.complete(row)).build();
+                        new BrokerException(ErrorCode.NOT_FOUND, "message " + msgId + " is not in " + call.description()));
+        return query.respond(rows.loadDetails(row)).build();
     }
 
     @GET
@@ -76,10 +76,10 @@ public final class LoggedMessages extends EngineResource {
     @Produces(MediaType.WILDCARD)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response payload(@BeanParam ReplayLogCall call, @PathParam("msgId") String text) {
-        long msgId = MessageListing.msgId(text);
-        return Payloads.answer(
+        long msgId = MessageListing.parseMsgId(text);
+        return Payloads.respond(
                 call,
-                "message " + msgId + " in " + call.subject(),
+                "message " + msgId + " in " + call.description(),
                 () -> log(call).message(msgId));
     }
 
@@ -87,16 +87,16 @@ public final class LoggedMessages extends EngineResource {
     @Path("monitor/msgVpns/{vpn}/" + ReplayLogCall.SEGMENT + "/{name}/timeline")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response timeline(@BeanParam ReplayLogCall call) {
-        return LogTimeline.answer(call.semp(), log(call), clock);
+        return LogTimeline.respond(call.semp(), log(call), clock);
     }
 
     private ReplayLog log(ReplayLogCall call) {
-        ReplayLogAdministration vpn = replay.logs(call.management());
-        call.existing(vpn);
+        ReplayLogAdministration vpn = replay.logs(call.managementCaller());
+        call.requireLog(vpn);
         return vpn.replayLog();
     }
 
     private static LoggedMessageRows rows(ReplayLogCall call, ReplayLogAdministration vpn, SecurityContext caller) {
-        return new LoggedMessageRows(call, vpn.replayLog(), VpnCall.showsPayloads(caller));
+        return new LoggedMessageRows(call, vpn.replayLog(), VpnCall.maySeePayloads(caller));
     }
 }

@@ -56,8 +56,8 @@ public final class MonitorReplayLogs extends EngineResource {
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam ReplayLogCall call) {
-        ReplayLogAdministration vpn = replay.logs(call.management());
-        return ListQuery.answer(
+        ReplayLogAdministration vpn = replay.logs(call.managementCaller());
+        return ListQuery.respond(
                 call.semp(),
                 new RowListing(
                         COLUMNS,
@@ -71,8 +71,8 @@ public final class MonitorReplayLogs extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam ReplayLogCall call) {
         ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS);
-        ReplayLogAdministration vpn = replay.logs(call.management());
-        return query.answer(row(call, vpn, call.existing(vpn))).build();
+        ReplayLogAdministration vpn = replay.logs(call.managementCaller());
+        return query.respond(row(call, vpn, call.requireLog(vpn))).build();
     }
 
     private Row row(ReplayLogCall call, ReplayLogAdministration vpn, ReplayLogView view) {
@@ -85,10 +85,10 @@ public final class MonitorReplayLogs extends EngineResource {
         attributes.put(CollectionCounts.MSGS, status.messages());
         attributes.put("spooledMsgCount", status.messages());
         attributes.put("oldestMsgId", status.oldestMsgId());
-        attributes.put("oldestReplicationGroupMsgId", id(origin, status.oldestMsgId()));
+        attributes.put("oldestReplicationGroupMsgId", formatId(origin, status.oldestMsgId()));
         attributes.put("oldestSpooledTime", status.oldestTimeMillis() / 1_000);
         attributes.put("newestMsgId", status.newestMsgId());
-        attributes.put("newestReplicationGroupMsgId", id(origin, status.newestMsgId()));
+        attributes.put("newestReplicationGroupMsgId", formatId(origin, status.newestMsgId()));
         attributes.put("newestSpooledTime", status.newestTimeMillis() / 1_000);
         attributes.put("loggedMsgs", status.loggedMsgs());
         attributes.put("trimmedMsgs", status.trimmedMsgs());
@@ -102,11 +102,11 @@ public final class MonitorReplayLogs extends EngineResource {
         return new Row(
                 view.name(),
                 attributes,
-                call.linksOfLog(List.of(ReplayLogCall.FILTERS, "msgs", "timeline"), "monitor", view.name()));
+                call.logLinks(List.of(ReplayLogCall.FILTERS, "msgs", "timeline"), "monitor", view.name()));
     }
 
     /** Returns an empty string for id 0, which means that there is no such message. */
-    private static String id(long origin, long msgId) {
+    private static String formatId(long origin, long msgId) {
         return msgId == 0 ? "" : new ReplicationGroupMsgId(origin, msgId).format();
     }
 }

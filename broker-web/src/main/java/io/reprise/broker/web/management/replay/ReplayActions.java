@@ -11,7 +11,7 @@ import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
@@ -50,22 +50,22 @@ public final class ReplayActions extends EngineResource {
     @Path(ENDPOINT + "/startReplay")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.CLIENT})
     public Response start(@BeanParam EndpointCall call, @Context HttpServletRequest request, InputStream json) {
-        ReplayOrder order = ReplayOrder.read(call.semp(), json, clock);
+        StartReplayBody body = StartReplayBody.read(call.semp(), json, clock);
         boolean operator = request.isUserInRole(Roles.ADMIN) || request.isUserInRole(Roles.OPERATOR);
-        Caller caller = operator ? call.management() : Caller.client(call.vpn(), Callers.of(request));
+        Caller caller = operator ? call.managementCaller() : Caller.client(call.vpn(), Callers.of(request));
         // A client without the permission must not learn the name of the log.
         routing.open(caller).requirePermission(call.kind(), call.name(), Permission.CONSUME);
-        ReplayOrder aligned =
-                requireLog(call, order.logName()).map(order::alignedWith).orElse(order);
-        return SempAnswers.done(call.semp(), run(call, caller, aligned));
+        StartReplayBody aligned =
+                requireLog(call, body.logName()).map(body::alignedWith).orElse(body);
+        return SempResponses.done(call.semp(), run(call, caller, aligned));
     }
 
-    private Map<String, Object> run(EndpointCall call, Caller caller, ReplayOrder order) {
-        return order.dryRun()
-                ? ReplayAnswers.previewed(
-                        order.request(), replay.preview(caller, call.kind(), call.name(), order.request()))
-                : ReplayAnswers.started(
-                        order.request(), replay.start(caller, call.kind(), call.name(), order.request()));
+    private Map<String, Object> run(EndpointCall call, Caller caller, StartReplayBody body) {
+        return body.dryRun()
+                ? ReplayResponses.previewed(
+                        body.request(), replay.preview(caller, call.kind(), call.name(), body.request()))
+                : ReplayResponses.started(
+                        body.request(), replay.start(caller, call.kind(), call.name(), body.request()));
     }
 
     /**
@@ -79,8 +79,8 @@ public final class ReplayActions extends EngineResource {
         JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(FORCE_COMPLETE));
         fields.flag(FORCE_COMPLETE);
         fields.problems().throwIfAny();
-        replay.cancel(call.management(), call.kind(), call.name());
-        return SempAnswers.done(call.semp());
+        replay.cancel(call.managementCaller(), call.kind(), call.name());
+        return SempResponses.done(call.semp());
     }
 
     /** Appends a copy of a logged message to an endpoint, and returns the copy's id. */
@@ -94,18 +94,18 @@ public final class ReplayActions extends EngineResource {
         Optional<String> logName = fields.text(SOURCE, "the name of the VPN's replay log");
         fields.problems().throwIfAny();
         requireLog(call, logName);
-        ReplicationGroupMsgId copy = replay.copy(call.management(), message.orElseThrow(), call.kind(), call.name());
-        return SempAnswers.done(call.semp(), Map.of(MESSAGE, copy.format()));
+        ReplicationGroupMsgId copy = replay.copy(call.managementCaller(), message.orElseThrow(), call.kind(), call.name());
+        return SempResponses.done(call.semp(), Map.of(MESSAGE, copy.format()));
     }
 
     /** Returns the VPN's only replay log, and throws NOT_FOUND if the request names a different one. */
-    private Optional<ReplayLogView> requireLog(EndpointCall call, Optional<String> wanted) {
-        Optional<ReplayLogView> log = replay.logs(call.management()).replayLogView();
+    private Optional<ReplayLogView> requireLog(EndpointCall call, Optional<String> requestedName) {
+        Optional<ReplayLogView> log = replay.logs(call.managementCaller()).replayLogView();
         String existing = log.map(ReplayLogView::name).orElse("");
-        if (wanted.isPresent() && !wanted.get().equals(existing)) {
+        if (requestedName.isPresent() && !requestedName.get().equals(existing)) {
             throw BrokerException.refused(
                     ErrorCode.NOT_FOUND,
-                    "replay log '" + wanted.get() + "' of VPN '" + call.vpn() + "'",
+                    "replay log '" + requestedName.get() + "' of VPN '" + call.vpn() + "'",
                     "does not exist",
                     existing.isEmpty() ? "none, the VPN has no log" : "'" + existing + "', or no name");
         }

@@ -8,7 +8,7 @@ import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -57,11 +57,11 @@ public final class ReplayLogActions extends EngineResource {
         olderThan
                 .filter(clock.instant().plus(MAX_AHEAD)::isBefore)
                 .ifPresent(time -> fields.problems()
-                        .refuse(
+                        .addInvalid(
                                 OLDER_THAN,
                                 time.toString(),
                                 "at most one day from now; digits are read as unix seconds, and -PT0S means now"));
-        fields.refuseBoth(OLDER_THAN, BEFORE);
+        fields.rejectBoth(OLDER_THAN, BEFORE);
         if (!fields.has(OLDER_THAN) && !fields.has(BEFORE)) {
             fields.problems()
                     .add(
@@ -69,9 +69,9 @@ public final class ReplayLogActions extends EngineResource {
                             OLDER_THAN + " and " + BEFORE + " are missing; allowed: one of the two");
         }
         fields.problems().throwIfAny();
-        ReplayLogAdministration vpn = replay.logs(call.management());
-        call.existing(vpn);
-        return SempAnswers.done(call.semp(), Map.of("trimmedMsgCount", trim(vpn.replayLog(), olderThan, before)));
+        ReplayLogAdministration vpn = replay.logs(call.managementCaller());
+        call.requireLog(vpn);
+        return SempResponses.done(call.semp(), Map.of("trimmedMsgCount", trim(vpn.replayLog(), olderThan, before)));
     }
 
     private static long trim(ReplayLog log, Optional<Instant> olderThan, Optional<ReplicationGroupMsgId> before) {
@@ -83,6 +83,6 @@ public final class ReplayLogActions extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response other(@BeanParam ReplayLogCall call, @PathParam("action") String action) {
         throw BrokerException.refused(
-                ErrorCode.INVALID_PARAMETER, "action '" + action + "' on " + call.subject(), "unknown", TRIM);
+                ErrorCode.INVALID_PARAMETER, "action '" + action + "' on " + call.description(), "unknown", TRIM);
     }
 }

@@ -28,20 +28,20 @@ public final class ReplayLogCall extends VpnCall {
     }
 
     /** Describes the log for error messages. */
-    public String subject() {
+    public String description() {
         return "replay log '" + name + "' of VPN '" + vpn() + "'";
     }
 
     /** Returns the log, or throws NOT_FOUND. */
-    ReplayLogView existing(ReplayLogAdministration administration) {
+    ReplayLogView requireLog(ReplayLogAdministration administration) {
         return administration
                 .replayLogView()
                 .filter(view -> view.name().equals(name))
-                .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, subject() + " does not exist"));
+                .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, description() + " does not exist"));
     }
 
     /** Returns the links of a log and its child collections. */
-    public Map<String, String> linksOfLog(List<String> collections, String api, String logName) {
+    public Map<String, String> logLinks(List<String> collections, String api, String logName) {
         return links(collections, api, SEGMENT, logName);
     }
 
@@ -64,9 +64,9 @@ public final class ReplayLogCall extends VpnCall {
     }
 
     /** Returns the URL of a log or of a resource below it. */
-    String linkOfLog(String api, String logName, String... further) {
+    String logLink(String api, String logName, String... segments) {
         return link(
                 api,
-                Stream.concat(Stream.of(SEGMENT, logName), Stream.of(further)).toArray(String[]::new));
+                Stream.concat(Stream.of(SEGMENT, logName), Stream.of(segments)).toArray(String[]::new));
     }
 }

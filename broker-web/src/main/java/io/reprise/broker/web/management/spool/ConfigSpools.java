@@ -4,14 +4,14 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
-import io.reprise.broker.web.management.NewestVersion;
+import io.reprise.broker.web.management.OptimisticRetry;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -44,7 +44,7 @@ public final class ConfigSpools extends EngineResource {
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam SpoolCall call) {
-        return ListQuery.answer(call.semp(), call.spool(routing, replay).list());
+        return ListQuery.respond(call.semp(), call.spool(routing, replay).list());
     }
 
     @GET
@@ -54,9 +54,9 @@ public final class ConfigSpools extends EngineResource {
     public Response read(@BeanParam SpoolCall call) {
         Spool<?> spool = call.spool(routing, replay);
         ObjectQuery query = ObjectQuery.read(call.semp(), spool.list().columns());
-        Spool.Stored<?> stored = call.existing(spool);
-        Response unchanged = call.preconditions().unchanged(stored.version());
-        return unchanged == null ? answer(query, stored) : unchanged;
+        Spool.Stored<?> stored = call.requireStored(spool);
+        Response unchanged = call.preconditions().notModifiedResponse(stored.version());
+        return unchanged == null ? respond(query, stored) : unchanged;
     }
 
     @POST
@@ -73,7 +73,7 @@ public final class ConfigSpools extends EngineResource {
         String name = body.takeName(call.nameAttribute(), "the name of the new " + call.kindText(), spool::checkName);
         S settings = body.applyTo(spool.defaults(), spool::with);
         problems.throwIfAny();
-        return answer(query, spool.create(name, settings));
+        return respond(query, spool.create(name, settings));
     }
 
     @PUT
@@ -95,8 +95,8 @@ public final class ConfigSpools extends EngineResource {
 
     private static <S> Response write(
             SpoolCall call, Spool<S> spool, Map<String, @Nullable Object> json, boolean merge) {
-        return NewestVersion.on(() -> {
-            Optional<Spool.Stored<S>> stored = merge ? Optional.of(call.existing(spool)) : spool.find();
+        return OptimisticRetry.run(() -> {
+            Optional<Spool.Stored<S>> stored = merge ? Optional.of(call.requireStored(spool)) : spool.find();
             Problems problems = new Problems();
             ObjectQuery query = ObjectQuery.read(call.semp(), spool.list().columns(), problems);
             S base = merge ? stored.orElseThrow().settings() : spool.defaults();
@@ -104,11 +104,11 @@ public final class ConfigSpools extends EngineResource {
             problems.throwIfAny();
             if (stored.isPresent()) {
                 call.preconditions().require(stored.get().version());
-                return answer(query, spool.change(settings, stored.get().version()));
+                return respond(query, spool.change(settings, stored.get().version()));
             }
             call.preconditions().requireMissing();
             spool.checkName(call.name);
-            return answer(query, spool.create(call.name, settings));
+            return respond(query, spool.create(call.name, settings));
         });
     }
 
@@ -119,16 +119,16 @@ public final class ConfigSpools extends EngineResource {
     public Response delete(@BeanParam SpoolCall call) {
         Spool<?> spool = call.spool(routing, replay);
         call.semp().requireNoParameters();
-        return NewestVersion.on(() -> {
-            long version = call.existing(spool).version();
+        return OptimisticRetry.run(() -> {
+            long version = call.requireStored(spool).version();
             call.preconditions().require(version);
             spool.delete(version);
-            return SempAnswers.done(call.semp());
+            return SempResponses.done(call.semp());
         });
     }
 
-    private static Response answer(ObjectQuery query, Spool.Stored<?> stored) {
-        return query.answer(stored.row())
+    private static Response respond(ObjectQuery query, Spool.Stored<?> stored) {
+        return query.respond(stored.row())
                 .tag(Preconditions.tag(stored.version()))
                 .build();
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record EndpointSpool(EndpointCall call, VpnEndpoints vpn) implements Spool<EndpointSettings> {
     @Override
     public Listing list() {
-        return new EndpointListing(vpn, call.kind(), call.collection().columns().andLike(sempDefaults()), this::row);
+        return new EndpointListing(vpn, call.kind(), call.collection().columns().andTypesOf(sempDefaults()), this::row);
     }
 
     @Override

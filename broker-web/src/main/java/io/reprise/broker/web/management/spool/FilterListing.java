@@ -10,13 +10,13 @@ import java.util.function.Function;
 /** The topic filters of one object, sorted by their text. */
 record FilterListing(List<TopicFilter> filters, Columns columns, Function<TopicFilter, Row> toRow) implements Listing {
     @Override
-    public Piece after(String afterName, int limit) {
-        List<TopicFilter> piece = filters.stream()
+    public Batch readAfter(String afterName, int limit) {
+        List<TopicFilter> page = filters.stream()
                 .filter(filter -> filter.text().compareTo(afterName) > 0)
                 .limit(limit)
                 .toList();
-        String lastName = piece.isEmpty() ? "" : piece.get(piece.size() - 1).text();
-        return new Piece(piece.stream().map(toRow).toList(), lastName, piece.size() < limit);
+        String lastName = page.isEmpty() ? "" : page.get(page.size() - 1).text();
+        return new Batch(page.stream().map(toRow).toList(), lastName, page.size() < limit);
     }
 
     @Override

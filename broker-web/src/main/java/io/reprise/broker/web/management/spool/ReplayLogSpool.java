@@ -78,6 +78,6 @@ record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn) implement
         return new Row(
                 view.name(),
                 call.attributes(view),
-                call.linksOfLog(List.of(ReplayLogCall.FILTERS), "config", view.name()));
+                call.logLinks(List.of(ReplayLogCall.FILTERS), "config", view.name()));
     }
 }

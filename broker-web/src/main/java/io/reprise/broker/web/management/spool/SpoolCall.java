@@ -37,20 +37,20 @@ public class SpoolCall extends VpnCall {
 
     Spool<?> spool(RoutingSpi routing, Replay replay) {
         return isLog()
-                ? new ReplayLogSpool(log, replay.logs(management()))
-                : new EndpointSpool(endpoint, routing.endpoints(management()));
+                ? new ReplayLogSpool(log, replay.logs(managementCaller()))
+                : new EndpointSpool(endpoint, routing.endpoints(managementCaller()));
     }
 
-    <S> Spool.Stored<S> existing(Spool<S> spool) {
-        return spool.find().orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, subject() + " does not exist"));
+    <S> Spool.Stored<S> requireStored(Spool<S> spool) {
+        return spool.find().orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, description() + " does not exist"));
     }
 
     String kindText() {
         return isLog() ? "replay log" : endpoint.kind().text();
     }
 
-    String subject() {
-        return isLog() ? log.subject() : endpoint.subject();
+    String description() {
+        return isLog() ? log.description() : endpoint.description();
     }
 
     String nameAttribute() {
@@ -58,7 +58,7 @@ public class SpoolCall extends VpnCall {
     }
 
     Preconditions preconditions() {
-        return preconditions(subject());
+        return preconditions(description());
     }
 
     /** Wraps a JSON body, which may repeat the names in the path. */

@@ -39,20 +39,20 @@ public final class SubscriptionCall extends SpoolCall {
         return isLog() ? "topicFilterSubscription" : "subscriptionTopic";
     }
 
-    TopicFilter existingFilter(Spool<?> spool) {
-        return existing(spool).filters().stream()
+    TopicFilter requireFilter(Spool<?> spool) {
+        return requireStored(spool).filters().stream()
                 .filter(stored -> stored.text().equals(filter))
                 .findFirst()
-                .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, filterSubject() + " does not exist"));
+                .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, filterDescription() + " does not exist"));
     }
 
     @Override
     Preconditions preconditions() {
-        return preconditions(filterSubject());
+        return preconditions(filterDescription());
     }
 
-    private String filterSubject() {
-        return filterKind() + " '" + filter + "' of " + subject();
+    private String filterDescription() {
+        return filterKind() + " '" + filter + "' of " + description();
     }
 
     Columns columns() {

@@ -6,13 +6,13 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.json.JsonText;
-import io.reprise.broker.web.management.NewestVersion;
+import io.reprise.broker.web.management.OptimisticRetry;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -45,8 +45,8 @@ public final class Subscriptions extends EngineResource {
     @Path(READ)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam SubscriptionCall call, @PathParam("api") String api) {
-        List<TopicFilter> filters = call.existing(call.spool(routing, replay)).filters();
-        return ListQuery.answer(
+        List<TopicFilter> filters = call.requireStored(call.spool(routing, replay)).filters();
+        return ListQuery.respond(
                 call.semp(), new FilterListing(filters, call.columns(), filter -> call.row(api, filter)));
     }
 
@@ -56,9 +56,9 @@ public final class Subscriptions extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam SubscriptionCall call, @PathParam("api") String api) {
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns());
-        TopicFilter filter = call.existingFilter(call.spool(routing, replay));
-        Response unchanged = call.preconditions().unchangedUnversioned();
-        return unchanged == null ? query.answer(call.row(api, filter)).build() : unchanged;
+        TopicFilter filter = call.requireFilter(call.spool(routing, replay));
+        Response unchanged = call.preconditions().notModifiedResponseUnversioned();
+        return unchanged == null ? query.respond(call.row(api, filter)).build() : unchanged;
     }
 
     @POST
@@ -74,7 +74,7 @@ public final class Subscriptions extends EngineResource {
         problems.throwIfAny();
         TopicFilter filter = TopicFilter.of(text);
         spool.addFilter(filter);
-        return query.answer(call.row("config", filter)).build();
+        return query.respond(call.row("config", filter)).build();
     }
 
     @PUT
@@ -91,14 +91,14 @@ public final class Subscriptions extends EngineResource {
         problems.check(() -> TopicFilter.of(call.filter));
         problems.throwIfAny();
         TopicFilter filter = TopicFilter.of(call.filter);
-        return NewestVersion.on(() -> {
-            if (call.existing(spool).filters().contains(filter)) {
+        return OptimisticRetry.run(() -> {
+            if (call.requireStored(spool).filters().contains(filter)) {
                 call.preconditions().requireUnversioned();
             } else {
                 call.preconditions().requireMissing();
                 spool.addFilter(filter);
             }
-            return query.answer(call.row("config", filter)).build();
+            return query.respond(call.row("config", filter)).build();
         });
     }
 
@@ -109,7 +109,7 @@ public final class Subscriptions extends EngineResource {
     public Response change(@BeanParam SubscriptionCall call) {
         throw new BrokerException(
                 ErrorCode.NOT_ALLOWED,
-                call.filterKind() + " '" + call.existingFilter(call.spool(routing, replay))
+                call.filterKind() + " '" + call.requireFilter(call.spool(routing, replay))
                         + "': has no attribute to change; allowed: DELETE it and POST another");
     }
 
@@ -120,9 +120,9 @@ public final class Subscriptions extends EngineResource {
     public Response delete(@BeanParam SubscriptionCall call) {
         Spool<?> spool = call.spool(routing, replay);
         call.semp().requireNoParameters();
-        TopicFilter filter = call.existingFilter(spool);
+        TopicFilter filter = call.requireFilter(spool);
         call.preconditions().requireUnversioned();
         spool.removeFilter(filter);
-        return SempAnswers.done(call.semp());
+        return SempResponses.done(call.semp());
     }
 }

@@ -51,7 +51,7 @@ public final class AlarmResource extends EngineResource {
         byNode.put(broker.cluster().localNode(), alarms.list(call.vpn()));
         List<Row> rows = new ArrayList<>();
         byNode.forEach((node, list) -> list.forEach(alarm -> rows.add(row(link, node, alarm))));
-        return ListQuery.answer(call.semp(), new RowListing(COLUMNS, rows));
+        return ListQuery.respond(call.semp(), new RowListing(COLUMNS, rows));
     }
 
     /** The row's name combines the alarm's code, subject, start time and node, which together are unique. */

@@ -6,7 +6,7 @@ import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -29,7 +29,7 @@ public final class ClearStats extends EngineResource {
     public Response ofVpn(@BeanParam VpnCall call, InputStream json) {
         JsonFields.requireEmptyBody(call.semp().uri(), json);
         broker().administration(call.vpn()).traffic().clearVpn();
-        return SempAnswers.done(call.semp());
+        return SempResponses.done(call.semp());
     }
 
     @PUT
@@ -38,6 +38,6 @@ public final class ClearStats extends EngineResource {
     public Response ofEndpoint(@BeanParam EndpointCall call, InputStream json) {
         JsonFields.requireEmptyBody(call.semp().uri(), json);
         broker().administration(call.vpn()).traffic().clearEndpoint(call.kind(), call.name());
-        return SempAnswers.done(call.semp());
+        return SempResponses.done(call.semp());
     }
 }

@@ -10,7 +10,7 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
-import io.reprise.broker.web.management.NewestVersion;
+import io.reprise.broker.web.management.OptimisticRetry;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
@@ -19,7 +19,7 @@ import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import io.reprise.broker.web.semp.SempCall;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
@@ -49,7 +49,7 @@ public final class ConfigVpns extends EngineResource {
     private static final String COLLECTION = "config/msgVpns";
     private static final String OBJECT = COLLECTION + "/{vpn}";
     public static final Columns COLUMNS =
-            Columns.none().and(VpnCall.VPN_NAME, String.class).andLike(VpnSettings.DEFAULTS.toMap());
+            Columns.none().and(VpnCall.VPN_NAME, String.class).andTypesOf(VpnSettings.DEFAULTS.toMap());
 
     private static final List<String> COLLECTIONS = List.of(
             "queues",
@@ -67,7 +67,7 @@ public final class ConfigVpns extends EngineResource {
     public Response list(@BeanParam VpnCall vpns) {
         SempCall call = vpns.semp();
         BrokerSpi broker = broker();
-        return ListQuery.answer(
+        return ListQuery.respond(
                 call,
                 new VpnListing(
                         broker.vpnNames(),
@@ -82,8 +82,8 @@ public final class ConfigVpns extends EngineResource {
     public Response read(@BeanParam VpnCall call) {
         ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.semp()));
         VpnView view = broker().administration(call.vpn()).vpn();
-        Response unchanged = preconditions(call).unchanged(view.version());
-        return unchanged == null ? answer(query, call.semp(), view) : unchanged;
+        Response notModified = preconditions(call).notModifiedResponse(view.version());
+        return notModified == null ? respond(query, call.semp(), view) : notModified;
     }
 
     @POST
@@ -97,7 +97,7 @@ public final class ConfigVpns extends EngineResource {
         String name = body.takeName(VpnCall.VPN_NAME, "the name of the new VPN", VpnName::of);
         VpnSettings settings = body.applyTo(VpnSettings.DEFAULTS, VpnSettings::with);
         problems.throwIfAny();
-        return answer(query, call, broker().createVpn(VpnName.of(name), settings));
+        return respond(query, call, broker().createVpn(VpnName.of(name), settings));
     }
 
     @PUT
@@ -111,7 +111,7 @@ public final class ConfigVpns extends EngineResource {
                 .takeSame(VpnCall.VPN_NAME, call.vpn())
                 .applyTo(VpnSettings.DEFAULTS, VpnSettings::with);
         problems.throwIfAny();
-        return answer(query, call.semp(), NewestVersion.on(() -> replaceOrCreate(call, settings)));
+        return respond(query, call.semp(), OptimisticRetry.run(() -> replaceOrCreate(call, settings)));
     }
 
     private VpnView replaceOrCreate(VpnCall call, VpnSettings settings) {
@@ -137,7 +137,7 @@ public final class ConfigVpns extends EngineResource {
     public Response change(@BeanParam VpnCall call, InputStream json) {
         AdministrationSpi vpn = broker().administration(call.vpn());
         Map<String, @Nullable Object> body = JsonText.readObject(json);
-        return NewestVersion.on(() -> {
+        return OptimisticRetry.run(() -> {
             VpnView view = vpn.vpn();
             Problems problems = new Problems();
             ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.semp()), problems);
@@ -146,7 +146,7 @@ public final class ConfigVpns extends EngineResource {
                     .applyTo(view.settings(), VpnSettings::with);
             problems.throwIfAny();
             preconditions(call).require(view.version());
-            return answer(query, call.semp(), vpn.changeVpn(settings, view.version()));
+            return respond(query, call.semp(), vpn.changeVpn(settings, view.version()));
         });
     }
 
@@ -154,8 +154,8 @@ public final class ConfigVpns extends EngineResource {
         return call.preconditions("VPN '" + call.vpn() + "'");
     }
 
-    private static Response answer(ObjectQuery query, SempCall call, VpnView view) {
-        return query.answer(row(call, view))
+    private static Response respond(ObjectQuery query, SempCall call, VpnView view) {
+        return query.respond(row(call, view))
                 .tag(Preconditions.tag(view.version()))
                 .build();
     }
@@ -166,17 +166,17 @@ public final class ConfigVpns extends EngineResource {
     @RolesAllowed(Roles.ADMIN)
     public Response delete(@BeanParam VpnCall call) {
         call.semp().requireNoParameters();
-        return NewestVersion.on(() -> {
+        return OptimisticRetry.run(() -> {
             BrokerSpi broker = broker();
             VpnView view = broker.administration(call.vpn()).vpn();
             preconditions(call).require(view.version());
             broker.deleteVpn(call.vpn(), view.version());
-            return SempAnswers.done(call.semp());
+            return SempResponses.done(call.semp());
         });
     }
 
     private static Columns columns(SempCall call) {
-        return COLUMNS.andLike(call.sempDefaults(VpnAttributes.ALL.ofWhat()));
+        return COLUMNS.andTypesOf(call.sempDefaults(VpnAttributes.ALL.ofWhat()));
     }
 
     private static Row row(SempCall call, VpnView vpn) {

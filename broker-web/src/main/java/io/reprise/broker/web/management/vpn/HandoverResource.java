@@ -7,7 +7,7 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import io.reprise.broker.web.semp.SempCall;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
@@ -46,7 +46,7 @@ public final class HandoverResource extends EngineResource {
                 .handovers()
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.NOT_ALLOWED, "Cannot hand a VPN over: this server is not a node of a cluster"));
-        return SempAnswers.done(call.semp(), attributes(handovers.handOver(call.vpn(), node)));
+        return SempResponses.done(call.semp(), attributes(handovers.handOver(call.vpn(), node)));
     }
 
     /** Does nothing on a single server. */
@@ -60,7 +60,7 @@ public final class HandoverResource extends EngineResource {
                 .handovers()
                 .map(ClusterSpi.Handovers::rebalance)
                 .orElse(List.of());
-        return SempAnswers.done(
+        return SempResponses.done(
                 call,
                 Map.of("moves", moves.stream().map(HandoverResource::attributes).toList()));
     }

@@ -8,7 +8,7 @@ import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.Figures;
+import io.reprise.broker.web.management.StatisticsAttributes;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
@@ -40,11 +40,11 @@ public final class MonitorVpns extends EngineResource {
     public static final Columns COLUMNS = Columns.none()
             .and(VpnCall.VPN_NAME, String.class)
             .and("ownerNode", String.class)
-            .andFiguresOf(VpnStatistics.class)
-            .andFiguresOf(ReplayCounts.class)
-            .andFiguresOf(LiveStatistics.class)
+            .andComponentsOf(VpnStatistics.class)
+            .andComponentsOf(ReplayCounts.class)
+            .andComponentsOf(LiveStatistics.class)
             .and(Statistic.ofVpns())
-            .andLike(VpnSettings.DEFAULTS.toMap());
+            .andTypesOf(VpnSettings.DEFAULTS.toMap());
 
     private static final List<String> COLLECTIONS = List.of(
             "queues",
@@ -70,7 +70,7 @@ public final class MonitorVpns extends EngineResource {
     public Response list(@Context UriInfo uri, @Context Request request) {
         SempCall call = new SempCall(request.getMethod(), uri);
         BrokerSpi broker = broker();
-        return ListQuery.answer(call, new VpnListing(broker.vpnNames(), COLUMNS, name -> row(call, broker, name)));
+        return ListQuery.respond(call, new VpnListing(broker.vpnNames(), COLUMNS, name -> row(call, broker, name)));
     }
 
     @GET
@@ -79,7 +79,7 @@ public final class MonitorVpns extends EngineResource {
     public Response read(@PathParam("vpn") String vpn, @Context UriInfo uri, @Context Request request) {
         SempCall call = new SempCall(request.getMethod(), uri);
         ObjectQuery query = ObjectQuery.read(call, COLUMNS);
-        return query.answer(row(call, broker(), vpn)).build();
+        return query.respond(row(call, broker(), vpn)).build();
     }
 
     private Row row(SempCall call, BrokerSpi broker, String name) {
@@ -88,16 +88,16 @@ public final class MonitorVpns extends EngineResource {
         attributes.put(VpnCall.VPN_NAME, name);
         VpnStatistics statistics = vpn.statistics();
         attributes.put("ownerNode", broker.cluster().owner(name).orElse(""));
-        Figures.addTo(attributes, statistics);
-        Figures.addTo(attributes, ReplayCounts.of(replay.counts(Caller.management(name))));
-        Figures.addTo(attributes, broker.vpn(name).live().statistics());
-        boolean served = statistics.state().equals("ACTIVE");
-        if (served) {
-            Figures.addTo(attributes, vpn.traffic().ofVpn());
+        StatisticsAttributes.addTo(attributes, statistics);
+        StatisticsAttributes.addTo(attributes, ReplayCounts.of(replay.counts(Caller.management(name))));
+        StatisticsAttributes.addTo(attributes, broker.vpn(name).live().statistics());
+        boolean active = statistics.state().equals("ACTIVE");
+        if (active) {
+            StatisticsAttributes.addTo(attributes, vpn.traffic().ofVpn());
             attributes.putAll(vpn.vpn().settings().toMap());
         }
         if (call.isAtRoot()) {
-            attributes.put("state", served && vpn.vpn().settings().enabled() ? "up" : "down");
+            attributes.put("state", active && vpn.vpn().settings().enabled() ? "up" : "down");
         }
         return new Row(name, attributes, call.links(COLLECTIONS, "monitor", "msgVpns", name));
     }

@@ -50,7 +50,7 @@ public final class NodeResource extends EngineResource {
         List<Row> rows = cluster.nodes().stream()
                 .map(node -> row(call, node, cluster.localNode(), owners))
                 .toList();
-        return ListQuery.answer(call, new RowListing(COLUMNS, rows));
+        return ListQuery.respond(call, new RowListing(COLUMNS, rows));
     }
 
     private static Row row(SempCall call, NodeView node, String localNode, List<String> owners) {

@@ -7,7 +7,7 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -51,7 +51,7 @@ public final class RepairResource extends EngineResource {
                 "entries", damage.entries().stream().map(RepairResource::entry).toList());
         result.put("removedMsgCounts", damage.removedMsgs());
         result.put("failedReplays", damage.failedReplays());
-        return SempAnswers.done(call.semp(), result);
+        return SempResponses.done(call.semp(), result);
     }
 
     private static Map<String, Object> entry(LogDamage.Entry entry) {

@@ -14,7 +14,7 @@ import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
-import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -56,7 +56,7 @@ public final class TransactionResource extends EngineResource {
     @Path("monitor/msgVpns/{vpn}/transactions")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        return ListQuery.answer(
+        return ListQuery.respond(
                 call.semp(),
                 new RowListing(
                         COLUMNS,
@@ -70,7 +70,7 @@ public final class TransactionResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam VpnCall call, @PathParam("xid") String xid) {
         ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS);
-        return query.answer(row(call, transactions(call).get(BranchId.parse(xid))))
+        return query.respond(row(call, transactions(call).get(BranchId.parse(xid))))
                 .build();
     }
 
@@ -93,7 +93,7 @@ public final class TransactionResource extends EngineResource {
                 throw BrokerException.refused(
                         ErrorCode.INVALID_PARAMETER, "action", "'" + action + "'", "commit, rollback, forget");
         }
-        return SempAnswers.done(call.semp());
+        return SempResponses.done(call.semp());
     }
 
     private Transactions transactions(VpnCall call) {

@@ -9,13 +9,13 @@ import java.util.function.Function;
 /** The VPNs of the broker. */
 record VpnListing(List<String> names, Columns columns, Function<String, Row> toRow) implements Listing {
     @Override
-    public Piece after(String afterName, int limit) {
-        List<String> piece = names.stream()
+    public Batch readAfter(String afterName, int limit) {
+        List<String> page = names.stream()
                 .filter(name -> name.compareTo(afterName) > 0)
                 .limit(limit)
                 .toList();
-        String lastName = piece.isEmpty() ? "" : piece.get(piece.size() - 1);
-        return new Piece(piece.stream().map(toRow).toList(), lastName, piece.size() < limit);
+        String lastName = page.isEmpty() ? "" : page.get(page.size() - 1);
+        return new Batch(page.stream().map(toRow).toList(), lastName, page.size() < limit);
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.ManagedActivation;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,19 +21,19 @@ class ActivationResourceTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
-    private static final class ByHand implements ManagedActivation {
+    private static final class StubActivation implements ManagedActivation {
         private final String vpn;
         private ActivationState state = ActivationState.RUNNING;
 
-        ByHand(String vpn) {
+        StubActivation(String vpn) {
             this.vpn = vpn;
         }
 
         @Override
         public ActivationView view(String name) {
-            String why = state == ActivationState.PAUSED ? "by an administrator" : "";
+            String reason = state == ActivationState.PAUSED ? "by an administrator" : "";
             return new ActivationView(
-                    name, vpn, EndpointKind.QUEUE, "q", 15, 14, state, why, Instant.ofEpochSecond(77), 8, 9);
+                    name, vpn, EndpointKind.QUEUE, "q", 15, 14, state, reason, Instant.ofEpochSecond(77), 8, 9);
         }
 
         @Override
@@ -50,37 +50,37 @@ class ActivationResourceTest {
     @BeforeEach
     void activate() {
         Activations activations = server.broker().shared(Activations.class, Activations::new);
-        activations.enter("shop.OrderBean#1", new ByHand("default"));
-        activations.enter("shop.OtherBean#2", new ByHand("default"));
-        activations.enter("shop.ElsewhereBean#3", new ByHand("other"));
+        activations.register("shop.OrderBean#1", new StubActivation("default"));
+        activations.register("shop.OtherBean#2", new StubActivation("default"));
+        activations.register("shop.ElsewhereBean#3", new StubActivation("other"));
     }
 
     @Test
-    void listsThoseOfTheVpn() {
-        Answer list = server.as("monitor").get(MONITOR + "?count=1");
-        Answer rest = server.as("monitor").get(MONITOR + "?" + list.nextPage());
+    void listsOnlyTheActivationsOfTheRequestedVpn() {
+        TestResponse list = server.as("monitor").get(MONITOR + "?count=1");
+        TestResponse secondPage = server.as("monitor").get(MONITOR + "?" + list.nextPage());
 
         assertThat(list.status()).as(list.text()).isEqualTo(200);
         assertThat(list.column("activationName")).containsExactly("shop.OrderBean#1");
-        assertThat(rest.column("activationName")).containsExactly("shop.OtherBean#2");
-        assertThat(rest.meta().getInt("count")).isEqualTo(2);
+        assertThat(secondPage.column("activationName")).containsExactly("shop.OtherBean#2");
+        assertThat(secondPage.meta().getInt("count")).isEqualTo(2);
     }
 
     @Test
-    void showsHowOneFares() {
-        Answer one = server.as("monitor").get(MONITOR + "/shop.OrderBean%231");
+    void showsTheStateAndCountersOfAnActivation() {
+        TestResponse response = server.as("monitor").get(MONITOR + "/shop.OrderBean%231");
 
-        assertThat(one.data().toString())
+        assertThat(response.data().toString())
                 .isEqualTo("{\"msgVpnName\":\"default\",\"activationName\":\"shop.OrderBean#1\","
                         + "\"endpointType\":\"queue\",\"endpointName\":\"q\",\"state\":\"RUNNING\",\"reason\":\"\","
                         + "\"since\":77,\"maxSessions\":15,\"openSessions\":14,\"deliveredMsgs\":8,\"failedMsgs\":9}");
     }
 
     @Test
-    void pausesAndResumesOne() {
-        Answer paused = server.as("operator").json("PUT", ACTION + "shop.OrderBean%231/pause", "{}");
-        Answer list = server.as("monitor").get(MONITOR + "?where=state==PAUSED");
-        Answer resumed = server.as("operator").json("PUT", ACTION + "shop.OrderBean%231/resume", "{}");
+    void pausesAndResumesAnActivation() {
+        TestResponse paused = server.as("operator").json("PUT", ACTION + "shop.OrderBean%231/pause", "{}");
+        TestResponse list = server.as("monitor").get(MONITOR + "?where=state==PAUSED");
+        TestResponse resumed = server.as("operator").json("PUT", ACTION + "shop.OrderBean%231/resume", "{}");
 
         assertThat(paused.status()).as(paused.text()).isEqualTo(200);
         assertThat(paused.data().getString("state")).isEqualTo("PAUSED");
@@ -90,13 +90,13 @@ class ActivationResourceTest {
     }
 
     @Test
-    void refusesAnotherVpnsAnUnknownActionAndAttributes() {
-        Answer elsewhere = server.as("operator").json("PUT", ACTION + "shop.ElsewhereBean%233/pause", "{}");
-        Answer action = server.as("operator").json("PUT", ACTION + "shop.OrderBean%231/stop", "{}");
-        Answer body = server.as("operator").json("PUT", ACTION + "shop.OrderBean%231/pause", "{'for':5}");
-        Answer monitor = server.as("monitor").json("PUT", ACTION + "shop.OrderBean%231/pause", "{}");
+    void rejectsWrongVpnUnknownActionUnknownAttributeAndMissingRole() {
+        TestResponse otherVpn = server.as("operator").json("PUT", ACTION + "shop.ElsewhereBean%233/pause", "{}");
+        TestResponse action = server.as("operator").json("PUT", ACTION + "shop.OrderBean%231/stop", "{}");
+        TestResponse body = server.as("operator").json("PUT", ACTION + "shop.OrderBean%231/pause", "{'for':5}");
+        TestResponse monitor = server.as("monitor").json("PUT", ACTION + "shop.OrderBean%231/pause", "{}");
 
-        assertThat(elsewhere.sempError()).isEqualTo("6 NOT_FOUND");
+        assertThat(otherVpn.sempError()).isEqualTo("6 NOT_FOUND");
         assertThat(action.sempError()).isEqualTo("11 INVALID_PARAMETER");
         assertThat(body.sempError()).isEqualTo("11 INVALID_PARAMETER");
         assertThat(monitor.status()).isEqualTo(403);

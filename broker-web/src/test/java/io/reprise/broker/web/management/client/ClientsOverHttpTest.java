@@ -6,7 +6,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ClientView;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.spi.AdministrationSpi;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.Spy;
 import java.time.Instant;
@@ -24,7 +24,7 @@ class ClientsOverHttpTest {
     final HttpServer server = new HttpServer();
 
     @BeforeEach
-    void fill() {
+    void stubClientsAndFlows() {
         server.as("admin").json("POST", "SEMP/v2/config/msgVpns/default/queues", "{'queueName':'q'}");
         // Every counter gets a different value, so that a swapped field shows.
         List<ClientView> clients = List.of(client("http:alice", 3), client("shop/1", 0));
@@ -75,8 +75,8 @@ class ClientsOverHttpTest {
     }
 
     @Test
-    void aClientShowsEveryFigure() {
-        Answer answer = server.as("monitor").get(MONITOR + "clients/shop%2F1");
+    void showsEveryCounterOfAClient() {
+        TestResponse answer = server.as("monitor").get(MONITOR + "clients/shop%2F1");
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.text())
@@ -89,34 +89,34 @@ class ClientsOverHttpTest {
     }
 
     @Test
-    void clientsAreListedSoughtAndPaged() {
-        Answer refused = server.as("operator").get(MONITOR + "clients?where=rejectedMsgs%3E0&select=clientName");
-        Answer first = server.as("monitor").get(MONITOR + "clients?count=1");
+    void clientsCanBeFilteredAndPaged() {
+        TestResponse withRejections = server.as("operator").get(MONITOR + "clients?where=rejectedMsgs%3E0&select=clientName");
+        TestResponse first = server.as("monitor").get(MONITOR + "clients?count=1");
 
-        assertThat(refused.column("clientName")).containsExactly("http:alice");
+        assertThat(withRejections.column("clientName")).containsExactly("http:alice");
         assertThat(first.column("clientName")).containsExactly("http:alice");
         assertThat(first.text()).contains("\"paging\"");
     }
 
     @Test
-    void whyAClientWasRefusedIsToldByReasonAndOfTheVpnToo() {
-        Answer ofClient = server.as("monitor").get(MONITOR + "clients/http:alice/rejections");
-        Answer ofVpn = server.as("monitor").get(MONITOR + "rejections");
+    void listsRejectionsByReasonPerClientAndPerVpn() {
+        TestResponse clientRejections = server.as("monitor").get(MONITOR + "clients/http:alice/rejections");
+        TestResponse vpnRejections = server.as("monitor").get(MONITOR + "rejections");
 
-        assertThat(ofClient.column("reason")).containsExactly("no-such-queue");
-        assertThat(ofClient.column("rejectedMsgs")).containsExactly("3");
-        assertThat(ofVpn.column("reason")).containsExactly("back-pressure", "queue-quota-exceeded");
-        assertThat(ofVpn.column("rejectedMsgs")).containsExactly("2", "4");
+        assertThat(clientRejections.column("reason")).containsExactly("no-such-queue");
+        assertThat(clientRejections.column("rejectedMsgs")).containsExactly("3");
+        assertThat(vpnRejections.column("reason")).containsExactly("back-pressure", "queue-quota-exceeded");
+        assertThat(vpnRejections.column("rejectedMsgs")).containsExactly("2", "4");
     }
 
     @Test
-    void flowsAreInTheOrderInWhichTheyWereBound() {
-        Answer all = server.as("monitor").get(MONITOR + "queues/q/txFlows");
-        Answer one = server.as("monitor").get(MONITOR + "queues/q/txFlows/10");
+    void listsFlowsInBindOrder() {
+        TestResponse all = server.as("monitor").get(MONITOR + "queues/q/txFlows");
+        TestResponse singleFlow = server.as("monitor").get(MONITOR + "queues/q/txFlows/10");
 
         assertThat(all.column("flowId")).containsExactly("9", "10", "11");
         assertThat(all.column("activityState")).containsExactly("active-consumer", "inactive", "inactive");
-        assertThat(one.text())
+        assertThat(singleFlow.text())
                 .contains(
                         "\"clientName\":\"shop/1\",\"clientUsername\":\"alice\",\"activityState\":\"inactive\",\"bindTime\":50,"
                                 + "\"selector\":\"a = 1\",\"sessionCount\":2,\"windowSize\":5,\"usedWindowSize\":3,\"unackedMsgCount\":4,"
@@ -124,7 +124,7 @@ class ClientsOverHttpTest {
     }
 
     @Test
-    void whatIsNotThereIsNotFound() {
+    void unknownClientFlowOrQueueIsNotFound() {
         for (String path :
                 new String[] {"clients/nobody", "clients/nobody/rejections", "queues/q/txFlows/8", "queues/none/txFlows"
                 }) {
@@ -135,7 +135,7 @@ class ClientsOverHttpTest {
     }
 
     @Test
-    void whoOnlySendsSeesNoneOfIt() {
+    void clientRoleCannotReadClientsFlowsOrRejections() {
         for (String path : new String[] {"clients", "clients/shop%2F1", "rejections", "queues/q/txFlows"}) {
             assertThat(server.as("client").get(MONITOR + path).status())
                     .as(path)

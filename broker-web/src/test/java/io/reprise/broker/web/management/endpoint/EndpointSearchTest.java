@@ -6,7 +6,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ class EndpointSearchTest {
         List<String> seen = new ArrayList<>();
 
         for (String next = query + "&count=2"; !next.isEmpty(); ) {
-            Answer page = server.as("monitor").get(QUEUES + next);
+            TestResponse page = server.as("monitor").get(QUEUES + next);
             assertThat(page.meta().getInt("count")).isEqualTo(expected.length);
             seen.addAll(page.column("queueName"));
             next = page.nextPage();

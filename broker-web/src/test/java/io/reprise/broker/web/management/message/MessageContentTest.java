@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +39,7 @@ class MessageContentTest {
     void downloadsAPayloadOnlyWithTheBrowseRole(String message) {
         String path = VPN + message + "/payload";
 
-        Answer whole = server.as("browser").get(path);
+        TestResponse whole = server.as("browser").get(path);
 
         assertThat(whole.text()).isEqualTo(HTML);
         assertThat(whole.header("Content-Type")).isEqualTo("application/octet-stream");

@@ -11,7 +11,7 @@ import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.Call;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
@@ -55,14 +55,14 @@ class MessagesTest {
         return server.vpn().messages(EndpointKind.TOPIC_ENDPOINT, "q").after(0, 100);
     }
 
-    private Answer act(String path, String json) {
+    private TestResponse putAction(String path, String json) {
         return server.as("operator").json("PUT", "SEMP/v2/action/" + VPN + "/" + path, json);
     }
 
     @Test
     void showsAMessageWithTimesInSeconds() {
         // Every field gets a different value, so that a swapped field shows.
-        Optional<DeadLetter> death = Optional.of(new DeadLetter(DeathReason.TTL, "home", 4_000, 3));
+        Optional<DeadLetter> deadLetter = Optional.of(new DeadLetter(DeathReason.TTL, "home", 4_000, 3));
         MessageView view = new MessageView(
                 3,
                 new ReplicationGroupMsgId(1, 3),
@@ -75,13 +75,13 @@ class MessagesTest {
                 MessageState.DELAYED,
                 9_999,
                 "",
-                death);
+                deadLetter);
         server.spy()
                 .intercept(
                         EndpointMessages.class,
                         "message",
                         call -> call.argument(Long.class) == 3 ? Optional.of(view) : call.proceed());
-        Answer answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs/3");
+        TestResponse answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs/3");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().toString())
@@ -94,11 +94,11 @@ class MessagesTest {
     }
 
     @Test
-    void listsThemPageByPageInTheOrderOfTheirIds() {
+    void pagesThroughMessagesInIdOrder() {
         List<String> seen = new ArrayList<>();
         String query = "count=10&select=msgId,topic";
         while (!query.isEmpty()) {
-            Answer page = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?" + query);
+            TestResponse page = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?" + query);
             assertThat(page.status()).as(page.text()).isEqualTo(200);
             assertThat(page.meta().getInt("count")).isEqualTo(23);
             seen.addAll(page.column("topic"));
@@ -113,16 +113,16 @@ class MessagesTest {
     }
 
     @Test
-    void filtersThemByWhatTheyAre() {
-        Answer some = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?where=topic==t1*,msgId%3E15");
-        Answer none = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?where=state==held");
+    void filtersMessagesByAttribute() {
+        TestResponse matching = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?where=topic==t1*,msgId%3E15");
+        TestResponse none = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?where=state==held");
 
-        assertThat(some.column("topic")).containsExactly("t16", "t17", "t18", "t19");
+        assertThat(matching.column("topic")).containsExactly("t16", "t17", "t18", "t19");
         assertThat(none.column("topic")).isEmpty();
     }
 
     @Test
-    void sendsDeadOnesHomeAndSaysWhichStay() {
+    void retryReturnsDeadLettersToTheirSourceAndCountsTheRestByReason() {
         server.vpn().messages(EndpointKind.QUEUE, "q").deadLetter("size <= 11");
         engine.createEndpoint(EndpointKind.QUEUE, "gone");
         Message orphan = Message.to(TopicName.queueTopic("gone")).build();
@@ -130,20 +130,20 @@ class MessagesTest {
         server.vpn().messages(EndpointKind.QUEUE, "gone").deadLetter("");
         server.vpn().deleteEndpoint(EndpointKind.QUEUE, "gone");
 
-        Answer some = act(DMQ_PATH + "/retryMsgs", "{'selector':'size > 7'}");
-        Answer all = act(DMQ_PATH + "/retryMsgs", "{}");
+        TestResponse matching = putAction(DMQ_PATH + "/retryMsgs", "{'selector':'size > 7'}");
+        TestResponse all = putAction(DMQ_PATH + "/retryMsgs", "{}");
 
         assertThat(all.status()).as(all.text()).isEqualTo(200);
         assertThat(all.data().toString()).contains("\"retriedMsgCount\":7").contains("\"stayedMsgCount\":3");
         assertThat(all.data().getJsonObject("stayed").toString()).isEqualTo("{\"not-dead\":1,\"origin-deleted\":2}");
-        assertThat(some.data().getInt("retriedMsgCount")).isEqualTo(4);
+        assertThat(matching.data().getInt("retriedMsgCount")).isEqualTo(4);
         assertThat(queue("q")).hasSize(23);
     }
 
     @Test
-    void deletesBySelectorAndReleasesDelayedOnes() {
-        Answer deleted = act("topicEndpoints/q/deleteMsgs", "{'selector':'size > 5'}");
-        Answer released = act("topicEndpoints/q/releaseMsgs", "{}");
+    void deletesBySelectorAndReleasesDelayedMessages() {
+        TestResponse deleted = putAction("topicEndpoints/q/deleteMsgs", "{'selector':'size > 5'}");
+        TestResponse released = putAction("topicEndpoints/q/releaseMsgs", "{}");
 
         assertThat(deleted.data().getInt("deletedMsgCount")).isEqualTo(18);
         assertThat(released.data().getInt("releasedMsgCount")).isEqualTo(5);
@@ -153,7 +153,7 @@ class MessagesTest {
 
     @Test
     void movesToTheDeadMessageQueueBySelector() {
-        Answer moved = act("queues/q/deadLetterMsgs", "{'selector':'size > 5'}");
+        TestResponse moved = putAction("queues/q/deadLetterMsgs", "{'selector':'size > 5'}");
 
         assertThat(moved.data().getInt("deadLetteredMsgCount")).isEqualTo(18);
         assertThat(queue("q")).extracting(MessageView::msgId).containsExactly(1L, 2L, 3L, 4L, 5L);
@@ -161,12 +161,12 @@ class MessagesTest {
     }
 
     @Test
-    void retriesDeletesAndReleasesOne() {
+    void retriesDeletesAndReleasesASingleMessage() {
         server.vpn().messages(EndpointKind.QUEUE, "q").deadLetter("size <= 2");
-        String dead = DMQ_PATH + "/msgs/" + queue(DMQ).get(0).msgId();
+        String deadLetterPath = DMQ_PATH + "/msgs/" + queue(DMQ).get(0).msgId();
 
-        for (String action : List.of(dead + "/retry", "queues/q/msgs/5/delete", "topicEndpoints/q/msgs/6/release")) {
-            assertThat(act(action, "{}").status()).as(action).isEqualTo(200);
+        for (String action : List.of(deadLetterPath + "/retry", "queues/q/msgs/5/delete", "topicEndpoints/q/msgs/6/release")) {
+            assertThat(putAction(action, "{}").status()).as(action).isEqualTo(200);
         }
 
         assertThat(queue("q")).extracting(MessageView::topic).hasSize(21).doesNotContain("t2", "t5");
@@ -174,7 +174,7 @@ class MessagesTest {
                 .filteredOn(message -> message.state() == MessageState.FREE)
                 .extracting(MessageView::msgId)
                 .containsExactly(6L);
-        assertThat(act("queues/q/msgs/99/delete", "{}").sempError()).isEqualTo("6 NOT_FOUND");
+        assertThat(putAction("queues/q/msgs/99/delete", "{}").sempError()).isEqualTo("6 NOT_FOUND");
     }
 
     @ParameterizedTest
@@ -195,8 +195,8 @@ class MessagesTest {
                 "topicEndpoints/q/retryMsgs     | {}                     | 89 NOT_ALLOWED",
                 "topicEndpoints/q/msgs/5/retry  | {}                     | 89 NOT_ALLOWED"
             })
-    void refusesWhatItDoesNotKnowAndDoesNothing(String path, String json, String error) {
-        Answer answer = act(path, json);
+    void invalidActionIsRejectedWithoutEffect(String path, String json, String error) {
+        TestResponse answer = putAction(path, json);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo(error);
@@ -205,7 +205,7 @@ class MessagesTest {
 
     @ParameterizedTest
     @CsvSource({"queues/q/msgs/x, 11 INVALID_PARAMETER", "queues/q/msgs/99, 6 NOT_FOUND", "queues/r/msgs, 6 NOT_FOUND"})
-    void findsOnlyWhatIsThere(String path, String error) {
+    void invalidIdOrUnknownMessageOrQueueIsAnError(String path, String error) {
         assertThat(server.as("monitor")
                         .get("SEMP/v2/monitor/" + VPN + "/" + path)
                         .sempError())

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class ConfigObjectsTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
-    private Answer created;
+    private TestResponse created;
 
     @BeforeEach
     void createAProfile() {
@@ -28,13 +28,13 @@ class ConfigObjectsTest {
                 .json("POST", PROFILES, "{'aclProfileName':'sensors','publishTopicDefaultAction':'allow'}");
     }
 
-    private String stored() {
+    private String storedObjects() {
         return server.vpn().objects().page(ObjectKind.ACL_PROFILE, "", "", 100) + " "
                 + server.vpn().objects().page(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "sensors", "", 100);
     }
 
     @Test
-    void createsAProfileThatForbidsWhatIsNotSaid() {
+    void omittedDefaultActionsOfANewProfileAreDisallow() {
         assertThat(created.status()).as(created.text()).isEqualTo(200);
         ObjectName name = ObjectName.of(ObjectKind.ACL_PROFILE, "sensors");
         assertThat(created.etag())
@@ -49,8 +49,8 @@ class ConfigObjectsTest {
     }
 
     @Test
-    void namesAnExceptionBySyntaxAndTopic() {
-        Answer answer = server.as("admin").json("POST", EXCEPTIONS, "{'publishTopicException':'orders/>'}");
+    void topicExceptionIsAddressedBySyntaxAndTopic() {
+        TestResponse answer = server.as("admin").json("POST", EXCEPTIONS, "{'publishTopicException':'orders/>'}");
 
         assertThat(answer.data())
                 .hasToString("{\"msgVpnName\":\"default\",\"aclProfileName\":\"sensors\","
@@ -67,8 +67,8 @@ class ConfigObjectsTest {
     }
 
     @Test
-    void monitorShowsTheSame() {
-        Answer answer = server.as("monitor")
+    void monitorApiListsAclProfiles() {
+        TestResponse answer = server.as("monitor")
                 .get(
                         "SEMP/v2/monitor/msgVpns/default/aclProfiles?select=aclProfileName&where=subscribeTopicDefaultAction==disallow");
 
@@ -78,14 +78,14 @@ class ConfigObjectsTest {
     }
 
     @Test
-    void changesWhatIsGivenAndReplacesTheRest() {
+    void patchKeepsOmittedAttributesAndPutResetsThem() {
         String profile = PROFILES + "/sensors";
 
         server.as("admin").json("PATCH", profile, "{'subscribeTopicDefaultAction':'allow'}");
         assertThat(server.as("admin").get(profile).data().getString("publishTopicDefaultAction"))
                 .isEqualTo("allow");
 
-        Answer answer = server.as("admin").json("PUT", profile, "{'clientConnectDefaultAction':'allow'}");
+        TestResponse answer = server.as("admin").json("PUT", profile, "{'clientConnectDefaultAction':'allow'}");
         assertThat(answer.etag()).isEqualTo(created.etagAfter(2));
         assertThat(answer.data().getString("publishTopicDefaultAction")).isEqualTo("disallow");
     }
@@ -96,8 +96,8 @@ class ConfigObjectsTest {
             server.as("admin").json("PUT", EXCEPTIONS + "/smf," + topic, "{}");
         }
 
-        Answer first = server.as("monitor").get(EXCEPTIONS + "?count=2&select=publishTopicException");
-        Answer second = server.as("monitor")
+        TestResponse first = server.as("monitor").get(EXCEPTIONS + "?count=2&select=publishTopicException");
+        TestResponse second = server.as("monitor")
                 .get(EXCEPTIONS + "?" + first.meta().getJsonObject("paging").getString("cursorQuery"));
 
         assertThat(first.json().get("data"))
@@ -121,20 +121,20 @@ class ConfigObjectsTest {
             PUT    | aclProfiles/sensors/clientConnectExceptions/10.0.0.0%2F33 | {}                       | 11 INVALID_PARAMETER | 10.0.0.0/33
             DELETE | aclProfiles/none                           | {}                                     | 6 NOT_FOUND           | ACL profile 'none'
             """)
-    void refusesABadRequestByNameAndChangesNothing(String method, String path, String body, String error, String text) {
-        String before = stored();
+    void invalidRequestGetsASpecificErrorAndChangesNothing(String method, String path, String body, String error, String text) {
+        String before = storedObjects();
 
-        Answer answer = server.as("admin").json(method, VPN + path, body);
+        TestResponse answer = server.as("admin").json(method, VPN + path, body);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo(error);
         assertThat(answer.sempDescription()).contains(text);
-        assertThat(stored()).isEqualTo(before);
+        assertThat(storedObjects()).isEqualTo(before);
     }
 
     @Test
-    void anExceptionHasNothingToChange() {
-        Answer first = server.as("admin").json("PUT", EXCEPTIONS + "/smf,a", "{}");
+    void topicExceptionCannotBeModified() {
+        TestResponse first = server.as("admin").json("PUT", EXCEPTIONS + "/smf,a", "{}");
 
         assertThat(server.as("admin").json("PATCH", EXCEPTIONS + "/smf,a", "{}").sempError())
                 .isEqualTo("89 NOT_ALLOWED");
@@ -143,7 +143,7 @@ class ConfigObjectsTest {
     }
 
     @Test
-    void anExceptionThatIsThereIsHeldToTheConditionsOfACall() {
+    void putOfAnExistingTopicExceptionChecksPreconditions() {
         server.as("admin").json("PUT", EXCEPTIONS + "/smf,a", "{}");
 
         assertThat(server.as("admin")
@@ -157,7 +157,7 @@ class ConfigObjectsTest {
     }
 
     @Test
-    void aCollectionIsNotFoundUnderAnother() {
+    void collectionUnderTheWrongParentIsNotFound() {
         assertThat(server.as("admin")
                         .get(VPN + "clientUsernames/default/publishTopicExceptions")
                         .status())
@@ -165,10 +165,10 @@ class ConfigObjectsTest {
     }
 
     @Test
-    void whoIsTurnedAwayByTheRulesIsToldSo() {
+    void disabledClientUsernameGetsAccessDenied() {
         server.as("admin").json("PUT", VPN + "clientUsernames/client", "{'enabled':false}");
 
-        Answer answer = server.as("client").json("POST", "rest/v1/default/TOPIC/a", "{}");
+        TestResponse answer = server.as("client").json("POST", "rest/v1/default/TOPIC/a", "{}");
 
         assertThat(answer.status()).isEqualTo(403);
         assertThat(answer.json().getString("code")).isEqualTo("access-denied");
@@ -178,8 +178,8 @@ class ConfigObjectsTest {
     }
 
     @Test
-    void clientUsernamesHaveTheirProfile() {
-        Answer answer = server.as("admin")
+    void clientUsernameStoresItsAclProfile() {
+        TestResponse answer = server.as("admin")
                 .json(
                         "POST",
                         VPN + "clientUsernames",

@@ -10,7 +10,7 @@ import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.settings.WebSettings;
@@ -57,8 +57,8 @@ class LoggedMessagesTest {
         }
     }
 
-    private Answer get(String query) {
-        Answer answer = server.as("monitor").get(MSGS + "?" + engine.withIds(query));
+    private TestResponse get(String query) {
+        TestResponse answer = server.as("monitor").get(MSGS + "?" + engine.withIds(query));
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return answer;
     }
@@ -73,7 +73,7 @@ class LoggedMessagesTest {
         String query = firstQuery;
         Runnable next = afterFirst;
         while (!query.isEmpty()) {
-            Answer page = get(query);
+            TestResponse page = get(query);
             seen.addAll(page.column("msgId"));
             query = page.nextPage();
             next.run();
@@ -83,18 +83,18 @@ class LoggedMessagesTest {
     }
 
     @Test
-    void listsThemForwardsAndBackwards() {
-        List<String> rising = ids(IntStream.rangeClosed(1, 25));
-        List<String> falling = ids(IntStream.rangeClosed(1, 25).map(i -> 26 - i));
+    void listsMessagesInAscendingAndDescendingOrder() {
+        List<String> ascending = ids(IntStream.rangeClosed(1, 25));
+        List<String> descending = ids(IntStream.rangeClosed(1, 25).map(i -> 26 - i));
 
-        assertThat(allPages("count=7&select=msgId", () -> {})).isEqualTo(rising);
-        assertThat(allPages("count=7&select=msgId&order=asc", () -> {})).isEqualTo(rising);
-        assertThat(allPages("count=7&select=msgId&order=desc", () -> {})).isEqualTo(falling);
+        assertThat(allPages("count=7&select=msgId", () -> {})).isEqualTo(ascending);
+        assertThat(allPages("count=7&select=msgId&order=asc", () -> {})).isEqualTo(ascending);
+        assertThat(allPages("count=7&select=msgId&order=desc", () -> {})).isEqualTo(descending);
         assertThat(get("").meta().getInt("count")).isEqualTo(25);
     }
 
     @Test
-    void listsOneThatIsDamagedWithoutItsContentAndTellsOfItWhereItAloneIsAskedFor() {
+    void corruptMessageIsListedWithoutContentAndFailsWhenReadAlone() {
         server.spy().intercept(ReplayLog.class, "message", call -> {
             if (call.argument(Long.class) == 30) {
                 throw new BrokerException(ErrorCode.CORRUPT_BODY, "body of message 30 does not match its checksum");
@@ -102,19 +102,19 @@ class LoggedMessagesTest {
             return call.proceed();
         });
 
-        Answer all = get("count=25");
-        Answer alone = server.as("monitor").get(MSGS + "/30");
+        TestResponse all = get("count=25");
+        TestResponse single = server.as("monitor").get(MSGS + "/30");
 
         assertThat(all.column("msgId")).isEqualTo(ids(IntStream.rangeClosed(1, 25)));
         assertThat(all.json().getJsonArray("data").getJsonObject(2)).doesNotContainKey("bodyKind");
         assertThat(all.json().getJsonArray("data").getJsonObject(3)).containsKey("bodyKind");
-        assertThat(alone.status()).isEqualTo(500);
-        assertThat(alone.sempError()).isEqualTo("89 NOT_ALLOWED");
-        assertThat(alone.sempDescription()).contains("body of message 30 does not match its checksum");
+        assertThat(single.status()).isEqualTo(500);
+        assertThat(single.sempError()).isEqualTo("89 NOT_ALLOWED");
+        assertThat(single.sempDescription()).contains("body of message 30 does not match its checksum");
     }
 
     @Test
-    void skipsAndRepeatsNothingWhileTheOldestAreTrimmed() {
+    void pagingDuringATrimSkipsAndRepeatsNothing() {
         Runnable trimUpTo10 = () -> server.vpn().replayLog().trimBefore(engine.id(110));
 
         assertThat(allPages("count=7", trimUpTo10))
@@ -132,7 +132,7 @@ class LoggedMessagesTest {
         "fromMsg=RMID(61)&count=2,            70, 80",
         "fromMsg=RMID(60)&count=2&order=desc, 60, 50"
     })
-    void beginsAtATimeOrAMessage(String query, String first, String second) {
+    void listingStartsAtAGivenTimeOrMessage(String query, String first, String second) {
         assertThat(get(query).column("msgId")).containsExactly(first, second);
         assertThat(allPages(query, () -> {}))
                 .startsWith(first, second)
@@ -151,16 +151,16 @@ class LoggedMessagesTest {
             where=payloadPreview==x                        | payloadPreview: unknown
             where=correlationId==x                         | correlationId: unknown
             """)
-    void refusesWhatItDoesNotUnderstand(String query, String text) {
-        Answer answer = server.as("admin").get(MSGS + "?" + engine.withIds(query));
+    void rejectsInvalidQueryParameters(String query, String text) {
+        TestResponse answer = server.as("admin").get(MSGS + "?" + engine.withIds(query));
 
         assertThat(answer.sempError()).isEqualTo("11 INVALID_PARAMETER");
         assertThat(answer.sempDescription().replace("'", "")).contains(text);
     }
 
     @Test
-    void findsThemByWhatTheirHeadsSayAndCountsNotAllOfThem() {
-        Answer answer = get("where=topic==t/2*,msgId%3E20&count=2");
+    void filtersByMetadataAndOmitsTheTotalCount() {
+        TestResponse answer = get("where=topic==t/2*,msgId%3E20&count=2");
 
         assertThat(answer.column("topic")).containsExactly("t/20", "t/21");
         assertThat(answer.meta().containsKey("count")).isFalse();
@@ -182,7 +182,7 @@ class LoggedMessagesTest {
         engine.publish(message);
         int size = server.vpn().replayLog().after(250, 1).get(0).sizeBytes();
 
-        Answer answer = server.as("browser").get(MSGS + "/251");
+        TestResponse answer = server.as("browser").get(MSGS + "/251");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().toString())
@@ -196,7 +196,7 @@ class LoggedMessagesTest {
     }
 
     @Test
-    void cutsNoCharacterInTwoAndShowsBytesInBase64() {
+    void previewKeepsCharactersWholeAndEncodesBytesAsBase64() {
         engine.publish(
                 Message.to(TopicName.of("a/b")).text("x" + "ü".repeat(200)).build());
         engine.publish(
@@ -214,11 +214,11 @@ class LoggedMessagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"monitor", "operator"})
-    void showsNoPayloadToThoseWhoMayNotSeeIt(String user) {
-        JsonObject one = server.as(user).get(MSGS + "/10").data();
+    void hidesThePayloadWithoutTheBrowseRole(String user) {
+        JsonObject message = server.as(user).get(MSGS + "/10").data();
 
-        assertThat(one.containsKey("payloadPreview")).isFalse();
-        assertThat(one.toString()).doesNotContain("text 1");
+        assertThat(message.containsKey("payloadPreview")).isFalse();
+        assertThat(message.toString()).doesNotContain("text 1");
         assertThat(server.as(user).get(MSGS + "?count=1").text()).doesNotContain("text 1");
         assertThat(server.as(user).get(MSGS + "?select=payloadPreview").sempError())
                 .isEqualTo("11 INVALID_PARAMETER");
@@ -227,14 +227,14 @@ class LoggedMessagesTest {
     }
 
     @Test
-    void tellsOfAMessageThatIsNotInTheLog() {
+    void unknownMessageOrLogIsNotFound() {
         assertThat(server.as("monitor").get(MSGS + "/15").sempError()).isEqualTo("6 NOT_FOUND");
         assertThat(server.as("monitor").get(MSGS.replace("all", "other")).sempError())
                 .isEqualTo("6 NOT_FOUND");
     }
 
     @Test
-    void showsWhatTheLogHolds() {
+    void showsTheStatusAndCountersOfTheLog() {
         // Every counter gets a different value, so that a swapped field shows.
         server.spy()
                 .intercept(
@@ -243,7 +243,7 @@ class LoggedMessagesTest {
                         call -> new ReplayLogStatus(
                                 2500, 24, 10, 1_000_000, 250, 1_024_000, 1_000_000, 25, 1, 3, 60, 6, 4_000, 900, 600,
                                 61));
-        Answer answer = server.as("monitor").get(LOG);
+        TestResponse answer = server.as("monitor").get(LOG);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().toString())
@@ -273,8 +273,8 @@ class LoggedMessagesTest {
             {"beforeMsg":"RMID(60)"}       | 5
             {"olderThanTime":0}                                             | 0
             """)
-    void trimsWhatIsOlder(String body, int trimmed) {
-        Answer answer = server.as("operator").json("PUT", TRIM, engine.withIds(body));
+    void trimsMessagesBeforeATimeOrMessage(String body, int trimmed) {
+        TestResponse answer = server.as("operator").json("PUT", TRIM, engine.withIds(body));
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().getInt("trimmedMsgCount")).isEqualTo(trimmed);
@@ -290,8 +290,8 @@ class LoggedMessagesTest {
             {"beforeMsg":"10"}                  | 11 INVALID_PARAMETER  | beforeMsg
             {"olderThanTime":5,"beforeMsg":"RMID(60)"} | 11 INVALID_PARAMETER | one of the two
             """)
-    void refusesABadTrimAndTakesNothingOut(String body, String error, String text) {
-        Answer answer = server.as("operator").json("PUT", TRIM, engine.withIds(body));
+    void invalidTrimIsRejectedAndRemovesNothing(String body, String error, String text) {
+        TestResponse answer = server.as("operator").json("PUT", TRIM, engine.withIds(body));
 
         assertThat(answer.sempError()).isEqualTo(error);
         assertThat(answer.sempDescription()).contains(text);
@@ -299,7 +299,7 @@ class LoggedMessagesTest {
     }
 
     @Test
-    void trimsNoLogThatIsNotThereAndKnowsNoOtherAction() {
+    void rejectsAnUnknownLogOrAction() {
         assertThat(server.as("operator")
                         .json("PUT", TRIM.replace("/all/", "/other/"), "{'olderThanTime':5000}")
                         .sempError())

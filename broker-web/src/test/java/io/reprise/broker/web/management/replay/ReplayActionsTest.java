@@ -13,7 +13,7 @@ import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.Call;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
@@ -61,7 +61,7 @@ class ReplayActionsTest {
     }
 
     /** Returns the actions that the engine accepted, such as {@code start queue q}. */
-    private List<String> done() {
+    private List<String> acceptedActions() {
         return engine.actions().stream()
                 .filter(Call::hasReturned)
                 .map(call -> call.name() + " "
@@ -74,17 +74,17 @@ class ReplayActionsTest {
     }
 
     @Test
-    void startsFromTheBeginningIfNothingElseIsSaid() {
-        Answer answer = act("operator", QUEUE + "/startReplay", "{}");
+    void startsFromTheBeginningByDefault() {
+        TestResponse answer = putAction("operator", QUEUE + "/startReplay", "{}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(done()).containsExactly("start queue a/b");
+        assertThat(acceptedActions()).containsExactly("start queue a/b");
         assertThat(requests()).containsExactly(ReplayRequest.from(new ReplayStart.Beginning()));
     }
 
     @Test
     void answersWithTheEffectiveStartAndTheSizeOfTheRange() {
-        Answer answer = act("admin", QUEUE + "/startReplay", "{'ratePerSecond':500}");
+        TestResponse answer = putAction("admin", QUEUE + "/startReplay", "{'ratePerSecond':500}");
 
         assertThat(answer.data().getInt("fromTime")).isEqualTo(1_700_000_000);
         assertThat(answer.data().getInt("firstMsgId")).isEqualTo(4);
@@ -104,22 +104,22 @@ class ReplayActionsTest {
     void startsFromATime(String json, Instant time) {
         String value = json.matches("\\d+") ? json : "'" + json + "'";
 
-        act("admin", QUEUE + "/startReplay", "{'fromTime':" + value + "}");
+        putAction("admin", QUEUE + "/startReplay", "{'fromTime':" + value + "}");
 
         assertThat(requests()).containsExactly(ReplayRequest.from(new ReplayStart.FromTime(time)));
     }
 
     @Test
-    void startsATopicEndpointAfterAMessageUpToAnotherAtARate() {
+    void replaysAMessageRangeToATopicEndpointWithARateLimit() {
         ReplicationGroupMsgId last = engine.id(9);
 
-        Answer answer = act(
+        TestResponse answer = putAction(
                 "admin",
                 "topicEndpoints/t/startReplay",
                 "{'afterMsg':'" + id + "','toMsg':'" + last + "','ratePerSecond':1000000}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(done()).containsExactly("start topic endpoint t");
+        assertThat(acceptedActions()).containsExactly("start topic endpoint t");
         assertThat(requests())
                 .containsExactly(
                         new ReplayRequest(new ReplayStart.AfterMessage(id), new ReplayEnd.AtMessage(last), 1_000_000));
@@ -127,7 +127,7 @@ class ReplayActionsTest {
 
     @Test
     void endsAtATime() {
-        act("admin", QUEUE + "/startReplay", "{'fromTime':5,'toTime':5}");
+        putAction("admin", QUEUE + "/startReplay", "{'fromTime':5,'toTime':5}");
 
         assertThat(requests())
                 .containsExactly(new ReplayRequest(
@@ -165,19 +165,19 @@ class ReplayActionsTest {
                 "{'dryRun':null}                            | dryRun: 'null'",
                 "{'replayLogName':''}                       | replayLogName: ''"
             })
-    void refusesWhatItDoesNotUnderstandAndDoesNothing(String body, String description) {
-        Answer answer = act("admin", QUEUE + "/startReplay", body.replace("RMID", id.format()));
+    void invalidBodyIsRejectedAndStartsNoReplay(String body, String description) {
+        TestResponse answer = putAction("admin", QUEUE + "/startReplay", body.replace("RMID", id.format()));
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo("11 INVALID_PARAMETER");
         assertThat(answer.sempDescription()).contains(description);
-        assertThat(done()).isEmpty();
+        assertThat(acceptedActions()).isEmpty();
         assertThat(requests()).isEmpty();
     }
 
     @Test
-    void tellsAllThatIsWrongTogether() {
-        Answer answer = act("admin", QUEUE + "/startReplay", "{'fromTime':'x','rate':5,'dryRun':1}");
+    void reportsAllValidationErrorsTogether() {
+        TestResponse answer = putAction("admin", QUEUE + "/startReplay", "{'fromTime':'x','rate':5,'dryRun':1}");
 
         assertThat(answer.sempDescription())
                 .contains("fromTime: 'x'")
@@ -187,18 +187,18 @@ class ReplayActionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"startReplay?dryRun=true", "cancelReplay?force=true", "copyMsgFromReplayLog?x=1"})
-    void refusesParametersOfTheAddressAndDoesNothing(String action) {
-        Answer answer = act("admin", QUEUE + "/" + action, "{}");
+    void queryParametersAreRejectedWithoutEffect(String action) {
+        TestResponse answer = putAction("admin", QUEUE + "/" + action, "{}");
 
         assertThat(answer.sempError()).isEqualTo("11 INVALID_PARAMETER");
-        assertThat(done()).isEmpty();
+        assertThat(acceptedActions()).isEmpty();
     }
 
     @Test
-    void looksOnlyIfItIsADryRun() {
-        Answer answer = act("admin", QUEUE + "/startReplay", "{'dryRun':true}");
+    void dryRunReturnsCountsAndStartsNoReplay() {
+        TestResponse answer = putAction("admin", QUEUE + "/startReplay", "{'dryRun':true}");
 
-        assertThat(done()).containsExactly("preview queue a/b");
+        assertThat(acceptedActions()).containsExactly("preview queue a/b");
         assertThat(answer.data().getBoolean("dryRun")).isTrue();
         assertThat(answer.data().getInt("loggedMsgCount")).isEqualTo(20);
         assertThat(answer.data().getInt("matchingMsgCount")).isEqualTo(7);
@@ -209,11 +209,11 @@ class ReplayActionsTest {
     }
 
     @Test
-    void saysInADryRunWhatTheTopicFilterMeans() {
+    void dryRunExplainsTheEffectOfTheTopicFilter() {
         server.as("admin")
                 .json("PATCH", "SEMP/v2/config/msgVpns/default/replayLogs/log", "{'topicFilterEnabled':true}");
 
-        Answer answer = act("admin", QUEUE + "/startReplay", "{'dryRun':true}");
+        TestResponse answer = putAction("admin", QUEUE + "/startReplay", "{'dryRun':true}");
 
         assertThat(answer.data().getBoolean("topicFilterEnabled")).isTrue();
         assertThat(answer.data().getString("topicFilterRemark"))
@@ -230,21 +230,21 @@ class ReplayActionsTest {
         "INVALID_PARAMETER,                11 INVALID_PARAMETER, 400",
         "DATABASE_UNAVAILABLE,             89 NOT_ALLOWED, 503"
     })
-    void passesOnWhyTheEngineRefuses(ErrorCode code, String sempError, int status) {
+    void engineErrorsMapToSempErrorAndHttpStatus(ErrorCode code, String sempError, int status) {
         server.spy().refuse(Replay.class, "start", code);
 
-        Answer answer = act("admin", QUEUE + "/startReplay", "{}");
+        TestResponse answer = putAction("admin", QUEUE + "/startReplay", "{}");
 
         assertThat(answer.status()).isEqualTo(status);
         assertThat(answer.sempError()).isEqualTo(sempError);
     }
 
     @Test
-    void takesTheNameOfTheVpnsLog() {
+    void acceptsTheNameOfTheVpnsReplayLog() {
         String message = "{'replicationGroupMsgId':'" + id + "','sourceReplayLogName':'log'}";
 
-        Answer copy = act("admin", QUEUE + "/copyMsgFromReplayLog", message);
-        Answer start = act("admin", QUEUE + "/startReplay", "{'replayLogName':'log'}");
+        TestResponse copy = putAction("admin", QUEUE + "/copyMsgFromReplayLog", message);
+        TestResponse start = putAction("admin", QUEUE + "/startReplay", "{'replayLogName':'log'}");
 
         assertThat(start.status()).as(start.text()).isEqualTo(200);
         assertThat(copy.status()).as(copy.text()).isEqualTo(200);
@@ -252,31 +252,31 @@ class ReplayActionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void doesNothingIfAnotherLogIsMeant(boolean exists) {
+    void unknownReplayLogNameIsNotFound(boolean exists) {
         if (!exists) {
             server.vpn().deleteReplayLog("log", -1);
         }
         String message = "{'replicationGroupMsgId':'" + id + "','sourceReplayLogName':'olg'}";
 
-        Answer start = act("admin", QUEUE + "/startReplay", "{'replayLogName':'olg'}");
-        Answer copy = act("admin", QUEUE + "/copyMsgFromReplayLog", message);
+        TestResponse start = putAction("admin", QUEUE + "/startReplay", "{'replayLogName':'olg'}");
+        TestResponse copy = putAction("admin", QUEUE + "/copyMsgFromReplayLog", message);
 
         assertThat(start.sempError()).isEqualTo("6 NOT_FOUND");
         assertThat(copy.sempError()).isEqualTo("6 NOT_FOUND");
         assertThat(start.sempDescription())
                 .contains("replay log 'olg' of VPN 'default': does not exist")
                 .contains(exists ? "'log'" : "no log");
-        assertThat(done()).isEmpty();
+        assertThat(acceptedActions()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"startReplay", "cancelReplay"})
     void refusesAnEndpointThatDoesNotExist(String action) {
-        Answer answer = act("admin", "queues/none/" + action, "{}");
+        TestResponse answer = putAction("admin", "queues/none/" + action, "{}");
 
         assertThat(answer.sempError()).isEqualTo("6 NOT_FOUND");
         assertThat(answer.sempDescription()).contains("queue 'none'");
-        assertThat(done()).isEmpty();
+        assertThat(acceptedActions()).isEmpty();
     }
 
     @ParameterizedTest
@@ -291,53 +291,53 @@ class ReplayActionsTest {
                 "{}                                                      | 403",
                 "{'permission':'consume','accessType':'non-exclusive'}   | 400",
             })
-    void letsAClientStartItsOwnExclusiveEndpointOnly(String settings, int status) {
+    void clientMayReplayOnlyAnExclusiveEndpointThatItMayConsume(String settings, int status) {
         server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/default/queues/mine", settings);
 
-        Answer answer = act("client", "queues/mine/startReplay", "{}");
-        Answer dryRun = act("client", "queues/mine/startReplay", "{'dryRun':true}");
-        Answer cancel = act("client", "queues/mine/cancelReplay", "{}");
+        TestResponse answer = putAction("client", "queues/mine/startReplay", "{}");
+        TestResponse dryRun = putAction("client", "queues/mine/startReplay", "{'dryRun':true}");
+        TestResponse cancel = putAction("client", "queues/mine/cancelReplay", "{}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(status);
         assertThat(dryRun.status()).isEqualTo(status);
         assertThat(cancel.status()).isEqualTo(403);
-        assertThat(done()).hasSize(status == 200 ? 2 : 0);
+        assertThat(acceptedActions()).hasSize(status == 200 ? 2 : 0);
     }
 
     @Test
-    void letsAnAdministratorStartANonExclusiveEndpoint() {
+    void operatorMayReplayANonExclusiveEndpoint() {
         server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/default/queues/all", "{'accessType':'non-exclusive'}");
 
-        assertThat(act("operator", "queues/all/startReplay", "{}").status()).isEqualTo(200);
+        assertThat(putAction("operator", "queues/all/startReplay", "{}").status()).isEqualTo(200);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{'forceComplete':true}", "{'forceComplete':false}"})
-    void cancels(String body) {
+    void cancelsARunningReplay(String body) {
         server.vpn().replays().start(EndpointKind.QUEUE, "a/b", ReplayRequest.from(new ReplayStart.Beginning()));
-        Answer answer = act("operator", QUEUE + "/cancelReplay", body);
+        TestResponse answer = putAction("operator", QUEUE + "/cancelReplay", body);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(done()).containsExactly("cancel queue a/b");
+        assertThat(acceptedActions()).containsExactly("cancel queue a/b");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{'forceComplete':1}", "{'force':true}"})
-    void cancelsNothingWhenTheBodySaysSomethingElse(String body) {
-        Answer answer = act("operator", QUEUE + "/cancelReplay", body);
+    void cancelWithInvalidBodyIsRejected(String body) {
+        TestResponse answer = putAction("operator", QUEUE + "/cancelReplay", body);
 
         assertThat(answer.sempError()).isEqualTo("11 INVALID_PARAMETER");
-        assertThat(done()).isEmpty();
+        assertThat(acceptedActions()).isEmpty();
     }
 
     @Test
-    void saysThatNoReplayRuns() {
-        assertThat(act("operator", QUEUE + "/cancelReplay", "{}").sempError()).isEqualTo("89 NOT_ALLOWED");
+    void cancelWithoutARunningReplayIsNotAllowed() {
+        assertThat(putAction("operator", QUEUE + "/cancelReplay", "{}").sempError()).isEqualTo("89 NOT_ALLOWED");
     }
 
     @Test
     void copiesAMessageOfTheLog() {
-        Answer answer = act("operator", QUEUE + "/copyMsgFromReplayLog", "{'replicationGroupMsgId':'" + id + "'}");
+        TestResponse answer = putAction("operator", QUEUE + "/copyMsgFromReplayLog", "{'replicationGroupMsgId':'" + id + "'}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(engine.actions())
@@ -358,7 +358,7 @@ class ReplayActionsTest {
         engine.advance(Duration.ofMillis(377)); // the first millisecond of the next second
         publish(1, "wanted");
 
-        Answer answer = act(
+        TestResponse answer = putAction(
                 "admin", QUEUE + "/startReplay", "{'fromTime':" + times.get(0) + ",'toTime':" + times.get(21) + "}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
@@ -374,13 +374,13 @@ class ReplayActionsTest {
                 "{'msgId':42}                      | 11 INVALID_PARAMETER"
             })
     void copiesNothingWithoutAnId(String body, String sempError) {
-        Answer answer = act("operator", QUEUE + "/copyMsgFromReplayLog", body);
+        TestResponse answer = putAction("operator", QUEUE + "/copyMsgFromReplayLog", body);
 
         assertThat(answer.sempError()).isEqualTo(sempError);
-        assertThat(done()).isEmpty();
+        assertThat(acceptedActions()).isEmpty();
     }
 
-    private Answer act(String user, String action, String body) {
+    private TestResponse putAction(String user, String action, String body) {
         return server.as(user).json("PUT", "SEMP/v2/action/msgVpns/default/" + action, body);
     }
 }

@@ -6,7 +6,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.VpnEndpoints;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import jakarta.json.JsonObject;
 import java.util.List;
@@ -23,8 +23,8 @@ class ConfigEndpointsTest {
     final HttpServer server = new HttpServer();
 
     @Test
-    void createsAQueueWithDefaultsForWhatIsNotSaid() {
-        Answer answer = server.as("admin").json("POST", QUEUES, "{'queueName':'orders','maxBindCount':7}");
+    void createsAQueueWithDefaultsForOmittedAttributes() {
+        TestResponse answer = server.as("admin").json("POST", QUEUES, "{'queueName':'orders','maxBindCount':7}");
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.header("Content-Type")).isEqualTo("application/json");
@@ -40,7 +40,7 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void answersInTheEnvelopeOfSempWithLinks() {
+    void responseUsesTheSempEnvelopeWithLinks() {
         server.as("admin").json("POST", QUEUES, "{'queueName':'orders'}");
 
         JsonObject envelope = server.as("monitor").get(QUEUES + "/orders").json();
@@ -54,8 +54,8 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void usesTheNamesOfTopicEndpointsForTopicEndpoints() {
-        Answer answer = server.as("admin")
+    void topicEndpointsUseTheirOwnAttributeNames() {
+        TestResponse answer = server.as("admin")
                 .json(
                         "POST",
                         "SEMP/v2/config/msgVpns/default/topicEndpoints",
@@ -69,10 +69,10 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void takesNamesWithSlashesAndSpacesEncoded() {
+    void acceptsPercentEncodedNamesWithSlashesAndSpaces() {
         server.as("admin").json("POST", QUEUES, "{'queueName':'a/b c+d%ü'}");
 
-        Answer answer = server.as("admin").get(QUEUES + "/a%2Fb%20c+d%25%C3%BC");
+        TestResponse answer = server.as("admin").get(QUEUES + "/a%2Fb%20c+d%25%C3%BC");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().getString("queueName")).isEqualTo("a/b c+d%ü");
@@ -83,7 +83,7 @@ class ConfigEndpointsTest {
     void refusesAnExistingName() {
         server.as("admin").json("POST", QUEUES, "{'queueName':'orders','maxBindCount':7}");
 
-        Answer answer = server.as("admin").json("POST", QUEUES, "{'queueName':'orders','maxBindCount':8}");
+        TestResponse answer = server.as("admin").json("POST", QUEUES, "{'queueName':'orders','maxBindCount':8}");
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo("10 ALREADY_EXISTS");
@@ -91,8 +91,8 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void reportsEverythingWrongTogetherAndDoesNothing() {
-        Answer answer = server.as("admin")
+    void reportsAllValidationErrorsTogetherAndCreatesNothing() {
+        TestResponse answer = server.as("admin")
                 .json(
                         "POST",
                         QUEUES + "?colour=red",
@@ -130,8 +130,8 @@ class ConfigEndpointsTest {
             ['queueName']                                     | 27 PARSE_ERROR        | it does not begin with {
             q                                                 | 27 PARSE_ERROR        | the request's body
             """)
-    void refusesABadBodyByName(String body, String error, String text) {
-        Answer answer = server.as("admin").json("POST", QUEUES, body);
+    void invalidBodyIsRejectedWithASpecificError(String body, String error, String text) {
+        TestResponse answer = server.as("admin").json("POST", QUEUES, body);
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo(error);
@@ -140,8 +140,8 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void takesAnUnsupportedAttributeOfSempAtItsDefault() {
-        Answer answer = server.as("admin")
+    void acceptsAnUnsupportedSempAttributeWithItsDefaultValue() {
+        TestResponse answer = server.as("admin")
                 .json(
                         "POST",
                         QUEUES,
@@ -152,10 +152,10 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void refusesNestingAndSizesThatWouldCostToRead() {
-        Answer deep = server.as("admin").json("POST", QUEUES, "{'a':".repeat(5000) + "1" + "}".repeat(5000));
-        Answer large = server.as("admin").json("POST", QUEUES, "{'queueName':'" + "x".repeat(1 << 20) + "'}");
-        Answer digits =
+    void rejectsDeeplyNestedOrOversizedJson() {
+        TestResponse deep = server.as("admin").json("POST", QUEUES, "{'a':".repeat(5000) + "1" + "}".repeat(5000));
+        TestResponse large = server.as("admin").json("POST", QUEUES, "{'queueName':'" + "x".repeat(1 << 20) + "'}");
+        TestResponse digits =
                 server.as("admin").json("POST", QUEUES, "{'queueName':'q','maxMsgSize':" + "9".repeat(100_000) + "}");
 
         assertThat(deep.sempError()).isEqualTo("27 PARSE_ERROR");
@@ -165,10 +165,10 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void changesOnlyWhatPatchNames() {
-        Answer first = server.as("admin").json("POST", QUEUES, "{'queueName':'q','maxBindCount':7,'maxMsgSize':100}");
+    void patchChangesOnlyTheGivenAttributes() {
+        TestResponse first = server.as("admin").json("POST", QUEUES, "{'queueName':'q','maxBindCount':7,'maxMsgSize':100}");
 
-        Answer answer = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':8,'queueName':'q'}");
+        TestResponse answer = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':8,'queueName':'q'}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.header("ETag")).isEqualTo(first.etagAfter(1));
@@ -180,17 +180,17 @@ class ConfigEndpointsTest {
     void refusesToRename() {
         server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
 
-        Answer answer = server.as("admin").json("PATCH", QUEUES + "/q", "{'queueName':'r'}");
+        TestResponse answer = server.as("admin").json("PATCH", QUEUES + "/q", "{'queueName':'r'}");
 
         assertThat(answer.sempError()).isEqualTo("11 INVALID_PARAMETER");
         assertThat(answer.sempDescription()).isEqualTo("queueName: 'r'; allowed: 'q', as in the path, or absent");
     }
 
     @Test
-    void putsTheRestBackToDefaultsWhenReplacing() {
+    void putResetsOmittedAttributesToDefaults() {
         server.as("admin").json("POST", QUEUES, "{'queueName':'q','maxBindCount':7,'maxMsgSize':100}");
 
-        Answer answer = server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':8}");
+        TestResponse answer = server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':8}");
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(settings("q").maxBindCount()).isEqualTo(8);
@@ -198,9 +198,9 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void createsByPutWhatIsNotThere() {
-        Answer answer = server.as("admin").json("PUT", QUEUES + "/new", "{}");
-        Answer reserved = server.as("admin").json("PUT", QUEUES + "/%23new", "{}");
+    void putCreatesAMissingQueue() {
+        TestResponse answer = server.as("admin").json("PUT", QUEUES + "/new", "{}");
+        TestResponse reserved = server.as("admin").json("PUT", QUEUES + "/%23new", "{}");
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(reserved.sempError()).isEqualTo("11 INVALID_PARAMETER");
@@ -208,10 +208,10 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void deletes() {
+    void deleteRemovesTheQueue() {
         server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
 
-        Answer answer = server.as("admin").delete(QUEUES + "/q");
+        TestResponse answer = server.as("admin").delete(QUEUES + "/q");
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().getJsonObject("data")).isEmpty();
@@ -221,7 +221,7 @@ class ConfigEndpointsTest {
     @ParameterizedTest
     @CsvSource({"GET", "PATCH", "DELETE"})
     void answers400WithCode6ForAMissingObjectAsSempDoes(String method) {
-        Answer answer = server.as("admin").json(method, QUEUES + "/none", "{}");
+        TestResponse answer = server.as("admin").json(method, QUEUES + "/none", "{}");
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo("6 NOT_FOUND");
@@ -233,21 +233,21 @@ class ConfigEndpointsTest {
     void refusesAMissingVpnForEveryVerb(String method) {
         String path = "SEMP/v2/config/msgVpns/none/queues" + (method.equals("POST") ? "" : "/q");
 
-        Answer answer = server.as("admin").json(method, path, "{'queueName':'q'}");
+        TestResponse answer = server.as("admin").json(method, path, "{'queueName':'q'}");
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo("6 NOT_FOUND");
     }
 
     @Test
-    void changesOnlyTheVersionThatIfMatchNames() {
-        Answer first = server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
+    void staleIfMatchFailsWith412() {
+        TestResponse first = server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
         server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':2}", "If-Match", first.etag());
 
-        Answer patch = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", first.etag());
-        Answer put = server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", first.etag());
-        Answer delete = server.as("admin").delete(QUEUES + "/q", "If-Match", first.etag());
-        Answer putMissing = server.as("admin").json("PUT", QUEUES + "/r", "{}", "If-Match", first.etag());
+        TestResponse patch = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", first.etag());
+        TestResponse put = server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", first.etag());
+        TestResponse delete = server.as("admin").delete(QUEUES + "/q", "If-Match", first.etag());
+        TestResponse putMissing = server.as("admin").json("PUT", QUEUES + "/r", "{}", "If-Match", first.etag());
 
         assertThat(List.of(patch.status(), put.status(), delete.status(), putMissing.status()))
                 .containsOnly(412);
@@ -262,11 +262,11 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void deletesOnlyTheVersionThatIfMatchNamesEvenIfItIsChangedInBetween() {
-        Answer first = server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
+    void deleteWithIfMatchFailsAfterAConcurrentChange() {
+        TestResponse first = server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
         changeBefore("deleteEndpoint", Map.of("maxBindCount", 2));
 
-        Answer answer = server.as("admin").delete(QUEUES + "/q", "If-Match", first.etag());
+        TestResponse answer = server.as("admin").delete(QUEUES + "/q", "If-Match", first.etag());
 
         assertThat(answer.status()).isEqualTo(412);
         assertThat(settings("q").maxBindCount()).isEqualTo(2);
@@ -282,11 +282,11 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void refusesToReplaceWhatIfNoneMatchSaysMustNotExist() {
+    void putWithIfNoneMatchDoesNotReplaceAnExistingQueue() {
         server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
 
-        Answer existing = server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':3}", "If-None-Match", "*");
-        Answer missing = server.as("admin").json("PUT", QUEUES + "/r", "{}", "If-None-Match", "*");
+        TestResponse existing = server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':3}", "If-None-Match", "*");
+        TestResponse missing = server.as("admin").json("PUT", QUEUES + "/r", "{}", "If-None-Match", "*");
 
         assertThat(existing.status()).isEqualTo(412);
         assertThat(settings("q").maxBindCount()).isEqualTo(1000);
@@ -294,21 +294,21 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void tellsAReaderThatNothingChanged() {
-        Answer first = server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
+    void getWithCurrentEtagReturns304() {
+        TestResponse first = server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
 
-        Answer answer = server.as("monitor").get(QUEUES + "/q", "If-None-Match", first.etag());
+        TestResponse answer = server.as("monitor").get(QUEUES + "/q", "If-None-Match", first.etag());
 
         assertThat(answer.status()).isEqualTo(304);
         assertThat(answer.text()).isEmpty();
     }
 
     @Test
-    void worksAChangeOutAnewWhenAnotherWasQuicker() {
+    void patchIsRetriedAfterAConcurrentChange() {
         server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
         changeBefore("changeEndpoint", Map.of("maxMsgSize", 5));
 
-        Answer answer = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':3}");
+        TestResponse answer = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':3}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(settings("q").maxBindCount()).isEqualTo(3);
@@ -316,9 +316,9 @@ class ConfigEndpointsTest {
     }
 
     @Test
-    void refusesAnotherContentTypeAndAnotherMethod() {
-        Answer type = server.as("admin").post(QUEUES, "queueName=q", "Content-Type", "text/plain");
-        Answer method = server.as("admin").json("PUT", QUEUES, "{}");
+    void rejectsUnsupportedContentTypeAndMethod() {
+        TestResponse type = server.as("admin").post(QUEUES, "queueName=q", "Content-Type", "text/plain");
+        TestResponse method = server.as("admin").json("PUT", QUEUES, "{}");
 
         assertThat(type.status()).isEqualTo(415);
         assertThat(type.sempError()).isEqualTo("11 INVALID_PARAMETER");

@@ -7,7 +7,7 @@ import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class ConfigReplayLogsTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
-    private Answer create() {
+    private TestResponse create() {
         return server.as("admin").json("POST", LOGS, "{'replayLogName':'all','maxSpoolUsage':5}");
     }
 
@@ -36,8 +36,8 @@ class ConfigReplayLogsTest {
     }
 
     @Test
-    void createsALogWithDefaultsForWhatIsNotGiven() {
-        Answer answer = create();
+    void createsALogWithDefaultsForOmittedAttributes() {
+        TestResponse answer = create();
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.etag()).isEqualTo("\"" + view().version() + "\"");
@@ -49,18 +49,18 @@ class ConfigReplayLogsTest {
     }
 
     @Test
-    void listsTheOneThereIs() {
+    void listsTheReplayLogOnceItExists() {
         assertThat(server.as("monitor").get(LOGS).json().get("data")).hasToString("[]");
         create();
 
-        Answer answer = server.as("monitor").get(LOGS + "?where=maxSpoolUsage%3E4&select=replayLogName");
+        TestResponse answer = server.as("monitor").get(LOGS + "?where=maxSpoolUsage%3E4&select=replayLogName");
 
         assertThat(answer.json().get("data")).hasToString("[{\"replayLogName\":\"all\"}]");
         assertThat(answer.meta().getInt("count")).isEqualTo(1);
     }
 
     @Test
-    void refusesASecondAndTheSameAgain() {
+    void rejectsADuplicateOrSecondReplayLog() {
         create();
 
         assertThat(create().sempError()).isEqualTo("10 ALREADY_EXISTS");
@@ -73,14 +73,14 @@ class ConfigReplayLogsTest {
     }
 
     @Test
-    void changesWhatIsGivenAndReplacesTheRest() {
-        Answer first = create();
+    void patchKeepsOmittedAttributesAndPutResetsThem() {
+        TestResponse first = create();
 
         server.as("admin").json("PATCH", LOG, "{'replayLogName':'all','ingressEnabled':true}");
         assertThat(view().settings().maxSpoolBytes()).isEqualTo(5_000_000);
         assertThat(view().settings().ingressEnabled()).isTrue();
 
-        Answer answer = server.as("admin").json("PUT", LOG, "{'egressEnabled':true,'maxSpoolUsage':7}");
+        TestResponse answer = server.as("admin").json("PUT", LOG, "{'egressEnabled':true,'maxSpoolUsage':7}");
         assertThat(answer.header("ETag")).isEqualTo(first.etagAfter(2));
         assertThat(view().settings().ingressEnabled()).isFalse();
         assertThat(view().settings().maxSpoolBytes()).isEqualTo(7_000_000);
@@ -99,11 +99,11 @@ class ConfigReplayLogsTest {
             PUT   | /all | {'maxMsgSpoolUsage':1}                       | 11 INVALID_PARAMETER  | only attributes of a replay log
             PATCH | /no  | {}                                           | 6 NOT_FOUND           | replay log 'no' of VPN 'default'
             """)
-    void refusesABadBodyByNameAndChangesNothing(String method, String path, String body, String error, String text) {
+    void invalidBodyGetsASpecificErrorAndChangesNothing(String method, String path, String body, String error, String text) {
         create();
         ReplayLogView before = view();
 
-        Answer answer = server.as("admin").json(method, LOGS + (path == null ? "" : path), body);
+        TestResponse answer = server.as("admin").json(method, LOGS + (path == null ? "" : path), body);
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo(error);
@@ -112,13 +112,13 @@ class ConfigReplayLogsTest {
     }
 
     @Test
-    void changesAndDeletesOnlyTheVersionThatIfMatchNames() {
-        Answer first = create();
+    void changeAndDeleteRequireAMatchingEtag() {
+        TestResponse first = create();
         server.as("admin").json("PATCH", LOG, "{'maxSpoolUsage':7}", "If-Match", first.etag());
 
-        Answer patch = server.as("admin").json("PATCH", LOG, "{'maxSpoolUsage':8}", "If-Match", first.etag());
-        Answer delete = server.as("admin").delete(LOG, "If-Match", first.etag());
-        Answer put = server.as("admin").json("PUT", LOG, "{}", "If-None-Match", "*");
+        TestResponse patch = server.as("admin").json("PATCH", LOG, "{'maxSpoolUsage':8}", "If-Match", first.etag());
+        TestResponse delete = server.as("admin").delete(LOG, "If-Match", first.etag());
+        TestResponse put = server.as("admin").json("PUT", LOG, "{}", "If-None-Match", "*");
 
         assertThat(List.of(patch.status(), delete.status(), put.status())).containsOnly(412);
         assertThat(patch.sempDescription())
@@ -136,7 +136,7 @@ class ConfigReplayLogsTest {
     }
 
     @Test
-    void createsOnPutOnlyWhatTheCallerDoesNotBelieveToExist() {
+    void putCreatesALogWithIfNoneMatchButNotWithIfMatch() {
         assertThat(server.as("admin")
                         .json("PUT", LOG, "{}", "If-Match", "\"17\"")
                         .status())
@@ -149,7 +149,7 @@ class ConfigReplayLogsTest {
     }
 
     @Test
-    void twoAdministratorsChangesOfDifferentAttributesBothStay() {
+    void concurrentChangesToDifferentAttributesAreBothKept() {
         create();
         ReplayLogSettings other = view().settings().with(ReplayLogAttributes.INGRESS_ENABLED, true);
         server.engine()
@@ -167,9 +167,9 @@ class ConfigReplayLogsTest {
     @Test
     void addsReadsAndDeletesTopicFilters() {
         create();
-        Answer added = server.as("admin").json("POST", FILTERS, "{'topicFilterSubscription':'a/>'}");
+        TestResponse added = server.as("admin").json("POST", FILTERS, "{'topicFilterSubscription':'a/>'}");
         server.as("admin").json("PUT", FILTERS + "/!a%2Fb", "{'replayLogName':'all'}");
-        Answer again = server.as("admin").json("PUT", FILTERS + "/!a%2Fb", "{}");
+        TestResponse again = server.as("admin").json("PUT", FILTERS + "/!a%2Fb", "{}");
 
         assertThat(added.status()).as(added.text()).isEqualTo(200);
         assertThat(added.data().toString())
@@ -198,11 +198,11 @@ class ConfigReplayLogsTest {
             {'topicFilterSubscription':'a','replayLogName':'b'} | 11 INVALID_PARAMETER | replayLogName: 'b'; allowed: 'all'
             {'topicFilterSubscription':'b'}                   | 10 ALREADY_EXISTS     | 'b'
             """)
-    void refusesABadFilterByName(String body, String error, String text) {
+    void invalidFilterIsRejectedWithASpecificError(String body, String error, String text) {
         create();
         server.vpn().addReplayLogFilter("all", TopicFilter.of("b"));
 
-        Answer answer = server.as("admin").json("POST", FILTERS, body);
+        TestResponse answer = server.as("admin").json("POST", FILTERS, body);
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo(error);
@@ -211,7 +211,7 @@ class ConfigReplayLogsTest {
     }
 
     @Test
-    void refusesFiltersOfALogThatIsNotThere() {
+    void missingLogOrFilterIsNotFound() {
         assertThat(server.as("monitor").get(FILTERS).sempError()).isEqualTo("6 NOT_FOUND");
         assertThat(server.as("admin")
                         .json("POST", FILTERS, "{'topicFilterSubscription':'a'}")

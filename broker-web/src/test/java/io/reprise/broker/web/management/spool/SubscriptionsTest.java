@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +27,7 @@ class SubscriptionsTest {
 
     @Test
     void addsAFilterToTheQueue() {
-        Answer answer = server.as("admin").json("POST", SUBSCRIPTIONS, "{'subscriptionTopic':'a/*/>'}");
+        TestResponse answer = server.as("admin").json("POST", SUBSCRIPTIONS, "{'subscriptionTopic':'a/*/>'}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().toString())
@@ -40,9 +40,9 @@ class SubscriptionsTest {
     void readsAndDeletesAFilterByItsEncodedText() {
         addAll("a/*/>", "!a/b;c", "ü");
 
-        Answer read = server.as("monitor").get(SUBSCRIPTIONS + "/!a%2Fb%3Bc");
-        Answer monitored = server.as("monitor").get(SUBSCRIPTIONS.replace("config", "monitor") + "/%C3%BC");
-        Answer deleted = server.as("admin").delete(SUBSCRIPTIONS + "/a%2F*%2F%3E");
+        TestResponse read = server.as("monitor").get(SUBSCRIPTIONS + "/!a%2Fb%3Bc");
+        TestResponse monitored = server.as("monitor").get(SUBSCRIPTIONS.replace("config", "monitor") + "/%C3%BC");
+        TestResponse deleted = server.as("admin").delete(SUBSCRIPTIONS + "/a%2F*%2F%3E");
 
         assertThat(read.status()).as(read.text()).isEqualTo(200);
         assertThat(read.data().getString("subscriptionTopic")).isEqualTo("!a/b;c");
@@ -52,11 +52,11 @@ class SubscriptionsTest {
     }
 
     @Test
-    void listsThemInTheOrderOfTheirTextPageByPage() {
+    void pagesThroughSubscriptionsInAlphabeticalOrder() {
         addAll("c", "a", "!b");
 
-        Answer first = server.as("monitor").get(SUBSCRIPTIONS + "?count=2");
-        Answer second = server.as("monitor").get(SUBSCRIPTIONS + "?" + first.nextPage());
+        TestResponse first = server.as("monitor").get(SUBSCRIPTIONS + "?count=2");
+        TestResponse second = server.as("monitor").get(SUBSCRIPTIONS + "?" + first.nextPage());
 
         assertThat(first.column("subscriptionTopic")).containsExactly("!b", "a");
         assertThat(second.column("subscriptionTopic")).containsExactly("c");
@@ -65,10 +65,10 @@ class SubscriptionsTest {
 
     /** A subscription has no version, so a precondition can only test whether it exists. */
     @Test
-    void holdsToTheConditionsOfACall() {
+    void putAndDeleteCheckPreconditions() {
         addAll("a");
 
-        for (Answer refused : List.of(
+        for (TestResponse refused : List.of(
                 server.as("admin").json("PUT", SUBSCRIPTIONS + "/a", "{}", "If-None-Match", "*"),
                 server.as("admin").json("PUT", SUBSCRIPTIONS + "/a", "{}", "If-Match", "\"1\""),
                 server.as("admin").json("PUT", SUBSCRIPTIONS + "/b", "{}", "If-Match", "*"),
@@ -89,9 +89,9 @@ class SubscriptionsTest {
 
     @Test
     void keepsAnExistingFilterOnPutButRefusesItOnPost() {
-        Answer first = server.as("admin").json("PUT", SUBSCRIPTIONS + "/a%2Fb", "{}");
-        Answer again = server.as("admin").json("PUT", SUBSCRIPTIONS + "/a%2Fb", "{'subscriptionTopic':'a/b'}");
-        Answer post = server.as("admin").json("POST", SUBSCRIPTIONS, "{'subscriptionTopic':'a/b'}");
+        TestResponse first = server.as("admin").json("PUT", SUBSCRIPTIONS + "/a%2Fb", "{}");
+        TestResponse again = server.as("admin").json("PUT", SUBSCRIPTIONS + "/a%2Fb", "{'subscriptionTopic':'a/b'}");
+        TestResponse post = server.as("admin").json("POST", SUBSCRIPTIONS, "{'subscriptionTopic':'a/b'}");
 
         assertThat(List.of(first.status(), again.status())).containsOnly(200);
         assertThat(post.status()).isEqualTo(400);
@@ -107,8 +107,8 @@ class SubscriptionsTest {
             {'subscriptionTopic':'a','queueName':'r'}    | 11 INVALID_PARAMETER  | queueName: 'r'; allowed: 'q'
             {'subscriptionTopic':'a','selector':'x=1'}   | 11 INVALID_PARAMETER  | selector: x=1
             """)
-    void refusesABadBodyByName(String body, String error, String text) {
-        Answer answer = server.as("admin").json("POST", SUBSCRIPTIONS, body);
+    void invalidBodyIsRejectedWithASpecificError(String body, String error, String text) {
+        TestResponse answer = server.as("admin").json("POST", SUBSCRIPTIONS, body);
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo(error);
@@ -117,10 +117,10 @@ class SubscriptionsTest {
     }
 
     @Test
-    void refusesWhatIsNotThere() {
-        Answer filter = server.as("monitor").get(SUBSCRIPTIONS + "/none");
-        Answer deleted = server.as("admin").delete(SUBSCRIPTIONS + "/none");
-        Answer queue = server.as("monitor").get("SEMP/v2/config/msgVpns/default/queues/none/subscriptions");
+    void missingSubscriptionOrQueueIsNotFound() {
+        TestResponse filter = server.as("monitor").get(SUBSCRIPTIONS + "/none");
+        TestResponse deleted = server.as("admin").delete(SUBSCRIPTIONS + "/none");
+        TestResponse queue = server.as("monitor").get("SEMP/v2/config/msgVpns/default/queues/none/subscriptions");
 
         assertThat(List.of(filter.status(), deleted.status(), queue.status())).containsOnly(400);
         assertThat(filter.sempError()).isEqualTo("6 NOT_FOUND");
@@ -129,10 +129,10 @@ class SubscriptionsTest {
     }
 
     @Test
-    void hasNothingToPatch() {
+    void patchIsNotAllowed() {
         addAll("a");
 
-        Answer answer = server.as("admin").json("PATCH", SUBSCRIPTIONS + "/a", "{}");
+        TestResponse answer = server.as("admin").json("PATCH", SUBSCRIPTIONS + "/a", "{}");
 
         assertThat(answer.sempError()).isEqualTo("89 NOT_ALLOWED");
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class ClusterMonitoringTest {
         assertThat(monitor("msgVpns/default/alarms").status()).isEqualTo(200);
     }
 
-    private Answer monitor(String path) {
+    private TestResponse monitor(String path) {
         return other.as("monitor").get("SEMP/v2/monitor/" + path);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.spi.AdministrationSpi;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,7 +21,7 @@ class ConfigVpnsTest {
 
     @Test
     void showsTheSettingsOfAVpn() {
-        Answer answer = server.as("monitor").get(VPN);
+        TestResponse answer = server.as("monitor").get(VPN);
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.etag()).isEqualTo("\"" + server.vpn().vpn().version() + "\"");
@@ -34,11 +34,11 @@ class ConfigVpnsTest {
     }
 
     @Test
-    void changesWhatIsGivenAndKeepsTheRest() {
-        Answer first = server.as("admin").get(VPN);
+    void patchKeepsOmittedAttributes() {
+        TestResponse first = server.as("admin").get(VPN);
         server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':7}");
 
-        Answer answer = server.as("admin")
+        TestResponse answer = server.as("admin")
                 .json("PATCH", VPN, "{'msgVpnName':'default','rejectMsgToSenderOnNoSubscriptionMatchEnabled':true}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
@@ -55,8 +55,8 @@ class ConfigVpnsTest {
             {'msgVpnName':'else'}               | 11 INVALID_PARAMETER | msgVpnName: 'else'; allowed: 'default'
             {'maxMsgSpoolUsage':1               | 27 PARSE_ERROR       | the request's body
             """)
-    void refusesABadBodyByNameAndChangesNothing(String body, String error, String text) {
-        Answer answer = server.as("admin").json("PATCH", VPN, body);
+    void invalidBodyGetsASpecificErrorAndChangesNothing(String body, String error, String text) {
+        TestResponse answer = server.as("admin").json("PATCH", VPN, body);
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo(error);
@@ -65,11 +65,11 @@ class ConfigVpnsTest {
     }
 
     @Test
-    void changesOnlyTheVersionThatIfMatchNames() {
-        Answer first = server.as("admin").get(VPN);
+    void patchWithStaleIfMatchFailsWith412() {
+        TestResponse first = server.as("admin").get(VPN);
         server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':7}", "If-Match", first.etag());
 
-        Answer answer = server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':8}", "If-Match", first.etag());
+        TestResponse answer = server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':8}", "If-Match", first.etag());
 
         assertThat(answer.status()).isEqualTo(412);
         assertThat(answer.sempDescription()).contains("VPN 'default'").contains("ETag " + first.etagAfter(1));
@@ -77,7 +77,7 @@ class ConfigVpnsTest {
     }
 
     @Test
-    void twoAdministratorsChangesOfDifferentAttributesBothStay() {
+    void concurrentChangesToDifferentAttributesAreBothKept() {
         VpnSettings other = settings().with(VpnAttributes.REJECT_UNMATCHED, true);
         server.engine()
                 .beforeNext(
@@ -99,7 +99,7 @@ class ConfigVpnsTest {
 
     @Test
     void createsAVpnWithItsSettings() {
-        Answer answer = server.as("admin").json("POST", VPNS, "{'msgVpnName':'orders eu','maxMsgSpoolUsage':7}");
+        TestResponse answer = server.as("admin").json("POST", VPNS, "{'msgVpnName':'orders eu','maxMsgSpoolUsage':7}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.etag())
@@ -122,8 +122,8 @@ class ConfigVpnsTest {
             {'msgVpnName':'x','colour':'red'}   | 400 | 11 INVALID_PARAMETER | colour = 'red'
             {'msgVpnName':'other'}              | 400 | 10 ALREADY_EXISTS    | VPN 'other' already exists
             """)
-    void refusesToCreateWhatCantBe(String body, int status, String error, String text) {
-        Answer answer = server.as("admin").json("POST", VPNS, body);
+    void rejectsAnInvalidOrDuplicateVpn(String body, int status, String error, String text) {
+        TestResponse answer = server.as("admin").json("POST", VPNS, body);
 
         assertThat(answer.status()).isEqualTo(status);
         assertThat(answer.sempError()).isEqualTo(error);
@@ -135,9 +135,9 @@ class ConfigVpnsTest {
     void putReplacesAllSettingsOrCreates() {
         server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':7}");
 
-        Answer replaced = server.as("admin").json("PUT", VPN, "{'rejectMsgToSenderOnNoSubscriptionMatchEnabled':true}");
-        Answer created = server.as("admin").json("PUT", VPNS + "/new", "{'maxMsgSpoolUsage':3}");
-        Answer refused = server.as("admin").json("PUT", VPNS + "/newer", "{}", "If-Match", "\"17\"");
+        TestResponse replaced = server.as("admin").json("PUT", VPN, "{'rejectMsgToSenderOnNoSubscriptionMatchEnabled':true}");
+        TestResponse created = server.as("admin").json("PUT", VPNS + "/new", "{'maxMsgSpoolUsage':3}");
+        TestResponse refused = server.as("admin").json("PUT", VPNS + "/newer", "{}", "If-Match", "\"17\"");
 
         assertThat(replaced.status()).as(replaced.text()).isEqualTo(200);
         assertThat(settings().maxSpoolBytes()).isZero();
@@ -148,16 +148,16 @@ class ConfigVpnsTest {
     }
 
     @Test
-    void deletesAVpnOfTheVersionThatIfMatchNames() {
-        Answer first = server.as("admin").get(VPNS + "/other");
+    void deleteRequiresAMatchingEtag() {
+        TestResponse first = server.as("admin").get(VPNS + "/other");
         server.as("admin").json("PATCH", VPNS + "/other", "{'maxMsgSpoolUsage':7}");
 
-        Answer outrun = server.as("admin").json("DELETE", VPNS + "/other", "", "If-Match", first.etag());
-        Answer done = server.as("admin").json("DELETE", VPNS + "/other", "", "If-Match", first.etagAfter(1));
-        Answer again = server.as("admin").json("DELETE", VPNS + "/other", "");
+        TestResponse stale = server.as("admin").json("DELETE", VPNS + "/other", "", "If-Match", first.etag());
+        TestResponse deleted = server.as("admin").json("DELETE", VPNS + "/other", "", "If-Match", first.etagAfter(1));
+        TestResponse again = server.as("admin").json("DELETE", VPNS + "/other", "");
 
-        assertThat(outrun.status()).isEqualTo(412);
-        assertThat(done.status()).as(done.text()).isEqualTo(200);
+        assertThat(stale.status()).isEqualTo(412);
+        assertThat(deleted.status()).as(deleted.text()).isEqualTo(200);
         assertThat(again.sempError()).isEqualTo("6 NOT_FOUND");
         assertThat(server.as("monitor").get(VPNS).column("msgVpnName")).containsExactly("default");
     }
@@ -166,7 +166,7 @@ class ConfigVpnsTest {
     void doesNotDeleteAVpnWithQueues() {
         server.as("admin").json("POST", VPNS + "/other/queues", "{'queueName':'q'}");
 
-        Answer answer = server.as("admin").json("DELETE", VPNS + "/other", "");
+        TestResponse answer = server.as("admin").json("DELETE", VPNS + "/other", "");
 
         assertThat(answer.sempError()).isEqualTo("89 NOT_ALLOWED");
         assertThat(answer.sempDescription()).contains("deletion of VPN 'other'");
@@ -174,7 +174,7 @@ class ConfigVpnsTest {
 
     @ParameterizedTest
     @CsvSource({"POST,''", "PUT,/other", "DELETE,/other"})
-    void onlyAnAdministratorMakesAndDeletesVpns(String method, String path) {
+    void onlyAnAdministratorCreatesAndDeletesVpns(String method, String path) {
         assertThat(server.as("operator")
                         .json(method, VPNS + path, "{'msgVpnName':'other'}")
                         .status())

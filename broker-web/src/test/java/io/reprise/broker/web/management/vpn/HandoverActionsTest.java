@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.vpn.VpnName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
 import java.util.List;
@@ -37,7 +37,7 @@ class HandoverActionsTest {
                 .contains("Node 'x' is not in the cluster");
     }
 
-    private Answer action(String path, String body) {
+    private TestResponse action(String path, String body) {
         return server.as("operator").json("PUT", "SEMP/v2/action/" + path, body);
     }
 

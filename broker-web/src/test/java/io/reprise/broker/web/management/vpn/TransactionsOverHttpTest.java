@@ -7,7 +7,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import java.time.Duration;
 import java.util.Locale;
@@ -41,7 +41,7 @@ class TransactionsOverHttpTest {
     void listsABranchWithItsNodeAndAge() {
         server.engine().advance(Duration.ofSeconds(42));
 
-        Answer list = server.as("monitor").get(MONITOR + "?where=ageSeconds==42,state==in-doubt,node==node-*");
+        TestResponse list = server.as("monitor").get(MONITOR + "?where=ageSeconds==42,state==in-doubt,node==node-*");
 
         assertThat(list.column("xid")).containsExactly(XID);
     }
@@ -67,7 +67,7 @@ class TransactionsOverHttpTest {
         assertThat(act(xid, "commit").sempDescription()).contains("xid: '" + xid + "'");
     }
 
-    private Answer act(String xid, String action) {
+    private TestResponse act(String xid, String action) {
         return server.as("admin")
                 .json("PUT", "SEMP/v2/action/msgVpns/default/transactions/" + xid + "/" + action, "{}");
     }

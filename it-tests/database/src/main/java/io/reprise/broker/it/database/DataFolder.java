@@ -21,7 +21,7 @@ final class DataFolder {
                 throw new DatabaseFailure("The data folder " + folder + " can't be written");
             }
             // MariaDB itself would wait half a minute for its lock before reporting this.
-            if (PidFile.inFolder(folder).isPresent()) {
+            if (PidFile.runningPid(folder).isPresent()) {
                 throw new DatabaseFailure(StartFailure.folderInUse(folder));
             }
             Path data = folder.resolve("data");

@@ -1,7 +1,7 @@
 package io.reprise.broker.it.database;
 
 import io.reprise.broker.it.process.ChildProcess;
-import io.reprise.broker.it.process.ProcessOrder;
+import io.reprise.broker.it.process.ProcessSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ public final class DatabaseDump {
     public static final List<String> OPTIONS =
             List.of("--single-transaction", "--quick", "--hex-blob", "--max-allowed-packet=64M");
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private DatabaseDump() {}
 
@@ -43,7 +43,7 @@ public final class DatabaseDump {
     }
 
     private static void run(String program, EmbeddedMariaDb server, Path file, List<String> arguments) {
-        MariaDbBinaries binaries = MariaDbBinaries.provide();
+        MariaDbBinaries binaries = MariaDbBinaries.locate();
         List<String> command = new ArrayList<>(List.of(
                 binaries.folder().resolve("bin").resolve(program).toString(),
                 "--no-defaults",
@@ -54,7 +54,7 @@ public final class DatabaseDump {
                 "--skip-ssl"));
         command.addAll(arguments);
         Path log = file.toAbsolutePath().resolveSibling(file.getFileName() + "." + program + ".log");
-        ChildProcess process = ChildProcess.start(new ProcessOrder(
+        ChildProcess process = ChildProcess.start(new ProcessSpec(
                 program,
                 command,
                 binaries.folder(),
@@ -65,7 +65,7 @@ public final class DatabaseDump {
                         binaries.folder().resolve("libs").toString()),
                 log,
                 line -> false));
-        if (!process.ended(LIMIT) || process.exitStatus() != 0) {
+        if (!process.awaitExit(TIMEOUT) || process.exitStatus() != 0) {
             process.kill();
             throw new DatabaseFailure(program + " failed: " + String.join(" ", process.lastLines()));
         }

@@ -8,11 +8,11 @@ public final class DatabaseFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    public DatabaseFailure(String oneLine) {
-        super(oneLine);
+    public DatabaseFailure(String message) {
+        super(message);
     }
 
-    public DatabaseFailure(String oneLine, Throwable cause) {
-        super(oneLine, cause);
+    public DatabaseFailure(String message, Throwable cause) {
+        super(message, cause);
     }
 }

@@ -4,7 +4,7 @@ import io.reprise.broker.it.process.ChildProcess;
 import io.reprise.broker.it.process.ChildProcess.Readiness;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.process.FreePort;
-import io.reprise.broker.it.process.ProcessOrder;
+import io.reprise.broker.it.process.ProcessSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,9 +29,9 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     public static final String DATABASE = "reprise";
     public static final String USER = "reprise";
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(2);
-    private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
-    private static final int PORT_TRIES = 5;
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
+    private static final int MAX_PORT_ATTEMPTS = 5;
 
     private final MariaDbSettings settings;
     private final String password = UUID.randomUUID().toString();
@@ -68,11 +68,11 @@ public final class EmbeddedMariaDb implements AutoCloseable {
         if (isRunning()) {
             return;
         }
-        MariaDbBinaries binaries = MariaDbBinaries.provide();
+        MariaDbBinaries binaries = MariaDbBinaries.locate();
         DataFolder.prepare(settings.folder(), binaries);
-        boolean portIsGiven = port != 0;
-        for (int tries = 1; !launched(binaries, portIsGiven ? port : FreePort.any()); tries++) {
-            if (portIsGiven || tries == PORT_TRIES) {
+        boolean fixedPort = port != 0;
+        for (int tries = 1; !tryLaunch(binaries, fixedPort ? port : FreePort.any()); tries++) {
+            if (fixedPort || tries == MAX_PORT_ATTEMPTS) {
                 throw new DatabaseFailure(StartFailure.busyPort(port));
             }
         }
@@ -81,23 +81,23 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     /** Shuts the server down cleanly, and keeps its data. */
     public void stop() {
         if (process != null && process.isAlive()) {
-            process.terminate(STOP_LIMIT);
+            process.terminate(STOP_TIMEOUT);
         }
     }
 
     /** Sends SIGKILL. This simulates a crash, except that writes in the operating system's cache survive. */
     public void kill() {
-        running().kill();
+        requireRunning().kill();
     }
 
     /** Sends SIGSTOP. Connections stay open, but the server does not respond. */
     public void pause() {
-        running().pause();
+        requireRunning().pause();
     }
 
     /** Sends SIGCONT, after {@link #pause}. */
     public void resume() {
-        running().resume();
+        requireRunning().resume();
     }
 
     /** Stops the server, and deletes its folder if that is temporary. */
@@ -119,7 +119,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
 
     /** Returns the process id of the running server. */
     public long pid() {
-        return running().pid();
+        return requireRunning().pid();
     }
 
     public int port() {
@@ -154,7 +154,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
         return settings.folder().resolve("mariadb.log");
     }
 
-    private boolean launched(MariaDbBinaries binaries, int candidate) {
+    private boolean tryLaunch(MariaDbBinaries binaries, int candidate) {
         port = candidate;
         if (!FreePort.isFree(candidate)) {
             return false;
@@ -162,14 +162,14 @@ public final class EmbeddedMariaDb implements AutoCloseable {
         Path initFile = settings.folder().resolve("init.sql");
         try {
             InitFile.write(initFile, DATABASE, USER, password);
-            ChildProcess started = ChildProcess.start(new ProcessOrder(
+            ChildProcess started = ChildProcess.start(new ProcessSpec(
                     "MariaDB",
                     ServerCommand.of(binaries, settings, candidate, initFile),
                     settings.folder(),
                     Map.of("LD_LIBRARY_PATH", binaries.folder().resolve("libs").toString()),
                     log(),
                     line -> line.contains("ready for connections")));
-            return isReady(started);
+            return awaitStartup(started);
         } catch (IOException failure) {
             throw new DatabaseFailure("The data folder " + settings.folder() + " can't be used: " + failure, failure);
         } finally {
@@ -177,15 +177,15 @@ public final class EmbeddedMariaDb implements AutoCloseable {
         }
     }
 
-    private boolean isReady(ChildProcess started) {
-        Readiness readiness = started.awaitReady(START_LIMIT);
+    private boolean awaitStartup(ChildProcess started) {
+        Readiness readiness = started.awaitReady(START_TIMEOUT);
         if (readiness == Readiness.READY) {
             process = started;
             return true;
         }
         started.kill();
         if (readiness == Readiness.TIMED_OUT) {
-            throw new DatabaseFailure("MariaDB wasn't ready after " + START_LIMIT.toSeconds() + " s, see " + log());
+            throw new DatabaseFailure("MariaDB wasn't ready after " + START_TIMEOUT.toSeconds() + " s, see " + log());
         }
         if (StartFailure.isBusyPort(started.lastLines())) {
             return false;
@@ -193,7 +193,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
         throw new DatabaseFailure(StartFailure.ofServer(settings, port, started.lastLines(), log()));
     }
 
-    private ChildProcess running() {
+    private ChildProcess requireRunning() {
         if (process == null || !process.isAlive()) {
             throw new IllegalStateException("The database in " + settings.folder() + " isn't running");
         }

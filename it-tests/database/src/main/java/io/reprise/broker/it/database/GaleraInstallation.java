@@ -1,7 +1,7 @@
 package io.reprise.broker.it.database;
 
 import io.reprise.broker.it.process.ChildProcess;
-import io.reprise.broker.it.process.ProcessOrder;
+import io.reprise.broker.it.process.ProcessSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ final class GaleraInstallation {
     private static final Path INSTALLER = Path.of("/usr/bin/mariadb-install-db");
     private static final Path PROVIDER = Path.of("/usr/lib/galera/libgalera_smm.so");
     private static final String REDO_LOG = "--innodb-log-file-size=96M";
-    private static final Duration RUN_LIMIT = Duration.ofMinutes(2);
+    private static final Duration RUN_TIMEOUT = Duration.ofMinutes(2);
 
     /** Under root, the rsync daemon of a state transfer switches to this user, so the servers must run as it too. */
     private static final String UNPRIVILEGED = "nobody";
@@ -90,7 +90,7 @@ final class GaleraInstallation {
     /** Runs a program to its end and returns the last lines of its output. */
     static List<String> run(List<String> command, Path directory, Path log) {
         ChildProcess process = start(command, directory, log);
-        if (!process.ended(RUN_LIMIT) || process.exitStatus() != 0) {
+        if (!process.awaitExit(RUN_TIMEOUT) || process.exitStatus() != 0) {
             process.kill();
             throw new DatabaseFailure(command.get(0) + " failed, see " + log);
         }
@@ -98,7 +98,7 @@ final class GaleraInstallation {
     }
 
     static ChildProcess start(List<String> command, Path directory, Path log) {
-        return ChildProcess.start(new ProcessOrder(
+        return ChildProcess.start(new ProcessSpec(
                 "Galera",
                 command,
                 directory,

@@ -19,7 +19,7 @@ public final class GaleraMember {
             "evs.suspect_timeout=PT3S;evs.install_timeout=PT4S;evs.keepalive_period=PT0.5S;evs.inactive_check_period=PT0.25S";
 
     private static final String POSITION = "Recovered position: ";
-    private static final Duration SYNC_LIMIT = Duration.ofMinutes(2);
+    private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final Path folder;
@@ -62,7 +62,7 @@ public final class GaleraMember {
 
     /** Shuts the member down cleanly. */
     public void stop() {
-        process().terminate(SYNC_LIMIT);
+        process().terminate(SYNC_TIMEOUT);
     }
 
     /** Sends SIGSTOP. */
@@ -111,10 +111,10 @@ public final class GaleraMember {
     }
 
     void awaitSynced() {
-        long deadlineNanos = System.nanoTime() + SYNC_LIMIT.toNanos();
-        process().awaitReady(SYNC_LIMIT);
+        long deadlineNanos = System.nanoTime() + SYNC_TIMEOUT.toNanos();
+        process().awaitReady(SYNC_TIMEOUT);
         while (!isSynced()) {
-            if (process().ended(POLL) || System.nanoTime() - deadlineNanos > 0) {
+            if (process().awaitExit(POLL) || System.nanoTime() - deadlineNanos > 0) {
                 throw new DatabaseFailure("The Galera member has not joined its cluster, see " + log);
             }
         }

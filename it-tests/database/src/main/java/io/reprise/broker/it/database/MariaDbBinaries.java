@@ -43,14 +43,14 @@ final class MariaDbBinaries {
      * @throws DatabaseFailure if it does not run on this machine; the message names the missing library or the required
      *     platform
      */
-    static MariaDbBinaries provide() {
+    static MariaDbBinaries locate() {
         String installed = System.getProperty(INSTALLED_PROPERTY);
-        MariaDbBinaries binaries = new MariaDbBinaries(installed == null ? unpacked() : Path.of(installed));
-        binaries.tryServer();
+        MariaDbBinaries binaries = new MariaDbBinaries(installed == null ? unpack() : Path.of(installed));
+        binaries.checkServerRuns();
         return binaries;
     }
 
-    private static Path unpacked() {
+    private static Path unpack() {
         Path folder = cacheFolder().resolve(VERSION);
         try {
             Files.createDirectories(folder);
@@ -105,17 +105,17 @@ final class MariaDbBinaries {
         installation.environment().put("TMPDIR", temporary.toString());
         installation.environment().put("LD_LIBRARY_PATH", folder.resolve("libs").toString());
         Process process = installation.start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.onExit().join().exitValue() != 0 || !Files.isDirectory(unfinished.resolve("mysql"))) {
-            throw new DatabaseFailure("A new database cannot be created in " + dataFolder + ": " + said.strip());
+            throw new DatabaseFailure("A new database cannot be created in " + dataFolder + ": " + output.strip());
         }
         Files.move(unfinished, dataFolder);
     }
 
     private static Path cacheFolder() {
-        @Nullable String given = System.getProperty("reprise.cache");
-        if (given != null && !given.isBlank()) {
-            return Path.of(given);
+        @Nullable String configured = System.getProperty("reprise.cache");
+        if (configured != null && !configured.isBlank()) {
+            return Path.of(configured);
         }
         @Nullable String xdg = System.getenv("XDG_CACHE_HOME");
         Path caches = xdg == null || xdg.isBlank() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(xdg);
@@ -148,7 +148,7 @@ final class MariaDbBinaries {
         }
     }
 
-    private void tryServer() {
+    private void checkServerRuns() {
         try {
             Process version = new ProcessBuilder(server().toString(), "--no-defaults", "--version")
                     .redirectErrorStream(true)

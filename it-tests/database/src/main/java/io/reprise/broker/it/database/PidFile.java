@@ -18,11 +18,11 @@ final class PidFile {
      * Returns the id of the MariaDB process that is running in a folder. An id that another program has reused is
      * ignored.
      */
-    static Optional<Long> inFolder(Path folder) {
+    static Optional<Long> runningPid(Path folder) {
         try {
             long pid = Long.parseLong(Files.readString(path(folder)).strip());
             return ProcessHandle.of(pid).filter(PidFile::isMariaDb).map(ProcessHandle::pid);
-        } catch (IOException | NumberFormatException noSuchNote) {
+        } catch (IOException | NumberFormatException unreadable) {
             return Optional.empty();
         }
     }
@@ -31,7 +31,7 @@ final class PidFile {
         return process.isAlive()
                 && process.info()
                         .command()
-                        .filter(it -> it.contains("mariadbd"))
+                        .filter(command -> command.contains("mariadbd"))
                         .isPresent();
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 final class ServerCommand {
 
     private static final long MB = 1 << 20;
-    private static final long ROOM_FOR_A_LARGE_REDO_LOG_BYTES = 8_192 * MB;
+    private static final long MIN_FREE_BYTES_FOR_LARGE_REDO_LOG = 8_192 * MB;
 
     private ServerCommand() {}
 
@@ -53,6 +53,6 @@ final class ServerCommand {
      */
     private static long redoLogBytes(Path folder) throws IOException {
         long usable = Files.getFileStore(folder).getUsableSpace();
-        return usable >= ROOM_FOR_A_LARGE_REDO_LOG_BYTES ? 1_024 * MB : 96 * MB;
+        return usable >= MIN_FREE_BYTES_FOR_LARGE_REDO_LOG ? 1_024 * MB : 96 * MB;
     }
 }

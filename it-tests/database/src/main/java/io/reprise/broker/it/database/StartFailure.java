@@ -53,7 +53,7 @@ final class StartFailure {
 
     static String folderInUse(Path folder) {
         return "The data folder " + folder + " is in use by another running MariaDB"
-                + PidFile.inFolder(folder).map(pid -> " (process " + pid + ")").orElse("");
+                + PidFile.runningPid(folder).map(pid -> " (process " + pid + ")").orElse("");
     }
 
     private static Optional<String> firstError(List<String> output) {

@@ -27,7 +27,7 @@ public final class ChildProcess {
         TIMED_OUT
     }
 
-    private static final Duration COPY_LIMIT = Duration.ofSeconds(5);
+    private static final Duration COPY_TIMEOUT = Duration.ofSeconds(5);
 
     private final String name;
     private final Process process;
@@ -44,28 +44,28 @@ public final class ChildProcess {
      *
      * @throws UncheckedIOException if the program cannot be executed or the log file cannot be written
      */
-    public static ChildProcess start(ProcessOrder order) {
+    public static ChildProcess start(ProcessSpec spec) {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$0\" \"$@\""));
-        command.addAll(order.command());
+        command.addAll(spec.command());
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(order.directory().toFile())
+                .directory(spec.directory().toFile())
                 .redirectErrorStream(true);
-        builder.environment().putAll(order.environment());
+        builder.environment().putAll(spec.environment());
         try {
-            Files.createDirectories(order.directory());
+            Files.createDirectories(spec.directory());
             Process process = builder.start();
             process.getOutputStream().close();
-            return new ChildProcess(order.name(), process, OutputWatch.of(order, process.getInputStream()));
+            return new ChildProcess(spec.name(), process, OutputWatch.of(spec, process.getInputStream()));
         } catch (IOException failure) {
-            throw new UncheckedIOException(order.name() + " can't be started: " + failure.getMessage(), failure);
+            throw new UncheckedIOException(spec.name() + " can't be started: " + failure.getMessage(), failure);
         }
     }
 
     /** Waits until the ready line is printed, the process exits or the timeout expires. */
-    public Readiness awaitReady(Duration atMost) {
+    public Readiness awaitReady(Duration timeout) {
         try {
-            return output.ready().get(atMost.toMillis(), TimeUnit.MILLISECONDS) ? Readiness.READY : Readiness.ENDED;
-        } catch (TimeoutException tooLate) {
+            return output.ready().get(timeout.toMillis(), TimeUnit.MILLISECONDS) ? Readiness.READY : Readiness.ENDED;
+        } catch (TimeoutException timedOut) {
             return Readiness.TIMED_OUT;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -96,11 +96,11 @@ public final class ChildProcess {
     /**
      * Sends SIGTERM, resuming the process if it is paused, and waits. Kills the process if it does not exit in time.
      */
-    public void terminate(Duration atMost) {
+    public void terminate(Duration timeout) {
         // Process.destroy() would close the output stream and lose the last lines, so use the handle.
         process.toHandle().destroy();
         trySignal("CONT");
-        if (!ended(atMost)) {
+        if (!awaitExit(timeout)) {
             kill();
         }
     }
@@ -108,7 +108,7 @@ public final class ChildProcess {
     /** Sends SIGKILL, and waits until the process has exited. */
     public void kill() {
         process.toHandle().destroyForcibly();
-        if (!ended(Duration.ofSeconds(30))) {
+        if (!awaitExit(Duration.ofSeconds(30))) {
             throw new IllegalStateException(name + " (process " + pid() + ") is still there 30 s after SIGKILL");
         }
     }
@@ -124,16 +124,16 @@ public final class ChildProcess {
     }
 
     /** Sends SIGQUIT, which makes a JVM write a thread dump to its output. */
-    public void printThreads() {
+    public void dumpThreads() {
         signal("QUIT");
     }
 
     /** Waits for the process to exit. Returns false on timeout. */
-    public boolean ended(Duration atMost) {
+    public boolean awaitExit(Duration timeout) {
         try {
-            boolean ended = process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS);
+            boolean ended = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
             if (ended) {
-                output.awaitCopied(COPY_LIMIT);
+                output.awaitCopied(COPY_TIMEOUT);
             }
             return ended;
         } catch (InterruptedException interrupted) {

@@ -35,13 +35,13 @@ final class OutputWatch {
         this.readyLine = readyLine;
     }
 
-    static OutputWatch of(ProcessOrder order, InputStream output) throws IOException {
-        OutputWatch watch = new OutputWatch(order.log(), order.ready());
+    static OutputWatch of(ProcessSpec spec, InputStream output) throws IOException {
+        OutputWatch watch = new OutputWatch(spec.log(), spec.ready());
         Files.createDirectories(
-                Objects.requireNonNull(order.log().toAbsolutePath().getParent()));
+                Objects.requireNonNull(spec.log().toAbsolutePath().getParent()));
         BufferedWriter writer = Files.newBufferedWriter(
-                order.log(), StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        Thread copier = new Thread(() -> watch.copy(output, writer), order.name() + " output");
+                spec.log(), StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Thread copier = new Thread(() -> watch.copy(output, writer), spec.name() + " output");
         copier.setDaemon(true);
         copier.start();
         return watch;
@@ -56,8 +56,8 @@ final class OutputWatch {
      * Waits until all output of an exited process is in the log. The wait is bounded, because a child of that process
      * may keep the stream open.
      */
-    void awaitCopied(Duration atMost) throws InterruptedException {
-        copied.await(atMost.toMillis(), TimeUnit.MILLISECONDS);
+    void awaitCopied(Duration timeout) throws InterruptedException {
+        copied.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     List<String> lastLines() {
@@ -77,17 +77,17 @@ final class OutputWatch {
                 writer.write(line);
                 writer.newLine();
                 writer.flush();
-                take(line);
+                onLine(line);
             }
         } catch (IOException streamClosed) {
-            take("output ended: " + streamClosed.getMessage());
+            onLine("output ended: " + streamClosed.getMessage());
         } finally {
             ready.complete(false);
             copied.countDown();
         }
     }
 
-    private void take(String line) {
+    private void onLine(String line) {
         synchronized (lines) {
             lines.addLast(line);
             if (lines.size() > KEPT_LINES) {

@@ -37,8 +37,8 @@ public record ApplicationUser(String name, String password, List<String> roles) 
             byte[] digest = MessageDigest.getInstance("MD5")
                     .digest((name + ":" + REALM + ":" + password).getBytes(StandardCharsets.UTF_8));
             return name + "=" + HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException everyJdkHasIt) {
-            throw new IllegalStateException(everyJdkHasIt);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
         }
     }
 

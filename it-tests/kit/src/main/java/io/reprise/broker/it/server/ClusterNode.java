@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** One server of a {@link WildFlyCluster}. Kill and freeze it through {@link #server}. Used by one thread at a time. */
 public final class ClusterNode {
-    private static final Duration READY_LIMIT = Duration.ofMinutes(2);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     private final String name;
     private final List<ApplicationUser> users;
@@ -65,7 +65,7 @@ public final class ClusterNode {
 
     /** Waits until this node can reach every VPN. */
     public void awaitReady() {
-        client().awaitReady(READY_LIMIT);
+        client().awaitReady(READY_TIMEOUT);
     }
 
     /** Deploys the broker, replacing a running one, and waits until it is ready. */

@@ -9,7 +9,7 @@ import org.wildfly.core.launcher.StandaloneCommandBuilder;
 final class ServerCommand {
 
     /** WFLYSRV0025 and WFLYSRV0026 report that the boot has finished, without and with errors respectively. */
-    static final Predicate<String> BOOT_IS_OVER =
+    static final Predicate<String> BOOT_FINISHED =
             line -> line.contains("WFLYSRV0025:") || line.contains("WFLYSRV0026:");
 
     private ServerCommand() {}
@@ -36,7 +36,7 @@ final class ServerCommand {
         return output.stream().anyMatch(line -> line.contains("WFLYSRV0026:"));
     }
 
-    static boolean foundAPortBusy(List<String> output) {
+    static boolean hasPortConflict(List<String> output) {
         return output.stream().anyMatch(line -> line.contains("Address already in use"));
     }
 

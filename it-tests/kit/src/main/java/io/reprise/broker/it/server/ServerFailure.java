@@ -7,11 +7,11 @@ public final class ServerFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    public ServerFailure(String oneLine) {
-        super(oneLine);
+    public ServerFailure(String message) {
+        super(message);
     }
 
-    public ServerFailure(String oneLine, Throwable cause) {
-        super(oneLine, cause);
+    public ServerFailure(String message, Throwable cause) {
+        super(message, cause);
     }
 }

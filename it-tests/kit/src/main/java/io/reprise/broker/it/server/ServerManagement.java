@@ -38,7 +38,7 @@ public final class ServerManagement implements AutoCloseable {
     }
 
     /** Wraps an existing connection, which {@link #close} also closes. */
-    public static ServerManagement over(ModelControllerClient client) {
+    public static ServerManagement wrap(ModelControllerClient client) {
         return new ServerManagement(client);
     }
 
@@ -94,13 +94,13 @@ public final class ServerManagement implements AutoCloseable {
      */
     public ModelNode call(ModelNode operation) {
         try {
-            ModelNode answer = client.execute(operation);
-            if (!Operations.isSuccessfulOutcome(answer)) {
+            ModelNode response = client.execute(operation);
+            if (!Operations.isSuccessfulOutcome(response)) {
                 throw new ServerFailure(operation.get("operation").asString() + " failed: "
                         + FailureText.oneLine(
-                                Operations.getFailureDescription(answer).asString()));
+                                Operations.getFailureDescription(response).asString()));
             }
-            return Operations.readResult(answer);
+            return Operations.readResult(response);
         } catch (IOException failure) {
             throw new UncheckedIOException("The server's management interface does not respond", failure);
         }

@@ -30,8 +30,8 @@ record ServerPorts(int http, int management) {
         }
     }
 
-    private static ServerFailure busy(int port, String use) {
-        return new ServerFailure("Port " + port + " for " + use
+    private static ServerFailure busy(int port, String purpose) {
+        return new ServerFailure("Port " + port + " for " + purpose
                 + " is in use by another program: stop that one, or choose another port");
     }
 }

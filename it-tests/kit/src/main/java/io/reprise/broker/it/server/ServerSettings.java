@@ -120,9 +120,9 @@ public record ServerSettings(
                 .withProperty(NODE_IDENTIFIER, nodeIdentifier);
     }
 
-    public ServerSettings withProperties(Map<String, String> more) {
+    public ServerSettings withProperties(Map<String, String> additional) {
         Map<String, String> all = new LinkedHashMap<>(properties);
-        all.putAll(more);
+        all.putAll(additional);
         return new ServerSettings(
                 home, baseDirectory, httpPort, managementPort, configuration, users, javaOptions, all);
     }

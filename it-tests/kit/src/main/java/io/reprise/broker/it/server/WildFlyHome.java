@@ -23,11 +23,11 @@ public record WildFlyHome(Path folder) {
 
     /** Returns the distribution named by {@link #PROPERTY}. */
     public static WildFlyHome fromBuild() {
-        @Nullable String named = System.getProperty(PROPERTY);
-        if (named == null || named.isBlank()) {
+        @Nullable String location = System.getProperty(PROPERTY);
+        if (location == null || location.isBlank()) {
             throw new ServerFailure("WildFly's location is not set. Give its folder with -D" + PROPERTY + "=…");
         }
-        return new WildFlyHome(Path.of(named));
+        return new WildFlyHome(Path.of(location));
     }
 
     Path standalone() {

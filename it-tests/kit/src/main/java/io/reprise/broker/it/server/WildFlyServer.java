@@ -3,7 +3,7 @@ package io.reprise.broker.it.server;
 import io.reprise.broker.it.process.ChildProcess;
 import io.reprise.broker.it.process.ChildProcess.Readiness;
 import io.reprise.broker.it.process.FileTree;
-import io.reprise.broker.it.process.ProcessOrder;
+import io.reprise.broker.it.process.ProcessSpec;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WildFlyServer implements AutoCloseable {
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(5);
-    private static final Duration STOP_LIMIT = Duration.ofMinutes(2);
-    private static final int PORT_TRIES = 5;
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(2);
+    private static final int MAX_PORT_ATTEMPTS = 5;
 
     private final ServerSettings settings;
     /** Prevents servers that share a database from recovering each other's transactions. At most 23 bytes. */
@@ -51,7 +51,7 @@ public final class WildFlyServer implements AutoCloseable {
     static WildFlyServer create(ServerSettings settings, List<String> commands) {
         try {
             FileTree.delete(settings.baseDirectory());
-            ConfiguredBase.layOut(settings.home(), settings.configuration().script(commands), settings.baseDirectory());
+            BaseDirectoryCache.copyTo(settings.home(), settings.configuration().script(commands), settings.baseDirectory());
             DriverModule.add(settings.baseDirectory());
             PropertiesFile.write(settings.baseDirectory(), settings.properties());
             writeUsers(settings);
@@ -69,7 +69,7 @@ public final class WildFlyServer implements AutoCloseable {
      */
     public void start() {
         if (start(false) == Boot.WITH_ERRORS) {
-            List<String> output = running().lastLines();
+            List<String> output = requireStarted().lastLines();
             kill();
             throw new ServerFailure(
                     "The server started with errors: " + ServerCommand.firstError(output) + " (see " + log() + ")");
@@ -91,29 +91,29 @@ public final class WildFlyServer implements AutoCloseable {
     public void stop() {
         closeManagement();
         if (process != null && process.isAlive()) {
-            process.terminate(STOP_LIMIT);
+            process.terminate(STOP_TIMEOUT);
         }
     }
 
     /** Sends SIGKILL. */
     public void kill() {
-        running().kill();
+        requireStarted().kill();
         closeManagement();
     }
 
     /** Sends SIGSTOP, which simulates a long pause of the machine. Connections stay open. */
     public void pause() {
-        running().pause();
+        requireStarted().pause();
     }
 
     /** Sends SIGCONT, after {@link #pause}. */
     public void resume() {
-        running().resume();
+        requireStarted().resume();
     }
 
     /** Writes a thread dump to the server's log, to diagnose a test that timed out. */
-    public void printThreads() {
-        running().printThreads();
+    public void dumpThreads() {
+        requireStarted().dumpThreads();
     }
 
     /** Stops the server. Its directory is kept for the log. */
@@ -127,7 +127,7 @@ public final class WildFlyServer implements AutoCloseable {
     }
 
     public long pid() {
-        return running().pid();
+        return requireStarted().pid();
     }
 
     /** Returns the base URI of applications, {@code http://127.0.0.1:<port>}, without a path. */
@@ -146,12 +146,12 @@ public final class WildFlyServer implements AutoCloseable {
 
     /** Returns up to 400 of the last output lines since the last start. */
     public List<String> lastLogLines() {
-        return running().lastLines();
+        return requireStarted().lastLines();
     }
 
     /** Returns the management client of the running server. */
     public ServerManagement management() {
-        ChildProcess alive = running();
+        ChildProcess alive = requireStarted();
         if (management == null) {
             management = ServerManagement.connect(ports().management());
         }
@@ -161,7 +161,7 @@ public final class WildFlyServer implements AutoCloseable {
         return management;
     }
 
-    private Boot start(boolean errorsAreFine) {
+    private Boot start(boolean allowErrors) {
         if (isRunning()) {
             throw new IllegalStateException("The server is already running, as process " + pid());
         }
@@ -172,8 +172,8 @@ public final class WildFlyServer implements AutoCloseable {
             (ports == null ? new ServerPorts(settings.httpPort(), settings.managementPort()) : ports).checkFree();
             Boot boot = boot(ports == null ? ServerPorts.of(settings) : ports);
             boolean busyPort = boot == Boot.WITH_ERRORS
-                    && ServerCommand.foundAPortBusy(running().lastLines());
-            if (!busyPort || portsAreFixed || tries == PORT_TRIES || errorsAreFine) {
+                    && ServerCommand.hasPortConflict(requireStarted().lastLines());
+            if (!busyPort || portsAreFixed || tries == MAX_PORT_ATTEMPTS || allowErrors) {
                 return boot;
             }
             kill();
@@ -183,26 +183,26 @@ public final class WildFlyServer implements AutoCloseable {
 
     private Boot boot(ServerPorts chosen) {
         ports = chosen;
-        ChildProcess started = ChildProcess.start(new ProcessOrder(
+        ChildProcess started = ChildProcess.start(new ProcessSpec(
                 "WildFly",
                 ServerCommand.of(settings, chosen, nodeIdentifier),
                 settings.baseDirectory(),
                 Map.of("JBOSS_HOME", settings.home().folder().toString()),
                 log(),
-                ServerCommand.BOOT_IS_OVER));
+                ServerCommand.BOOT_FINISHED));
         process = started;
-        Readiness readiness = started.awaitReady(START_LIMIT);
+        Readiness readiness = started.awaitReady(START_TIMEOUT);
         if (readiness == Readiness.READY) {
             return ServerCommand.bootedWithErrors(started.lastLines()) ? Boot.WITH_ERRORS : Boot.CLEAN;
         }
         started.kill();
-        String what = readiness == Readiness.ENDED
+        String message = readiness == Readiness.ENDED
                 ? "The server exited during start-up: " + ServerCommand.firstError(started.lastLines())
-                : "The server did not start within " + START_LIMIT.toSeconds() + " s";
-        throw new ServerFailure(what + " (see " + log() + ")");
+                : "The server did not start within " + START_TIMEOUT.toSeconds() + " s";
+        throw new ServerFailure(message + " (see " + log() + ")");
     }
 
-    private ChildProcess running() {
+    private ChildProcess requireStarted() {
         if (process == null) {
             throw new IllegalStateException("The server in " + settings.baseDirectory() + " wasn't started");
         }

@@ -29,11 +29,11 @@ public final class BrokerEar {
      * @throws IllegalStateException if the file is missing or is not called {@value #NAME}
      */
     public static Path file() {
-        @Nullable String named = System.getProperty(PROPERTY);
-        if (named == null || named.isBlank()) {
+        @Nullable String location = System.getProperty(PROPERTY);
+        if (location == null || location.isBlank()) {
             return bundled();
         }
-        Path file = Path.of(named).toAbsolutePath().normalize();
+        Path file = Path.of(location).toAbsolutePath().normalize();
         if (!Files.isRegularFile(file)) {
             throw new IllegalStateException("There is no " + file + ": build it with mvn package");
         }

@@ -37,7 +37,7 @@ public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable 
      * A server-sent event.
      *
      * @param name the message type, or the status that follows the initial messages
-     * @param id the event id to send back as {@code Last-Event-ID}; empty if there is none
+     * @param id the event id to send back as {@code LastResource-Event-ID}; empty if there is none
      * @param data the message as JSON, or {@code {}} for a status
      */
     public record Event(String name, String id, String data) {
@@ -61,20 +61,20 @@ public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable 
      * @throws IllegalStateException if the request is rejected
      */
     public static LiveStream open(URI address, String authorization, String... headers) {
-        LiveStream made = new LiveStream();
+        LiveStream stream = new LiveStream();
         HttpRequest.Builder request = HttpRequest.newBuilder(address).header("Authorization", authorization);
         if (headers.length > 0) {
             request.headers(headers);
         }
         HTTP.sendAsync(request.build(), info -> {
-                    made.status.complete(info.statusCode());
-                    return BodySubscribers.fromLineSubscriber(made);
+                    stream.status.complete(info.statusCode());
+                    return BodySubscribers.fromLineSubscriber(stream);
                 })
-                .whenComplete((response, failure) -> made.end());
-        if (made.status.join() != 200) {
-            throw new IllegalStateException(address.getRawPath() + " was answered " + made.status.join());
+                .whenComplete((response, failure) -> stream.end());
+        if (stream.status.join() != 200) {
+            throw new IllegalStateException(address.getRawPath() + " was answered " + stream.status.join());
         }
-        return made;
+        return stream;
     }
 
     private void end() {
@@ -102,9 +102,9 @@ public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable 
     }
 
     @Override
-    public void onSubscribe(Flow.Subscription made) {
-        connection.complete(made);
-        made.request(Long.MAX_VALUE);
+    public void onSubscribe(Flow.Subscription subscription) {
+        connection.complete(subscription);
+        subscription.request(Long.MAX_VALUE);
     }
 
     @Override

@@ -34,10 +34,10 @@ import org.jboss.dmr.ModelNode;
  */
 public final class RepriseClient {
 
-    private static final Duration REQUEST_LIMIT = Duration.ofSeconds(60);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    private static final Set<String> REPLAYED = Set.of("pending-complete", "complete");
+    private static final Set<String> REPLAYED_STATES = Set.of("pending-complete", "complete");
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final URI root;
@@ -67,7 +67,7 @@ public final class RepriseClient {
 
     /** Returns a client for another VPN, with the same broker and user. */
     public RepriseClient ofVpn(String name) {
-        return new RepriseClient(encoded(name), root, authorization);
+        return new RepriseClient(urlEncode(name), root, authorization);
     }
 
     /** Creates a VPN, which is active when this returns. */
@@ -79,22 +79,22 @@ public final class RepriseClient {
 
     /** Deletes an empty VPN. */
     public void deleteVpn(String name) {
-        call("DELETE", "SEMP/v2/config/msgVpns/" + encoded(name), new ModelNode());
+        call("DELETE", "SEMP/v2/config/msgVpns/" + urlEncode(name), new ModelNode());
     }
 
     /** Deletes a queue with its messages. */
     public void deleteQueue(String queue) {
-        call("DELETE", "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + encoded(queue), new ModelNode());
+        call("DELETE", "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + urlEncode(queue), new ModelNode());
     }
 
     /** Sends a persistent text message to a topic; returns when it is stored durably. */
     public void publish(String topic, String text) {
-        send("rest/v1/" + vpn + "/TOPIC/" + levels(topic), text);
+        send("rest/v1/" + vpn + "/TOPIC/" + encodeTopic(topic), text);
     }
 
     /** Sends a persistent text message to a queue; returns when it is stored durably. */
     public void sendToQueue(String queue, String text) {
-        send("rest/v1/" + vpn + "/QUEUE/" + encoded(queue), text);
+        send("rest/v1/" + vpn + "/QUEUE/" + urlEncode(queue), text);
     }
 
     /**
@@ -124,21 +124,21 @@ public final class RepriseClient {
     public void changeQueue(String queue, Map<String, Object> attributes) {
         ModelNode body = new ModelNode();
         attributes.forEach((name, value) -> body.get(name).set(modelValue(value)));
-        call("PATCH", "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + encoded(queue), body);
+        call("PATCH", "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + urlEncode(queue), body);
     }
 
     /** Subscribes a queue to a topic filter. */
     public void subscribe(String queue, String filter) {
         ModelNode body = new ModelNode();
         body.get("subscriptionTopic").set(filter);
-        call("POST", "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + encoded(queue) + "/subscriptions", body);
+        call("POST", "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + urlEncode(queue) + "/subscriptions", body);
     }
 
     /** Returns whether the queue exists. */
     public boolean hasQueue(String queue) {
         return !call(
                         "GET",
-                        "SEMP/v2/config/msgVpns/" + vpn + "/queues?where=queueName==" + encoded(queue),
+                        "SEMP/v2/config/msgVpns/" + vpn + "/queues?where=queueName==" + urlEncode(queue),
                         new ModelNode())
                 .get("data")
                 .asList()
@@ -150,7 +150,7 @@ public final class RepriseClient {
         return call(
                         "GET",
                         "SEMP/v2/monitor/msgVpns/" + vpn + "/topicEndpoints?where=topicEndpointName=="
-                                + encoded("#TEMP/*"),
+                                + urlEncode("#TEMP/*"),
                         new ModelNode())
                 .get("data")
                 .asList()
@@ -161,7 +161,7 @@ public final class RepriseClient {
     public void unsubscribe(String queue, String filter) {
         call(
                 "DELETE",
-                "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + encoded(queue) + "/subscriptions/" + encoded(filter),
+                "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + urlEncode(queue) + "/subscriptions/" + urlEncode(filter),
                 new ModelNode());
     }
 
@@ -182,7 +182,7 @@ public final class RepriseClient {
     public void changeReplayLog(String log, Map<String, Object> attributes) {
         ModelNode body = new ModelNode();
         attributes.forEach((name, value) -> body.get(name).set(modelValue(value)));
-        call("PATCH", "SEMP/v2/config/msgVpns/" + vpn + "/replayLogs/" + encoded(log), body);
+        call("PATCH", "SEMP/v2/config/msgVpns/" + vpn + "/replayLogs/" + urlEncode(log), body);
     }
 
     /** Returns the name of the VPN's replay log, if it has one. */
@@ -197,7 +197,7 @@ public final class RepriseClient {
 
     /** Deletes the VPN's replay log with its messages. */
     public void deleteReplayLog(String log) {
-        call("DELETE", "SEMP/v2/config/msgVpns/" + vpn + "/replayLogs/" + encoded(log), new ModelNode());
+        call("DELETE", "SEMP/v2/config/msgVpns/" + vpn + "/replayLogs/" + urlEncode(log), new ModelNode());
     }
 
     /**
@@ -227,25 +227,25 @@ public final class RepriseClient {
     }
 
     /** Waits until all replayed messages are on the queue and live messages follow. Fails on timeout. */
-    public void awaitReplayed(String queue, Duration atMost) {
+    public void awaitReplayed(String queue, Duration timeout) {
         Awaitility.await("the replay of queue " + queue)
-                .atMost(atMost)
-                .pollInterval(LOOK_EVERY)
-                .until(() -> REPLAYED.contains(text(statistics(queue), "replayState")));
+                .atMost(timeout)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> REPLAYED_STATES.contains(text(statistics(queue), "replayState")));
     }
 
-    private static String text(Map<String, ModelNode> figures, String name) {
-        ModelNode figure = figures.get(name);
-        return figure == null ? "" : figure.asString();
+    private static String text(Map<String, ModelNode> statistics, String name) {
+        ModelNode value = statistics.get(name);
+        return value == null ? "" : value.asString();
     }
 
     private String action(String queue, String action) {
-        return "SEMP/v2/action/msgVpns/" + vpn + "/queues/" + encoded(queue) + "/" + action;
+        return "SEMP/v2/action/msgVpns/" + vpn + "/queues/" + urlEncode(queue) + "/" + action;
     }
 
     /** Returns the queue's statistics by their names in the monitor API, such as {@code spooledMsgCount}. */
     public Map<String, ModelNode> statistics(String queue) {
-        ModelNode data = call("GET", "SEMP/v2/monitor/msgVpns/" + vpn + "/queues/" + encoded(queue), new ModelNode())
+        ModelNode data = call("GET", "SEMP/v2/monitor/msgVpns/" + vpn + "/queues/" + urlEncode(queue), new ModelNode())
                 .get("data");
         return data.asPropertyList().stream()
                 .collect(Collectors.toUnmodifiableMap(
@@ -254,11 +254,11 @@ public final class RepriseClient {
 
     /** Returns one of the queue's statistics. */
     public long statistic(String queue, String name) {
-        ModelNode figure = statistics(queue).get(name);
-        if (figure == null) {
+        ModelNode value = statistics(queue).get(name);
+        if (value == null) {
             throw new IllegalStateException("The statistics of queue " + queue + " have no " + name);
         }
-        return figure.asLong();
+        return value.asLong();
     }
 
     /** Returns the number of prepared transaction branches that are not yet committed or rolled back. */
@@ -277,10 +277,10 @@ public final class RepriseClient {
     }
 
     /** Waits until the {@code amqp}, {@code amqps}, {@code mqtt} or {@code mqtts} listener is open, and returns its URI. */
-    public URI awaitListener(String scheme, Duration atMost) {
+    public URI awaitListener(String scheme, Duration timeout) {
         return Awaitility.await("the " + scheme + " listener")
-                .atMost(atMost)
-                .pollInterval(LOOK_EVERY)
+                .atMost(timeout)
+                .pollInterval(POLL_INTERVAL)
                 .until(
                         () -> listeners()
                                 .filter(uri -> uri.getScheme().equals(scheme))
@@ -308,18 +308,18 @@ public final class RepriseClient {
     }
 
     /** Waits until the queue is empty, including messages in flight. Fails on timeout. */
-    public void awaitDrained(String queue, Duration atMost) {
+    public void awaitDrained(String queue, Duration timeout) {
         Awaitility.await("queue " + queue + " to be drained")
-                .atMost(atMost)
-                .pollInterval(LOOK_EVERY)
+                .atMost(timeout)
+                .pollInterval(POLL_INTERVAL)
                 .until(() -> depth(queue) == 0);
     }
 
     /** Waits until the queue exists and has at least this many active consumers. */
-    public void awaitConsumers(String queue, int consumers, Duration atMost) {
+    public void awaitConsumers(String queue, int consumers, Duration timeout) {
         Awaitility.await(consumers + " consumers on queue " + queue)
-                .atMost(atMost)
-                .pollInterval(LOOK_EVERY)
+                .atMost(timeout)
+                .pollInterval(POLL_INTERVAL)
                 .ignoreExceptionsInstanceOf(IllegalStateException.class)
                 .until(() -> statistic(queue, "activeFlows") >= consumers);
     }
@@ -336,11 +336,11 @@ public final class RepriseClient {
      *
      * @throws IllegalStateException on timeout, with the broker's health checks in the message
      */
-    public void awaitReady(Duration atMost) {
+    public void awaitReady(Duration timeout) {
         try {
             Awaitility.await("the broker to be ready")
-                    .atMost(atMost)
-                    .pollInterval(LOOK_EVERY)
+                    .atMost(timeout)
+                    .pollInterval(POLL_INTERVAL)
                     .until(this::allChecksAreUp);
         } catch (ConditionTimeoutException notReady) {
             throw new IllegalStateException(
@@ -364,19 +364,19 @@ public final class RepriseClient {
     }
 
     private void send(String path, String text) {
-        accepted(path, exchange("POST", path, BodyPublishers.ofString(text), "text/plain; charset=utf-8"));
+        requireOk(path, exchange("POST", path, BodyPublishers.ofString(text), "text/plain; charset=utf-8"));
     }
 
     private ModelNode call(String method, String path, ModelNode body) {
         BodyPublisher publisher =
                 body.isDefined() ? BodyPublishers.ofString(body.toJSONString(true)) : BodyPublishers.noBody();
-        return ModelNode.fromJSONString(accepted(path, exchange(method, path, publisher, "application/json"))
+        return ModelNode.fromJSONString(requireOk(path, exchange(method, path, publisher, "application/json"))
                 .body());
     }
 
     private HttpResponse<String> exchange(String method, String path, BodyPublisher body, String type) {
         HttpRequest request = HttpRequest.newBuilder(root.resolve(path))
-                .timeout(REQUEST_LIMIT)
+                .timeout(REQUEST_TIMEOUT)
                 .header("Authorization", authorization)
                 .header("Content-Type", type)
                 .method(method, body)
@@ -391,7 +391,7 @@ public final class RepriseClient {
         }
     }
 
-    private static HttpResponse<String> accepted(String path, HttpResponse<String> response) {
+    private static HttpResponse<String> requireOk(String path, HttpResponse<String> response) {
         if (response.statusCode() != 200) {
             throw new IllegalStateException(path + " was answered " + response.statusCode() + ": " + response.body());
         }
@@ -406,11 +406,11 @@ public final class RepriseClient {
         return value instanceof Number number ? node.set(number.longValue()) : node.set(value.toString());
     }
 
-    private static String levels(String topic) {
-        return Arrays.stream(topic.split("/", -1)).map(RepriseClient::encoded).collect(Collectors.joining("/"));
+    private static String encodeTopic(String topic) {
+        return Arrays.stream(topic.split("/", -1)).map(RepriseClient::urlEncode).collect(Collectors.joining("/"));
     }
 
-    private static String encoded(String text) {
+    private static String urlEncode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

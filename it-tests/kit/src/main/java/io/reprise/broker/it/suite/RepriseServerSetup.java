@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 public class RepriseServerSetup implements ServerSetupTask {
 
-    private static final Duration READY_LIMIT = Duration.ofMinutes(1);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(1);
 
     private static @Nullable RepriseClient client;
 
     private @Nullable String schema;
-    private Optional<String> formerAdapter = Optional.empty();
+    private Optional<String> previousAdapter = Optional.empty();
 
     /** Returns the database to use, or empty for a new one on the embedded server. */
     protected Optional<BrokerDatabase> database() {
@@ -45,30 +45,30 @@ public class RepriseServerSetup implements ServerSetupTask {
     @Override
     public final void setup(ManagementClient container, String containerId) throws Exception {
         Path ear = BrokerEar.file();
-        PreparedServer server = new PreparedServer(ServerManagement.over(container.getControllerClient()));
+        BrokerInstaller server = new BrokerInstaller(ServerManagement.wrap(container.getControllerClient()));
         ApplicationUser user = ApplicationUser.withGeneratedPassword(
                 "suite", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
-        server.addDatasource(database().orElseGet(this::embedded));
-        formerAdapter = server.makeDefaultAdapter(Optional.of(BrokerEar.ADAPTER));
+        server.addDatasource(database().orElseGet(this::createEmbeddedDatabase));
+        previousAdapter = server.setDefaultAdapter(Optional.of(BrokerEar.ADAPTER));
         server.raiseHttpLimit();
-        server.allowPushing();
+        server.allowLocalWebhooks();
         server.addUser(user);
         server.reloadIfRequired();
         server.deployBroker(ear);
         RepriseClient connected = new RepriseClient(container.getWebUri(), user.name(), user.password());
-        connected.awaitReady(READY_LIMIT);
+        connected.awaitReady(READY_TIMEOUT);
         client = connected;
     }
 
     @Override
     public final void tearDown(ManagementClient container, String containerId) throws Exception {
         client = null;
-        PreparedServer server = new PreparedServer(ServerManagement.over(container.getControllerClient()));
+        BrokerInstaller server = new BrokerInstaller(ServerManagement.wrap(container.getControllerClient()));
         server.undeployBroker();
         server.removeUser("suite");
-        server.makeDefaultAdapter(formerAdapter);
+        server.setDefaultAdapter(previousAdapter);
         server.restoreHttpLimit();
-        server.forbidPushing();
+        server.disallowLocalWebhooks();
         server.removeDatasource();
         server.reloadIfRequired();
         if (schema != null) {
@@ -77,7 +77,7 @@ public class RepriseServerSetup implements ServerSetupTask {
         }
     }
 
-    private BrokerDatabase embedded() {
+    private BrokerDatabase createEmbeddedDatabase() {
         schema = SharedDatabase.newSchema();
         return BrokerDatabase.embedded(schema);
     }

@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 public final class SubjectClient {
 
-    private static final Duration REQUEST_LIMIT = Duration.ofSeconds(60);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final URI root;
@@ -44,7 +44,7 @@ public final class SubjectClient {
 
     /** Publishes a text that becomes the subject's snapshot; returns when it is stored durably. */
     public void publish(String subject, String text) {
-        exchange("POST", "produce?subject=" + encoded(subject), BodyPublishers.ofString(text));
+        exchange("POST", "produce?subject=" + urlEncode(subject), BodyPublishers.ofString(text));
     }
 
     /**
@@ -52,25 +52,25 @@ public final class SubjectClient {
      * lose it.
      */
     public void publishStandard(String subject, String text) {
-        exchange("POST", "produce?qos=standard&subject=" + encoded(subject), BodyPublishers.ofString(text));
+        exchange("POST", "produce?qos=standard&subject=" + urlEncode(subject), BodyPublishers.ofString(text));
     }
 
     /** Returns the content of the subject's snapshot, or empty if there is none. */
     public Optional<String> snapshot(String subject) {
-        JsonObject answer = exchange("GET", "consume?subject=" + encoded(subject), BodyPublishers.noBody());
-        return answer.getJsonArray("messages").getValuesAs(JsonObject.class).stream()
+        JsonObject body = exchange("GET", "consume?subject=" + urlEncode(subject), BodyPublishers.noBody());
+        return body.getJsonArray("messages").getValuesAs(JsonObject.class).stream()
                 .map(message -> message.getString("content"))
                 .findFirst();
     }
 
     /** Opens a live stream of the subjects that match a filter. */
     public LiveStream stream(String filter) {
-        return LiveStream.open(root.resolve("subscribe?subject=" + encoded(filter)), authorization);
+        return LiveStream.open(root.resolve("subscribe?subject=" + urlEncode(filter)), authorization);
     }
 
     private JsonObject exchange(String method, String path, BodyPublisher body) {
         HttpRequest request = HttpRequest.newBuilder(root.resolve(path))
-                .timeout(REQUEST_LIMIT)
+                .timeout(REQUEST_TIMEOUT)
                 .header("Authorization", authorization)
                 .method(method, body)
                 .build();
@@ -89,7 +89,7 @@ public final class SubjectClient {
         }
     }
 
-    private static String encoded(String text) {
+    private static String urlEncode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

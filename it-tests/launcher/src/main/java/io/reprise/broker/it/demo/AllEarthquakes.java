@@ -29,6 +29,6 @@ public class AllEarthquakes implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        receipts.noteOnCommit(QUEUE, message);
+        receipts.recordOnCommit(QUEUE, message);
     }
 }

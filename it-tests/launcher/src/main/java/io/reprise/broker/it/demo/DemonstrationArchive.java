@@ -23,7 +23,7 @@ public final class DemonstrationArchive {
                         Receipt.class,
                         Receipts.class,
                         StrongEarthquakes.class,
-                        Tally.class)
+                        ReceiptCounter.class)
                 .addAsResource("io/reprise/broker/it/demo/earthquakes.jsonl")
                 .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml");
     }

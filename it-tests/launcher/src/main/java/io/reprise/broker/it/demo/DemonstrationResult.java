@@ -29,16 +29,16 @@ public record DemonstrationResult(int published, int all, int strong, boolean in
 
     /** Parses the output of {@link #line}. */
     public static DemonstrationResult parse(String line) {
-        Matcher found = LINE.matcher(line);
-        if (!found.matches()) {
+        Matcher matcher = LINE.matcher(line);
+        if (!matcher.matches()) {
             throw new IllegalArgumentException("No result: " + line);
         }
         return new DemonstrationResult(
-                Integer.parseInt(found.group(1)),
-                Integer.parseInt(found.group(2)),
-                Integer.parseInt(found.group(3)),
-                Boolean.parseBoolean(found.group(4)),
-                Integer.parseInt(found.group(5)));
+                Integer.parseInt(matcher.group(1)),
+                Integer.parseInt(matcher.group(2)),
+                Integer.parseInt(matcher.group(3)),
+                Boolean.parseBoolean(matcher.group(4)),
+                Integer.parseInt(matcher.group(5)));
     }
 
     /** Formats this result as one line. */

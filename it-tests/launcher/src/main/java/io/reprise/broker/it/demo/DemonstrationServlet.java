@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public class DemonstrationServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
-    private static final long PATIENCE_MILLIS = 30_000;
+    private static final long RECEIVE_TIMEOUT_MILLIS = 30_000;
     private static final long QUIET_MILLIS = 500;
 
     @Inject
@@ -52,34 +52,34 @@ public class DemonstrationServlet extends HttpServlet {
 
     private DemonstrationResult run(String run, PrintWriter out) throws InterruptedException, ExecutionException {
         receipts.clear();
-        Tally tally = new Tally(run);
+        ReceiptCounter counter = new ReceiptCounter(run);
         Future<Integer> published = executor.submit(() -> publisher.publish(run));
         while (true) {
             // After the last expected message, wait briefly to detect unexpected ones.
-            @Nullable Receipt receipt = receipts.next(isComplete(published, tally) ? QUIET_MILLIS : PATIENCE_MILLIS);
+            @Nullable Receipt receipt = receipts.next(isComplete(published, counter) ? QUIET_MILLIS : RECEIVE_TIMEOUT_MILLIS);
             if (receipt == null) {
-                return result(published.isDone() ? published.get() : -1, tally);
+                return result(published.isDone() ? published.get() : -1, counter);
             }
-            if (tally.take(receipt)) {
+            if (counter.add(receipt)) {
                 write(out, receipt.line());
             }
         }
     }
 
-    private static boolean isComplete(Future<Integer> published, Tally tally)
+    private static boolean isComplete(Future<Integer> published, ReceiptCounter counter)
             throws InterruptedException, ExecutionException {
         return published.isDone()
-                && tally.of(AllEarthquakes.QUEUE) >= published.get()
-                && tally.of(StrongEarthquakes.QUEUE) >= DemonstrationResult.STRONG;
+                && counter.countFor(AllEarthquakes.QUEUE) >= published.get()
+                && counter.countFor(StrongEarthquakes.QUEUE) >= DemonstrationResult.STRONG;
     }
 
-    private static DemonstrationResult result(int published, Tally tally) {
+    private static DemonstrationResult result(int published, ReceiptCounter counter) {
         return new DemonstrationResult(
                 published,
-                tally.of(AllEarthquakes.QUEUE),
-                tally.of(StrongEarthquakes.QUEUE),
-                tally.inOrder(),
-                tally.ofEarlierRuns());
+                counter.countFor(AllEarthquakes.QUEUE),
+                counter.countFor(StrongEarthquakes.QUEUE),
+                counter.inOrder(),
+                counter.ofEarlierRuns());
     }
 
     private static void write(PrintWriter out, String line) {

@@ -39,7 +39,7 @@ public class EarthquakePublisher {
      */
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public int publish(String run) throws IOException, JMSException {
-        try (BufferedReader events = week()) {
+        try (BufferedReader events = openEvents()) {
             String publisher = UUID.randomUUID().toString();
             int number = 0;
             for (Iterator<String> lines = events.lines().iterator(); lines.hasNext(); ) {
@@ -52,7 +52,7 @@ public class EarthquakePublisher {
     /** Publishes the first event again, with the given number. */
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public void publishOne(String run, int number) throws IOException, JMSException {
-        try (BufferedReader events = week()) {
+        try (BufferedReader events = openEvents()) {
             send(UUID.randomUUID().toString(), run, number, events.readLine());
         }
     }
@@ -79,7 +79,7 @@ public class EarthquakePublisher {
         }
     }
 
-    private static BufferedReader week() {
+    private static BufferedReader openEvents() {
         InputStream file = Objects.requireNonNull(
                 EarthquakePublisher.class.getResourceAsStream("earthquakes.jsonl"), "earthquakes.jsonl");
         return new BufferedReader(new InputStreamReader(file, StandardCharsets.UTF_8));

@@ -20,7 +20,7 @@ public final class LateArchive {
                         LateServlet.class,
                         Receipt.class,
                         Receipts.class,
-                        Tally.class)
+                        ReceiptCounter.class)
                 .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml");
     }
 }

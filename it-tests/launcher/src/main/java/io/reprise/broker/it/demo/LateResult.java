@@ -16,14 +16,14 @@ public record LateResult(int received, boolean inOrder, int ofEarlierRuns) {
 
     /** Parses the output of {@link #line}. */
     public static LateResult parse(String line) {
-        Matcher found = LINE.matcher(line);
-        if (!found.matches()) {
+        Matcher matcher = LINE.matcher(line);
+        if (!matcher.matches()) {
             throw new IllegalArgumentException("No result: " + line);
         }
         return new LateResult(
-                Integer.parseInt(found.group(1)),
-                Boolean.parseBoolean(found.group(2)),
-                Integer.parseInt(found.group(3)));
+                Integer.parseInt(matcher.group(1)),
+                Boolean.parseBoolean(matcher.group(2)),
+                Integer.parseInt(matcher.group(3)));
     }
 
     /** Formats this result as one line. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public class LateServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
-    private static final long PATIENCE_MILLIS = 30_000;
+    private static final long RECEIVE_TIMEOUT_MILLIS = 30_000;
     private static final long QUIET_MILLIS = 500;
 
     @Inject
@@ -26,24 +26,24 @@ public class LateServlet extends HttpServlet {
     @Override
     protected synchronized void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setContentType("text/plain; charset=utf-8");
-        Tally tally = new Tally(request.getParameter("run"));
+        ReceiptCounter counter = new ReceiptCounter(request.getParameter("run"));
         try {
-            take(tally, Integer.parseInt(request.getParameter("count")), response.getWriter());
+            streamReceipts(counter, Integer.parseInt(request.getParameter("count")), response.getWriter());
             response.getWriter()
-                    .println(new LateResult(tally.of(LateJoiner.QUEUE), tally.inOrder(), tally.ofEarlierRuns()).line());
+                    .println(new LateResult(counter.countFor(LateJoiner.QUEUE), counter.inOrder(), counter.ofEarlierRuns()).line());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void take(Tally tally, int count, PrintWriter out) throws InterruptedException {
-        @Nullable Receipt receipt = receipts.next(PATIENCE_MILLIS);
+    private void streamReceipts(ReceiptCounter counter, int count, PrintWriter out) throws InterruptedException {
+        @Nullable Receipt receipt = receipts.next(RECEIVE_TIMEOUT_MILLIS);
         while (receipt != null) {
-            if (tally.take(receipt)) {
+            if (counter.add(receipt)) {
                 out.println(receipt.line());
             }
             // After the last expected message, wait briefly to detect unexpected ones.
-            receipt = receipts.next(tally.of(LateJoiner.QUEUE) >= count ? QUIET_MILLIS : PATIENCE_MILLIS);
+            receipt = receipts.next(counter.countFor(LateJoiner.QUEUE) >= count ? QUIET_MILLIS : RECEIVE_TIMEOUT_MILLIS);
         }
     }
 }

@@ -23,8 +23,8 @@ public class LiveServlet extends HttpServlet {
             throws IOException, ServletException {
         try {
             publisher.publishOne(request.getParameter("run"), Integer.parseInt(request.getParameter("number")));
-        } catch (JMSException refused) {
-            throw new ServletException(refused);
+        } catch (JMSException e) {
+            throw new ServletException(e);
         }
     }
 }

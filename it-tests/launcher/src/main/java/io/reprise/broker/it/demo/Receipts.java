@@ -28,8 +28,8 @@ public class Receipts {
      * Records the message when the delivery's transaction commits; after a rollback it is redelivered. Messages that
      * other publishers send to the same topics are ignored.
      */
-    public void noteOnCommit(String queue, Message message) {
-        if (isOfARun(message)) {
+    public void recordOnCommit(String queue, Message message) {
+        if (hasRunId(message)) {
             addOnCommit(read(queue, message));
         }
     }
@@ -54,8 +54,8 @@ public class Receipts {
 
     /** Returns the next receipt, or null on timeout. */
     @Nullable
-    Receipt next(long atMostMillis) throws InterruptedException {
-        return committed.poll(atMostMillis, TimeUnit.MILLISECONDS);
+    Receipt next(long timeoutMillis) throws InterruptedException {
+        return committed.poll(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
     /** Discards unread receipts. */
@@ -63,7 +63,7 @@ public class Receipts {
         committed.clear();
     }
 
-    private static boolean isOfARun(Message message) {
+    private static boolean hasRunId(Message message) {
         try {
             return message.propertyExists(EarthquakePublisher.RUN);
         } catch (JMSException unreadable) {

@@ -29,6 +29,6 @@ public class StrongEarthquakes implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        receipts.noteOnCommit(QUEUE, message);
+        receipts.recordOnCommit(QUEUE, message);
     }
 }

@@ -12,18 +12,18 @@ final class Counts {
     private boolean inOrder = true;
     private boolean failed;
 
-    private record Count(String what, long counted, long expected) {
+    private record Count(String label, long counted, long expected) {
         String line() {
-            return String.format("%-44s %9d  %9d", what, counted, expected);
+            return String.format("%-44s %9d  %9d", label, counted, expected);
         }
     }
 
-    void add(String what, long counted, long expected) {
-        counts.add(new Count(what, counted, expected));
+    void add(String label, long counted, long expected) {
+        counts.add(new Count(label, counted, expected));
     }
 
     /** Records whether a step's messages arrived in publish order. */
-    void order(boolean asPublished) {
+    void recordOrder(boolean asPublished) {
         inOrder &= asPublished;
     }
 
@@ -47,7 +47,7 @@ final class Counts {
     }
 
     /** Returns whether nothing failed, all counts are as expected and all messages were in order. */
-    boolean match() {
+    boolean allMatch() {
         return !failed && inOrder && counts.stream().allMatch(count -> count.counted() == count.expected());
     }
 }

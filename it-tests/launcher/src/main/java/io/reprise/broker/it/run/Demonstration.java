@@ -13,42 +13,42 @@ import org.jspecify.annotations.Nullable;
  */
 final class Demonstration {
 
-    private final String run = UUID.randomUUID().toString();
+    private final String runId = UUID.randomUUID().toString();
     private final PrintStream out;
-    private final KeptLog log;
-    private final Publishing publishing;
-    private final LateJoining lateJoining;
-    private final Correction correction;
+    private final ReplayLogStep log;
+    private final PublishingStep publishing;
+    private final LateJoinerStep lateJoining;
+    private final SubscriptionCorrectionStep correction;
     private final StockTicker stocks;
 
     Demonstration(WildFlyServer server, RepriseClient client, SubjectClient subjects, PrintStream out) {
-        DemonstrationCalls calls = new DemonstrationCalls(server.httpUri());
+        DemonstrationClient calls = new DemonstrationClient(server.httpUri());
         this.out = out;
-        this.log = new KeptLog(client, out);
-        this.publishing = new Publishing(calls, out);
-        this.lateJoining = new LateJoining(server.management(), client, calls, out);
-        this.correction = new Correction(client, out);
+        this.log = new ReplayLogStep(client, out);
+        this.publishing = new PublishingStep(calls, out);
+        this.lateJoining = new LateJoinerStep(server.management(), client, calls, out);
+        this.correction = new SubscriptionCorrectionStep(client, out);
         this.stocks = new StockTicker(subjects, out);
     }
 
     /** Runs all steps, and returns whether every count matched. */
-    boolean matches(@Nullable Failover failover) {
+    boolean runAndVerify(@Nullable Failover failover) {
         Counts counts = new Counts();
-        Step.run("create the replay log", log::switchOn);
+        Step.run("create the replay log", log::enable);
         Step.run("prepare the late joiner", lateJoining::prepare);
         Step.run("prepare the correction", correction::prepare);
-        Runnable publish = () -> publishing.run(run, counts);
+        Runnable publish = () -> publishing.run(runId, counts);
         if (failover == null) {
             Step.run("publish the earthquakes", publish);
         } else {
             Step.run("publish the earthquakes during a failover", () -> failover.during(publish, counts));
         }
-        Step.run("replay to the late joiner", () -> lateJoining.run(run, counts));
+        Step.run("replay to the late joiner", () -> lateJoining.run(runId, counts));
         Step.run("correct a subscription", () -> correction.run(counts));
         Step.run("show the stock prices", () -> stocks.run(counts));
         counts.print(out);
         out.println(
-                counts.match() ? "Demonstration: every count matches" : "Demonstration: FAILED, see the counts above");
-        return counts.match();
+                counts.allMatch() ? "Demonstration: every count matches" : "Demonstration: FAILED, see the counts above");
+        return counts.allMatch();
     }
 }

@@ -17,7 +17,7 @@ import org.awaitility.Awaitility;
 
 /** Kills the owner halfway through the earthquakes, and measures how long the other node takes to deliver again. */
 final class Failover {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final ClusterNode owner;
     private final ClusterNode survivor;
@@ -38,7 +38,7 @@ final class Failover {
             }
         }
         owner.server().management().deploy(DemonstrationArchive.create().addClass(ClusterReceipts.class));
-        client.awaitConsumers(AllEarthquakes.QUEUE, 1, LIMIT);
+        client.awaitConsumers(AllEarthquakes.QUEUE, 1, TIMEOUT);
     }
 
     void during(Runnable publishing, Counts counts) {
@@ -60,7 +60,7 @@ final class Failover {
     /** Each owner counts from zero. */
     private static void awaitCount(RepriseClient node, int messages, String counter) {
         Awaitility.await(counter + " to reach " + messages)
-                .atMost(LIMIT)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreExceptionsInstanceOf(IllegalStateException.class)
                 .until(() -> node.statistic(AllEarthquakes.QUEUE, counter) >= messages);

@@ -75,19 +75,19 @@ record RunOptions(
                 nodes);
     }
 
-    private static int number(Properties properties, String name, int otherwise, int least, int most) {
+    private static int number(Properties properties, String name, int defaultValue, int min, int max) {
         String text = properties.getProperty(name, "").strip();
         if (text.isEmpty()) {
-            return otherwise;
+            return defaultValue;
         }
         if (text.matches("\\d{1,9}")) {
             int value = Integer.parseInt(text);
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return value;
             }
         }
         throw new IllegalArgumentException(
-                "-D" + name + "=" + text + ": it must be a number from " + least + " to " + most);
+                "-D" + name + "=" + text + ": it must be a number from " + min + " to " + max);
     }
 
     private static boolean flag(Properties properties, String name) {

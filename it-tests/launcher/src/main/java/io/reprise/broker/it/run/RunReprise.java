@@ -10,23 +10,23 @@ import java.util.logging.Logger;
 public final class RunReprise {
 
     /** Strong references, because a logger that is garbage-collected loses its level. */
-    private static final List<Logger> TALKATIVE =
+    private static final List<Logger> VERBOSE_LOGGERS =
             List.of(Logger.getLogger("org.jboss"), Logger.getLogger("org.xnio"), Logger.getLogger("org.wildfly"));
 
     private RunReprise() {}
 
     public static void main(String[] arguments) {
-        TALKATIVE.forEach(logger -> logger.setLevel(Level.WARNING));
+        VERBOSE_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         PrintStream out = System.out;
         CountDownLatch stopping = new CountDownLatch(1);
-        Stack stack = new Stack(out);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stack.closeAnd(stopping::countDown), "stop Reprise"));
-        if (!succeeds(stack, out, stopping)) {
+        DemonstrationStack stack = new DemonstrationStack(out);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stack.runThenClose(stopping::countDown), "stop Reprise"));
+        if (!launch(stack, out, stopping)) {
             System.exit(1);
         }
     }
 
-    private static boolean succeeds(Stack stack, PrintStream out, CountDownLatch stopping) {
+    private static boolean launch(DemonstrationStack stack, PrintStream out, CountDownLatch stopping) {
         try {
             RunOptions options = RunOptions.of(System.getProperties());
             boolean matched = stack.start(options);
@@ -34,7 +34,7 @@ public final class RunReprise {
                 stack.close();
                 return matched;
             }
-            stack.sayWhereToLook();
+            stack.printConnectionDetails();
             stopping.await();
             return true;
         } catch (InterruptedException stopped) {

@@ -45,24 +45,24 @@ final class StockTicker {
         }
         counts.add(
                 "shares with a retained last price",
-                kept(prices.newest()),
+                countCurrentSnapshots(prices.newest()),
                 prices.newest().size());
     }
 
     /** Reads {@code count} events, prints those with the given name, and returns their number. */
     private int show(LiveStream stream, String name, int count) throws InterruptedException {
-        int named = 0;
+        int matching = 0;
         for (int i = 0; i < count; i++) {
             LiveStream.Event event = stream.next();
             if (event.name().equals(name)) {
-                named++;
+                matching++;
                 out.println("  " + event.json().getString("subject") + "  " + event);
             }
         }
-        return named;
+        return matching;
     }
 
-    private int kept(List<Price> newest) {
+    private int countCurrentSnapshots(List<Price> newest) {
         return (int) newest.stream()
                 .filter(price -> subjects.snapshot(price.subject()).orElse("").equals(price.text()))
                 .count();

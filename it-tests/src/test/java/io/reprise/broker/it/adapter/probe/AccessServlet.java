@@ -12,17 +12,17 @@ import jakarta.transaction.Status;
  * itself if no user is given.
  */
 @WebServlet("/access")
-public class AccessServlet extends AskedServlet {
+public class AccessServlet extends CommandServlet {
     private static final long serialVersionUID = 1L;
 
     @Override
-    String run(String what, HttpServletRequest request) throws Exception {
+    String run(String command, HttpServletRequest request) throws Exception {
         try (JMSContext context = context(request)) {
-            return switch (what) {
+            return switch (command) {
                 case "send" -> send(context, request.getParameter("topic"));
                 case "send-in-transaction" -> sendInTransaction(context, request.getParameter("topic"));
                 case "receive" -> receive(context, request.getParameter("queue"));
-                default -> throw new IllegalArgumentException(what);
+                default -> throw new IllegalArgumentException(command);
             };
         }
     }
@@ -55,7 +55,7 @@ public class AccessServlet extends AskedServlet {
 
     private static String receive(JMSContext context, String queue) {
         try (JMSConsumer consumer = context.createConsumer(context.createQueue(queue))) {
-            return consumer.receiveBody(String.class, PATIENCE_MILLIS);
+            return consumer.receiveBody(String.class, TIMEOUT_MILLIS);
         }
     }
 }

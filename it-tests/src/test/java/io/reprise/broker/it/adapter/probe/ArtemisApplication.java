@@ -16,7 +16,7 @@ import jakarta.servlet.http.HttpServletRequest;
 @JMSDestinationDefinition(name = "java:app/jms/Failed", interfaceName = "jakarta.jms.Queue", destinationName = "failed")
 @JMSDestinationDefinition(name = "java:app/jms/Spare", interfaceName = "jakarta.jms.Queue", destinationName = "spare")
 @JMSDestinationDefinition(name = "java:app/jms/News", interfaceName = "jakarta.jms.Topic")
-public class ArtemisApplication extends AskedServlet {
+public class ArtemisApplication extends CommandServlet {
     private static final long serialVersionUID = 1L;
 
     @Resource(lookup = "java:app/jms/Own")

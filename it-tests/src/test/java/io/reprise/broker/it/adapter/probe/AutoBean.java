@@ -19,6 +19,6 @@ import jakarta.jms.MessageListener;
 public class AutoBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("auto", message).carryOut();
+        MessageInstructions.recordDelivery("auto", message).execute();
     }
 }

@@ -32,9 +32,9 @@ public class BackoffBean implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         String name = name(message);
-        Seen.add("backoff " + name + " " + begun + " " + System.nanoTime());
+        ProbeLog.add("backoff " + name + " " + startNanos + " " + System.nanoTime());
         if (name.contains("0 #")) {
             throw new IllegalStateException("fails at " + name);
         }

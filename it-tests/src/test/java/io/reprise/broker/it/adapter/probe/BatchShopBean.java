@@ -23,7 +23,7 @@ public class BatchShopBean extends ShopBean implements MessageListener {
     public void onMessage(Message message) {
         if (transactions.getResource(BatchShopBean.class) == null) {
             transactions.putResource(BatchShopBean.class, true);
-            Seen.add("transaction begins");
+            ProbeLog.add("transaction begins");
         }
         super.onMessage(message);
     }

@@ -49,7 +49,7 @@ public class ColoursServlet extends HttpServlet {
     private static void browse(JMSContext context, Queue queue) throws JMSException {
         try (QueueBrowser browser = context.createBrowser(queue, "colour <> 'red' OR JMSPriority = 9")) {
             for (Object message : Collections.list(browser.getEnumeration())) {
-                Seen.add("browsed " + ((TextMessage) message).getText().split(" ", -1)[0]);
+                ProbeLog.add("browsed " + ((TextMessage) message).getText().split(" ", -1)[0]);
             }
         }
     }

@@ -7,6 +7,6 @@ import jakarta.jms.MessageListener;
 public class DescribedBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("described", message).carryOut();
+        MessageInstructions.recordDelivery("described", message).execute();
     }
 }

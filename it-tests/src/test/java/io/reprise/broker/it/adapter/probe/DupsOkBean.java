@@ -19,6 +19,6 @@ import jakarta.jms.MessageListener;
 public class DupsOkBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("dupsok", message).carryOut();
+        MessageInstructions.recordDelivery("dupsok", message).execute();
     }
 }

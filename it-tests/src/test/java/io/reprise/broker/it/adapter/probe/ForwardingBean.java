@@ -30,11 +30,11 @@ public class ForwardingBean implements MessageListener {
     public void onMessage(Message message) {
         try (JMSContext context = factory.createContext()) {
             String delivery = message.getBody(String.class) + " #" + message.getIntProperty("JMSXDeliveryCount");
-            Seen.add(delivery);
+            ProbeLog.add(delivery);
             JMSProducer producer = context.createProducer();
             if (delivery.equals("overrun #1")) {
                 transactions.registerInterposedSynchronization(new OpenGate());
-                Seen.awaitGate("timed out");
+                ProbeLog.awaitGate("timed out");
             }
             producer.send(context.createQueue("it.forward.out"), delivery);
         } catch (JMSException e) {
@@ -48,7 +48,7 @@ public class ForwardingBean implements MessageListener {
 
         @Override
         public void afterCompletion(int status) {
-            Seen.openGate("timed out");
+            ProbeLog.openGate("timed out");
         }
     }
 }

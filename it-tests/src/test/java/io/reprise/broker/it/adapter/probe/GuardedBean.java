@@ -19,6 +19,6 @@ public class GuardedBean implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        Seen.add("GuardedBean received");
+        ProbeLog.add("GuardedBean received");
     }
 }

@@ -19,6 +19,6 @@ import jakarta.jms.MessageListener;
 public class LateBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("late", message).carryOut();
+        MessageInstructions.recordDelivery("late", message).execute();
     }
 }

@@ -15,6 +15,6 @@ import jakarta.jms.MessageListener;
 public class LeftBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("Left", message).carryOut();
+        MessageInstructions.recordDelivery("Left", message).execute();
     }
 }

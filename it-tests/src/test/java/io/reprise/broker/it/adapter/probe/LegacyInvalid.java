@@ -14,6 +14,6 @@ import jakarta.jms.MessageListener;
 public class LegacyInvalid implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Seen.add("Invalid called");
+        ProbeLog.add("Invalid called");
     }
 }

@@ -14,6 +14,6 @@ import jakarta.jms.MessageListener;
 public class LegacyReader implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Seen.add("Reader called");
+        ProbeLog.add("Reader called");
     }
 }

@@ -17,7 +17,7 @@ import jakarta.jms.MessageListener;
 public class LegacyWorker implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Seen.add("Worker called");
+        ProbeLog.add("Worker called");
         throw new IllegalStateException("Expected failure");
     }
 }

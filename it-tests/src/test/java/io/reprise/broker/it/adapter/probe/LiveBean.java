@@ -16,6 +16,6 @@ import jakarta.jms.MessageListener;
 public class LiveBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("live", message).carryOut();
+        MessageInstructions.recordDelivery("live", message).execute();
     }
 }

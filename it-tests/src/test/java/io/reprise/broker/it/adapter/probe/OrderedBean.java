@@ -18,6 +18,6 @@ import org.jboss.ejb3.annotation.ResourceAdapter;
 public class OrderedBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("ordered", message).carryOut();
+        MessageInstructions.recordDelivery("ordered", message).execute();
     }
 }

@@ -24,13 +24,13 @@ public class OrdersVpnBean implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        Orders orders = Orders.seenBy("orders", message);
-        if (orders.applies("send")) {
-            shop.send(orders.name());
+        MessageInstructions instructions = MessageInstructions.recordDelivery("orders", message);
+        if (instructions.applies("send")) {
+            shop.send(instructions.name());
         }
-        if (orders.applies("xa")) {
-            shop.writeXa(orders.name());
+        if (instructions.applies("xa")) {
+            shop.writeXa(instructions.name());
         }
-        orders.carryOut();
+        instructions.execute();
     }
 }

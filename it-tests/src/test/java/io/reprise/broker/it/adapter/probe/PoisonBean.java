@@ -16,6 +16,6 @@ import jakarta.jms.MessageListener;
 public class PoisonBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("poison", message).carryOut();
+        MessageInstructions.recordDelivery("poison", message).execute();
     }
 }

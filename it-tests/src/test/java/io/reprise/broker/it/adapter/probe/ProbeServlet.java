@@ -17,16 +17,16 @@ public class ProbeServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setContentType("text/plain; charset=utf-8");
-        response.getWriter().print(String.join("\n", Seen.lines()));
+        response.getWriter().print(String.join("\n", ProbeLog.lines()));
     }
 
     @Override
     protected void doDelete(HttpServletRequest request, HttpServletResponse response) {
-        Seen.clear();
+        ProbeLog.clear();
     }
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) {
-        Seen.openGate(request.getParameter("gate"));
+        ProbeLog.openGate(request.getParameter("gate"));
     }
 }

@@ -14,6 +14,6 @@ import jakarta.jms.MessageListener;
 public class QuotesBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("quotes", message).carryOut();
+        MessageInstructions.recordDelivery("quotes", message).execute();
     }
 }

@@ -26,7 +26,7 @@ import java.util.StringJoiner;
 @WebServlet("/replay")
 public class ReplayServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
-    private static final long PATIENCE_MILLIS = 30_000;
+    private static final long RECEIVE_TIMEOUT_MILLIS = 30_000;
 
     @Resource(lookup = "java:/jms/RepriseConnectionFactory")
     private transient ConnectionFactory factory;
@@ -47,13 +47,13 @@ public class ReplayServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setContentType("text/plain; charset=utf-8");
         try (JMSContext context = factory.createContext()) {
-            response.getWriter().print(answer(context, request));
-        } catch (JMSException | JMSRuntimeException refusal) {
-            response.getWriter().print(refusal.getMessage());
+            response.getWriter().print(handle(context, request));
+        } catch (JMSException | JMSRuntimeException rejection) {
+            response.getWriter().print(rejection.getMessage());
         }
     }
 
-    private static String answer(JMSContext context, HttpServletRequest request) throws JMSException {
+    private static String handle(JMSContext context, HttpServletRequest request) throws JMSException {
         String browse = request.getParameter("browse");
         String send = request.getParameter("send");
         if (browse != null) {
@@ -64,21 +64,21 @@ public class ReplayServlet extends HttpServlet {
             context.createProducer().send(context.createQueue(send), "x");
             return "sent";
         }
-        return received(context, request.getParameter("queue"), Integer.parseInt(request.getParameter("count")));
+        return receiveNames(context, request.getParameter("queue"), Integer.parseInt(request.getParameter("count")));
     }
 
-    private static String received(JMSContext context, String queue, int count) throws JMSException {
+    private static String receiveNames(JMSContext context, String queue, int count) throws JMSException {
         StringJoiner names = new StringJoiner(" ");
         try (JMSConsumer consumer = context.createConsumer(context.createQueue(queue))) {
             for (int i = 0; i < count; i++) {
-                names.add(shown(consumer.receive(PATIENCE_MILLIS)));
+                names.add(describe(consumer.receive(RECEIVE_TIMEOUT_MILLIS)));
             }
-            names.add(shown(consumer.receiveNoWait()));
+            names.add(describe(consumer.receiveNoWait()));
         }
         return names.toString();
     }
 
-    private static String shown(Message message) throws JMSException {
+    private static String describe(Message message) throws JMSException {
         if (message == null) {
             return "nothing";
         }

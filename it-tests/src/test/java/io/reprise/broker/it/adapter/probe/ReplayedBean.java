@@ -35,19 +35,19 @@ public class ReplayedBean implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        Orders orders = Orders.seenBy("replayed", message);
-        Seen.add("likeness " + likeness(orders.name(), message));
-        if (orders.applies("send")) {
-            sendOn(orders.name());
+        MessageInstructions instructions = MessageInstructions.recordDelivery("replayed", message);
+        ProbeLog.add("likeness " + describeHeaders(instructions.name(), message));
+        if (instructions.applies("send")) {
+            forward(instructions.name());
         }
-        if (orders.applies("xa")) {
-            write(orders.name());
+        if (instructions.applies("xa")) {
+            write(instructions.name());
         }
-        orders.carryOut();
+        instructions.execute();
     }
 
     /** Describes the headers and properties that a replayed copy must share with the original message. */
-    static String likeness(String name, Message message) {
+    static String describeHeaders(String name, Message message) {
         try {
             return String.join(
                     " ",
@@ -74,7 +74,7 @@ public class ReplayedBean implements MessageListener {
         }
     }
 
-    private void sendOn(String name) {
+    private void forward(String name) {
         try (JMSContext context = factory.createContext()) {
             context.createProducer().send(context.createQueue("it.replayed.out"), name);
         }

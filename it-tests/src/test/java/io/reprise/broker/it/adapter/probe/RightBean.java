@@ -15,6 +15,6 @@ import jakarta.jms.MessageListener;
 public class RightBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("Right", message).carryOut();
+        MessageInstructions.recordDelivery("Right", message).execute();
     }
 }

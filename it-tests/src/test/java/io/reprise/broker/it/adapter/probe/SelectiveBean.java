@@ -18,6 +18,6 @@ import jakarta.jms.MessageListener;
 public class SelectiveBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("selective", message).carryOut();
+        MessageInstructions.recordDelivery("selective", message).execute();
     }
 }

@@ -17,22 +17,22 @@ public class Shop {
     private ConnectionFactory factory;
 
     @Resource(lookup = "java:/jms/queue/Sent")
-    private Queue sent;
+    private Queue sentQueue;
 
     @Resource(lookup = "java:jboss/datasources/Shop")
-    private DataSource xa;
+    private DataSource xaDataSource;
 
     @Resource(lookup = "java:jboss/datasources/Audit")
     private DataSource lastResource;
 
     public void send(String text) {
         try (JMSContext context = factory.createContext()) {
-            context.createProducer().send(sent, text);
+            context.createProducer().send(sentQueue, text);
         }
     }
 
     public void writeXa(String text) {
-        write(xa, text);
+        write(xaDataSource, text);
     }
 
     public void writeLastResource(String text) {

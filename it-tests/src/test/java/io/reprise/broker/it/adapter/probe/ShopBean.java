@@ -28,19 +28,19 @@ public class ShopBean implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        Orders orders = Orders.seenBy("shop", message);
-        if (orders.applies("send")) {
-            shop.send(orders.name());
+        MessageInstructions instructions = MessageInstructions.recordDelivery("shop", message);
+        if (instructions.applies("send")) {
+            shop.send(instructions.name());
         }
-        if (orders.applies("xa")) {
-            shop.writeXa(orders.name());
+        if (instructions.applies("xa")) {
+            shop.writeXa(instructions.name());
         }
-        if (orders.applies("last")) {
-            shop.writeLastResource(orders.name());
+        if (instructions.applies("last")) {
+            shop.writeLastResource(instructions.name());
         }
-        if (orders.applies("rollback")) {
+        if (instructions.applies("rollback")) {
             context.setRollbackOnly();
         }
-        orders.carryOut();
+        instructions.execute();
     }
 }

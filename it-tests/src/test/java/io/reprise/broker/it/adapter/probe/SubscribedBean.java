@@ -19,11 +19,11 @@ import jakarta.jms.Topic;
 public class SubscribedBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders orders = Orders.seenBy("subscribed", message);
+        MessageInstructions instructions = MessageInstructions.recordDelivery("subscribed", message);
         try {
-            Seen.add("from " + ((Topic) message.getJMSDestination()).getTopicName());
+            ProbeLog.add("from " + ((Topic) message.getJMSDestination()).getTopicName());
         } catch (JMSException e) {
-            throw new IllegalStateException(orders.name(), e);
+            throw new IllegalStateException(instructions.name(), e);
         }
     }
 }

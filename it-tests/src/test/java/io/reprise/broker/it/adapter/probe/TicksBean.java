@@ -20,7 +20,7 @@ public class TicksBean implements MessageListener {
     public void onMessage(Message message) {
         try {
             String text = ((TextMessage) message).getText();
-            Seen.add("ticks " + message.getStringProperty("JMS_Reprise_MessageType") + " " + text + " "
+            ProbeLog.add("ticks " + message.getStringProperty("JMS_Reprise_MessageType") + " " + text + " "
                     + message.getLongProperty("JMS_Reprise_Seq"));
             if (text.endsWith(".bad")) {
                 throw new IllegalStateException("told to throw");

@@ -23,21 +23,21 @@ public class TimeoutBean implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        Orders orders = Orders.seenBy("timeout", message);
-        if (orders.applies("late")) {
-            transactions.registerInterposedSynchronization(new NotingRollback(orders.name()));
-            orders.carryOut();
-            Seen.add("timeout " + orders.name() + " came back");
+        MessageInstructions instructions = MessageInstructions.recordDelivery("timeout", message);
+        if (instructions.applies("late")) {
+            transactions.registerInterposedSynchronization(new OutcomeRecorder(instructions.name()));
+            instructions.execute();
+            ProbeLog.add("timeout " + instructions.name() + " came back");
         }
     }
 
-    private record NotingRollback(String name) implements Synchronization {
+    private record OutcomeRecorder(String name) implements Synchronization {
         @Override
         public void beforeCompletion() {}
 
         @Override
         public void afterCompletion(int status) {
-            Seen.add("timeout " + name + (status == Status.STATUS_ROLLEDBACK ? " rolled back" : " status " + status));
+            ProbeLog.add("timeout " + name + (status == Status.STATUS_ROLLEDBACK ? " rolled back" : " status " + status));
         }
     }
 }

@@ -13,26 +13,26 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** {@code GET /topics?do=…} runs a scenario with topics or temporary destinations, and returns its result. */
 @WebServlet("/topics")
-public class TopicsServlet extends AskedServlet {
+public class TopicsServlet extends CommandServlet {
     private static final long serialVersionUID = 1L;
 
     @Override
-    String run(String what, HttpServletRequest request) throws Exception {
-        return switch (what) {
+    String run(String action, HttpServletRequest request) throws Exception {
+        return switch (action) {
             case "publish" -> publish(request);
             case "publish-jta" -> publishInTransaction(request);
-            case "live" -> live(request);
-            case "ask-queue" -> ask(true);
-            case "ask-topic" -> ask(false);
-            case "left" -> left();
-            case "shared" -> shared();
-            default -> throw new IllegalArgumentException(what);
+            case "live" -> receiveLive(request);
+            case "ask-queue" -> requestReply(true);
+            case "ask-topic" -> requestReply(false);
+            case "left" -> abandonTemporaryQueue();
+            case "shared" -> consumeShared();
+            default -> throw new IllegalArgumentException(action);
         };
     }
 
     @Override
-    String refused(Exception e) {
-        return e instanceof JMSRuntimeException refusal ? refusal.getErrorCode() : super.refused(e);
+    String describeFailure(Exception e) {
+        return e instanceof JMSRuntimeException rejection ? rejection.getErrorCode() : super.describeFailure(e);
     }
 
     private String publish(HttpServletRequest request) {
@@ -59,22 +59,22 @@ public class TopicsServlet extends AskedServlet {
     }
 
     /** Returns the type and text of the first message that a live consumer receives. */
-    private String live(HttpServletRequest request) throws JMSException {
+    private String receiveLive(HttpServletRequest request) throws JMSException {
         try (JMSContext context = factory.createContext()) {
             JMSConsumer consumer = context.createConsumer(context.createTopic(request.getParameter("topic")));
-            Message message = consumer.receive(PATIENCE_MILLIS);
+            Message message = consumer.receive(TIMEOUT_MILLIS);
             return message == null
                     ? "nothing"
                     : message.getStringProperty("JMS_Reprise_MessageType") + " " + ((TextMessage) message).getText();
         }
     }
 
-    private String ask(boolean queue) throws JMSException {
+    private String requestReply(boolean useQueue) throws JMSException {
         try (JMSContext context = factory.createContext()) {
-            Destination replies = queue ? context.createTemporaryQueue() : context.createTemporaryTopic();
+            Destination replies = useQueue ? context.createTemporaryQueue() : context.createTemporaryTopic();
             JMSConsumer consumer = context.createConsumer(replies);
             context.createProducer().setJMSReplyTo(replies).send(context.createQueue("it.echo"), "ping");
-            Message reply = consumer.receive(PATIENCE_MILLIS);
+            Message reply = consumer.receive(TIMEOUT_MILLIS);
             return reply == null
                     ? "nothing"
                     : ((TextMessage) reply).getText()
@@ -86,22 +86,22 @@ public class TopicsServlet extends AskedServlet {
      * Creates a temporary queue, returns the connection to the pool without deleting the queue, and returns the queue's
      * name.
      */
-    private String left() throws JMSException {
+    private String abandonTemporaryQueue() throws JMSException {
         try (JMSContext context = factory.createContext()) {
             return context.createTemporaryQueue().getQueueName();
         }
     }
 
-    private String shared() {
-        try (JMSContext one = factory.createContext();
-                JMSContext other = factory.createContext()) {
-            JMSConsumer first = one.createSharedConsumer(one.createTopic("it/shared"), "s");
-            JMSConsumer second = other.createSharedConsumer(other.createTopic("it/shared"), "s");
-            one.createProducer().send(one.createTopic("it/shared"), "a");
-            one.createProducer().send(one.createTopic("it/shared"), "b");
-            String mine = first.receiveBody(String.class, PATIENCE_MILLIS);
-            String yours = second.receiveBody(String.class, PATIENCE_MILLIS);
-            return mine.compareTo(yours) < 0 ? mine + yours : yours + mine;
+    private String consumeShared() {
+        try (JMSContext firstContext = factory.createContext();
+                JMSContext secondContext = factory.createContext()) {
+            JMSConsumer first = firstContext.createSharedConsumer(firstContext.createTopic("it/shared"), "s");
+            JMSConsumer second = secondContext.createSharedConsumer(secondContext.createTopic("it/shared"), "s");
+            firstContext.createProducer().send(firstContext.createTopic("it/shared"), "a");
+            firstContext.createProducer().send(firstContext.createTopic("it/shared"), "b");
+            String firstBody = first.receiveBody(String.class, TIMEOUT_MILLIS);
+            String secondBody = second.receiveBody(String.class, TIMEOUT_MILLIS);
+            return firstBody.compareTo(secondBody) < 0 ? firstBody + secondBody : secondBody + firstBody;
         }
     }
 }

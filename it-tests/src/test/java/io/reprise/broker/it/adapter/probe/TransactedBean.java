@@ -24,10 +24,10 @@ public class TransactedBean implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        Orders orders = Orders.seenBy("transacted", message);
-        if (orders.applies("rollback")) {
+        MessageInstructions instructions = MessageInstructions.recordDelivery("transacted", message);
+        if (instructions.applies("rollback")) {
             context.setRollbackOnly();
         }
-        orders.carryOut();
+        instructions.execute();
     }
 }

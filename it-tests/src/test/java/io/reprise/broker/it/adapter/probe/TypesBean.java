@@ -23,7 +23,7 @@ public class TypesBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
         try {
-            Seen.add("types " + body(message) + " " + message.getJMSCorrelationID() + " " + message.getJMSPriority()
+            ProbeLog.add("types " + body(message) + " " + message.getJMSCorrelationID() + " " + message.getJMSPriority()
                     + " " + message.getStringProperty("colour") + " " + (message.getJMSMessageID() != null));
         } catch (JMSException e) {
             throw new IllegalStateException(e);

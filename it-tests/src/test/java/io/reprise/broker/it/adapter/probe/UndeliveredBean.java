@@ -15,6 +15,6 @@ import jakarta.jms.MessageListener;
 public class UndeliveredBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("undelivered", message).carryOut();
+        MessageInstructions.recordDelivery("undelivered", message).execute();
     }
 }

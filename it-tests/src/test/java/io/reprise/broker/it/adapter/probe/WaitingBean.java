@@ -15,6 +15,6 @@ import jakarta.jms.MessageListener;
 public class WaitingBean implements MessageListener {
     @Override
     public void onMessage(Message message) {
-        Orders.seenBy("waiting", message);
+        MessageInstructions.recordDelivery("waiting", message);
     }
 }

@@ -1,0 +1,107 @@
+package io.reprise.broker.engine.change;
+
+import io.reprise.broker.model.definition.AttributeChange;
+import io.reprise.broker.model.definition.DefinitionProblem;
+import io.reprise.broker.model.definition.OnConflict;
+import io.reprise.broker.model.definition.PlannedAction;
+import io.reprise.broker.model.definition.PlannedChange;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.settings.AttributeValues;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Collects the planned changes and the problems of one VPN's import, and applies the conflict policy. Not thread-safe.
+ */
+final class ImportPlanBuilder {
+    private final String vpn;
+    private final OnConflict onConflict;
+    private final List<PlannedChange> changes = new ArrayList<>();
+    private final List<DefinitionProblem> problems = new ArrayList<>();
+
+    ImportPlanBuilder(String vpn, OnConflict onConflict) {
+        this.vpn = vpn;
+        this.onConflict = onConflict;
+    }
+
+    /**
+     * The object that a planned change applies to.
+     *
+     * @param owner the name of the parent object; empty if the parent is the VPN
+     * @param label names the object in error messages
+     */
+    record ChangeTarget(String collection, String owner, String name, String label) {}
+
+    void addChange(ChangeTarget target, PlannedAction action, List<AttributeChange> attributes, long messages) {
+        changes.add(new PlannedChange(
+                vpn, target.collection(), target.owner(), target.name(), action, attributes, messages));
+    }
+
+    void addChange(ChangeTarget target, PlannedAction action) {
+        addChange(target, action, List.of(), 0);
+    }
+
+    void addProblem(ErrorCode code, String text) {
+        problems.add(new DefinitionProblem(code, "VPN '" + vpn + "': " + text));
+    }
+
+    /** Runs a step, and records its rejection as a problem. */
+    void tryStep(Runnable step) {
+        try {
+            step.run();
+        } catch (BrokerException refusal) {
+            addRejection(refusal);
+        }
+    }
+
+    void addRejection(BrokerException refusal) {
+        addProblem(refusal.code(), String.valueOf(refusal.getMessage()));
+    }
+
+    static List<AttributeChange> differences(AttributeValues from, AttributeValues to) {
+        Map<String, Object> currentValues = from.toMap();
+        List<AttributeChange> differences = new ArrayList<>();
+        to.toMap().forEach((name, value) -> {
+            Object before = currentValues.get(name);
+            if (before != null && !before.equals(value)) {
+                differences.add(new AttributeChange(name, before, value));
+            }
+        });
+        return differences;
+    }
+
+    /**
+     * Plans the action for an existing object according to the conflict policy, and runs {@code change} if the object
+     * is to be changed.
+     *
+     * @param hasInitialSettings whether the object still has the settings that the broker created it with; changing it
+     *     is then not a conflict
+     */
+    void reconcile(ChangeTarget target, boolean hasInitialSettings, List<AttributeChange> attributes, Runnable change) {
+        if (attributes.isEmpty()) {
+            addChange(target, PlannedAction.UNCHANGED);
+        } else if (hasInitialSettings || onConflict == OnConflict.REPLACE) {
+            addChange(target, PlannedAction.CHANGE, attributes, 0);
+            tryStep(change);
+        } else if (onConflict == OnConflict.KEEP) {
+            addChange(target, PlannedAction.KEEP, attributes, 0);
+        } else {
+            addChange(target, PlannedAction.CONFLICT, attributes, 0);
+            addProblem(ErrorCode.ALREADY_EXISTS, describeConflict(target, attributes));
+        }
+    }
+
+    private static String describeConflict(ChangeTarget target, List<AttributeChange> attributes) {
+        return target.label() + " exists with other settings: "
+                + attributes.stream()
+                        .map(each -> each.name() + " = " + each.from() + ", in the document " + each.to())
+                        .collect(Collectors.joining("; "));
+    }
+
+    VpnImportPlan build() {
+        return new VpnImportPlan(List.copyOf(changes), List.copyOf(problems));
+    }
+}

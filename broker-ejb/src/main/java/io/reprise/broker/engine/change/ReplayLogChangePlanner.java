@@ -1,0 +1,81 @@
+package io.reprise.broker.engine.change;
+
+import io.reprise.broker.engine.commit.ConfigurationPlan;
+import io.reprise.broker.engine.commit.ReplayLogTrim;
+import io.reprise.broker.engine.endpoint.EndpointDirectory;
+import io.reprise.broker.engine.endpoint.ReplayLogConfig;
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.Effect.Trimmed;
+import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.store.ConfigurationWrites;
+import io.reprise.broker.model.store.ReplayLogFilterEntity;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Plans the creation, change, deletion or replacement of a VPN's replay log. Used only by the committer thread. */
+final class ReplayLogChangePlanner {
+    private final String vpn;
+    private final EndpointDirectory directory;
+
+    ReplayLogChangePlanner(String vpn, EndpointDirectory directory) {
+        this.vpn = vpn;
+        this.directory = directory;
+    }
+
+    ConfigurationPlan plan(Difference<ReplayLogConfig> difference, VpnState state, long nowMillis) {
+        ReplayLogConfig before = difference.before();
+        ReplayLogConfig after = difference.after();
+        return new ConfigurationPlan(
+                before == null ? List.of() : withReplayFailures(trimEffects(before, after, state), state, nowMillis),
+                writes -> write(writes, difference),
+                () -> directory.putReplayLog(after));
+    }
+
+    private static List<Effect> trimEffects(ReplayLogConfig before, @Nullable ReplayLogConfig after, VpnState state) {
+        if (after == null || !after.name().equals(before.name())) {
+            return ReplayLogTrim.everything(state);
+        }
+        return after.settings().equals(before.settings())
+                ? List.of()
+                : ReplayLogTrim.toQuota(state, after.settings().maxSpoolBytes());
+    }
+
+    /** Adds effects that fail the replays which still need the trimmed messages. */
+    private static List<Effect> withReplayFailures(List<Effect> trim, VpnState state, long nowMillis) {
+        List<Effect> all = new ArrayList<>(trim);
+        for (Effect effect : trim) {
+            if (effect instanceof Trimmed trimmed) {
+                all.addAll(ReplayFailureEffects.logModified(state, trimmed.throughMsgId(), nowMillis));
+            }
+        }
+        return all;
+    }
+
+    private void write(ConfigurationWrites writes, Difference<ReplayLogConfig> difference) {
+        ReplayLogConfig before = difference.before();
+        ReplayLogConfig after = difference.after();
+        List<ReplayLogFilterEntity> oldFilters = before == null ? List.of() : before.toFilterEntities(vpn);
+        List<ReplayLogFilterEntity> newFilters = after == null ? List.of() : after.toFilterEntities(vpn);
+        without(oldFilters, newFilters).forEach(writes::delete);
+        boolean sameLog = before != null && after != null && before.name().equals(after.name());
+        if (before != null && !sameLog) {
+            writes.delete(before.toEntity(vpn));
+        }
+        if (after != null && sameLog) {
+            writes.update(after.toEntity(vpn));
+        } else if (after != null) {
+            writes.insert(after.toEntity(vpn));
+        }
+        without(newFilters, oldFilters).forEach(writes::insert);
+    }
+
+    private static List<ReplayLogFilterEntity> without(
+            List<ReplayLogFilterEntity> all, List<ReplayLogFilterEntity> others) {
+        Set<String> excluded = new HashSet<>();
+        others.forEach(each -> excluded.add(each.filter()));
+        return all.stream().filter(each -> !excluded.contains(each.filter())).toList();
+    }
+}

@@ -1,0 +1,151 @@
+package io.reprise.broker.engine.commit;
+
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.log.Lanes;
+import io.reprise.broker.engine.log.Placement;
+import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.RejectToSender;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether an endpoint accepts a message, and whether the publisher is notified of a rejection. Stateless. */
+public final class AdmissionCheck {
+    /** A message has low priority if it is below the default priority of Jakarta Messaging. */
+    private static final int LOW_PRIORITY_BELOW = Message.DEFAULT_PRIORITY;
+
+    private AdmissionCheck() {}
+
+    /**
+     * The reason why an endpoint rejects a message.
+     *
+     * @param toSender whether the publisher gets a NACK; otherwise the endpoint is skipped silently
+     * @param text the error message for the publisher
+     */
+    public record Rejection(ErrorCode code, boolean toSender, String text) {
+        public Rejected rejected() {
+            return new Rejected(code, text);
+        }
+
+        /** Returns a copy that is not reported to the publisher. */
+        public Rejection silent() {
+            return new Rejection(code, false, text);
+        }
+    }
+
+    /**
+     * Checks a published message against the limits of the endpoint and the VPN.
+     *
+     * @param state the endpoint's committed state
+     * @param addedMessages the number of messages that the same entry adds before this one
+     * @param addedBytes the total size of those messages
+     * @param limitBytes the size up to which the endpoint may be filled
+     * @param vpnFreeBytes the unused part of the VPN's quota
+     * @return null if the message is accepted
+     */
+    public static @Nullable Rejection checkPublish(
+            EndpointConfig endpoint,
+            EndpointState state,
+            long addedMessages,
+            long addedBytes,
+            long limitBytes,
+            long vpnFreeBytes,
+            EncodedMessage message) {
+        EndpointSettings settings = endpoint.settings();
+        Rejection moveRejection = checkMove(endpoint, state, addedBytes, limitBytes, message.sizeBytes());
+        if (moveRejection != null) {
+            return moveRejection;
+        }
+        // On a last-value queue, the message replaces the current content.
+        long replacedBytes = settings.isLastValueQueue() ? state.sizeBytes() + addedBytes : 0;
+        if (message.sizeBytes() - replacedBytes > vpnFreeBytes) {
+            return checkPublish(
+                    endpoint,
+                    ErrorCode.VPN_QUOTA_EXCEEDED,
+                    "message of " + message.sizeBytes() + " B with " + Math.max(0, vpnFreeBytes) + " B left in the VPN",
+                    "maxMsgSpoolUsage of the VPN");
+        }
+        if (settings.isLastValueQueue() || state.replay().state().holdsBack()) {
+            return null;
+        }
+        if (settings.rejectLowPriorityMsgEnabled() && message.message().priority() < LOW_PRIORITY_BELOW) {
+            long messages = state.messages() + state.reservedMessages() + addedMessages;
+            if (messages >= settings.rejectLowPriorityMsgLimit()) {
+                return checkPublish(
+                        endpoint,
+                        ErrorCode.LOW_PRIORITY_REJECTED,
+                        "message of priority " + message.message().priority() + " with a backlog of " + messages
+                                + " messages",
+                        "rejectLowPriorityMsgLimit=" + settings.rejectLowPriorityMsgLimit());
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Checks a message that the broker itself moves to the endpoint. Only ingress, the maximum message size and the
+     * endpoint's quota apply.
+     *
+     * @return null if the message is accepted
+     */
+    public static @Nullable Rejection checkMove(
+            EndpointConfig endpoint, EndpointState state, long addedBytes, long limitBytes, int sizeBytes) {
+        EndpointSettings settings = endpoint.settings();
+        if (!settings.ingressEnabled()) {
+            return checkPublish(endpoint, ErrorCode.INGRESS_DISABLED, "ingressEnabled=false", "ingressEnabled=true");
+        }
+        if (sizeBytes > settings.maxMsgSizeBytes()) {
+            return checkPublish(
+                    endpoint,
+                    ErrorCode.MESSAGE_TOO_BIG,
+                    "message of " + sizeBytes + " B",
+                    "maxMsgSize=" + settings.maxMsgSizeBytes() + " B");
+        }
+        long usedBytes = state.sizeBytes() + state.reservedBytes() + addedBytes;
+        // The endpoint's quota does not apply while a replay holds back new messages.
+        if (!settings.isLastValueQueue() && !state.replay().state().holdsBack() && usedBytes + sizeBytes > limitBytes) {
+            return checkPublish(
+                    endpoint,
+                    ErrorCode.QUEUE_QUOTA_EXCEEDED,
+                    "message of " + sizeBytes + " B on top of " + usedBytes + " B",
+                    "maxMsgSpoolUsage=" + settings.maxSpoolBytes() + " B");
+        }
+        return null;
+    }
+
+    private static Rejection checkPublish(EndpointConfig endpoint, ErrorCode code, String actual, String allowed) {
+        RejectToSender policy = endpoint.settings().rejectMsgToSender();
+        boolean toSender = policy == RejectToSender.ALWAYS
+                || policy == RejectToSender.WHEN_ENABLED && code != ErrorCode.INGRESS_DISABLED;
+        return new Rejection(code, toSender, endpoint.label() + " refused: " + actual + ", allowed: " + allowed);
+    }
+
+    /**
+     * Computes a message's lane and expiry on an endpoint. The expiry is the earlier of the sender's and the
+     * endpoint's, and applies only if the endpoint respects TTLs.
+     */
+    public static Placement placement(
+            EndpointConfig endpoint, int partition, int messagePriority, long senderExpirationMillis, long nowMillis) {
+        EndpointSettings settings = endpoint.settings();
+        long expirationMillis = 0;
+        if (settings.respectTtlEnabled()) {
+            expirationMillis = earlier(
+                    senderExpirationMillis,
+                    deadline(nowMillis, settings.maxTtl().toMillis()));
+        }
+        int priority = settings.respectMsgPriorityEnabled() ? messagePriority : Message.DEFAULT_PRIORITY;
+        int lane = Lanes.backlog(priority, expirationMillis == 0 ? 0 : Math.max(1, expirationMillis - nowMillis));
+        return new Placement(endpoint.id(), Lanes.withPartition(lane, partition), expirationMillis);
+    }
+
+    /** Returns the expiry time for a TTL that starts now, or 0 (never) if the TTL is 0 or the sum overflows. */
+    public static long deadline(long nowMillis, long ttlMillis) {
+        return ttlMillis == 0 ? 0 : Math.max(0, nowMillis + ttlMillis);
+    }
+
+    private static long earlier(long first, long second) {
+        return first == 0 ? second : second == 0 ? first : Math.min(first, second);
+    }
+}

@@ -1,0 +1,51 @@
+package io.reprise.broker.engine.commit;
+
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.EndpointDirectory;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.Placement;
+import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.VpnState;
+
+/**
+ * Adds messages to a draft, with their delivery delays. On a last-value queue, the new message replaces the previous
+ * one. Used only by the committer thread.
+ */
+public final class MessagePlacer {
+    private MessagePlacer() {}
+
+    public static MessageSlot place(MessageSlot template, VpnState state, EndpointDirectory directory, Draft draft) {
+        MessageSlot slot = draft.place(template);
+        FirstDelivery.delay(slot, state, directory, draft);
+        for (Placement placement : slot.placements()) {
+            EndpointConfig endpoint = directory.byId(placement.endpointId());
+            if (endpoint != null && endpoint.settings().isLastValueQueue()) {
+                replace(endpoint.id(), slot, state, draft);
+            }
+        }
+        return slot;
+    }
+
+    private static void replace(long endpointId, MessageSlot newest, VpnState state, Draft draft) {
+        EndpointState endpoint = state.endpoint(endpointId);
+        if (endpoint == null) {
+            return;
+        }
+        Draft.EndpointDelta added = draft.added(endpointId);
+        long previousMsgId = added.lastValue.msgId();
+        int previousBytes = added.lastValueBytes;
+        if (previousMsgId == 0) {
+            boolean heldBack = endpoint.replay().state().holdsBack();
+            previousMsgId = heldBack ? endpoint.firstHeldBackMsgId() : endpoint.firstMsgId();
+            previousBytes = (int) (heldBack ? endpoint.heldBackBytes() : endpoint.sizeBytes());
+        }
+        AckRef replaced = new AckRef(endpointId, endpoint.generationOf(previousMsgId), previousMsgId, previousBytes);
+        if (previousMsgId != 0 && !draft.isRemoved(replaced)) {
+            draft.remove(replaced, Removal.REPLACED);
+        }
+        added.lastValue = new Draft.MessageOnEndpoint(endpointId, newest.msgId());
+        added.lastValueBytes = newest.sizeBytes();
+    }
+}

@@ -1,0 +1,59 @@
+package io.reprise.broker.engine.commit;
+
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.VpnDispatch;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.OverflowPolicy;
+
+/**
+ * Decides how full an endpoint may get. An endpoint that discards its oldest messages accepts new ones even when it is
+ * full, and the oldest are discarded right after the entry is stored. Meanwhile it may exceed its quota by a bounded
+ * amount [ADR 9]. Used only by the committer thread.
+ */
+public final class OverflowControl {
+    private final VpnDispatch dispatch;
+
+    OverflowControl(VpnDispatch dispatch) {
+        this.dispatch = dispatch;
+    }
+
+    /**
+     * Returns the size up to which one work unit may fill an endpoint. If the endpoint discards its oldest messages, a
+     * unit within the quota is accepted unless the backlog already exceeds the tolerated excess.
+     *
+     * @param draftBytes the bytes that the draft has added so far, without this unit
+     */
+    public long limitBytes(EndpointConfig endpoint, EndpointState state, long draftBytes) {
+        long quotaBytes = endpoint.settings().maxSpoolBytes();
+        if (!discardsOld(endpoint.settings()) || !canDiscard(endpoint)) {
+            return quotaBytes;
+        }
+        long usedBytes = Math.max(0, usedBytes(state, draftBytes));
+        boolean discardingLags = usedBytes > quotaBytes + quotaBytes / 10 + Committer.MAX_ENTRY_BYTES;
+        return discardingLags ? quotaBytes : usedBytes + quotaBytes;
+    }
+
+    /** Requests the discarding of the oldest messages if an admitted message takes the endpoint over its quota. */
+    public void admitted(EndpointConfig endpoint, EndpointState state, long addedBytes, Draft draft) {
+        if (!state.replay().state().holdsBack()
+                && discardsOld(endpoint.settings())
+                && usedBytes(state, addedBytes) > endpoint.settings().maxSpoolBytes()) {
+            draft.markOverflowing(endpoint.id());
+        }
+    }
+
+    private static long usedBytes(EndpointState state, long addedBytes) {
+        return state.sizeBytes() + state.reservedBytes() + addedBytes;
+    }
+
+    private static boolean discardsOld(EndpointSettings settings) {
+        return settings.overflowPolicy() == OverflowPolicy.DISCARD_OLD && !settings.isLastValueQueue();
+    }
+
+    private boolean canDiscard(EndpointConfig endpoint) {
+        EndpointDispatch endpointDispatch = dispatch.endpoint(endpoint.id());
+        return endpointDispatch != null && endpointDispatch.canDiscard();
+    }
+}

@@ -1,0 +1,100 @@
+package io.reprise.broker.engine.commit;
+
+import io.reprise.broker.engine.endpoint.EndpointDirectory;
+import io.reprise.broker.engine.endpoint.LogFilter;
+import io.reprise.broker.engine.endpoint.ReplayLogConfig;
+import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.model.topic.TopicName;
+
+/**
+ * Enforces the replay log's quota [LOG.md L17]. The entry that logs new messages also trims as many of the oldest
+ * entries as necessary. Space reserved by prepared branches counts as used, so that their commit never has to wait.
+ * Used only by the committer thread.
+ */
+public final class ReplayLogQuota {
+    private final VpnState state;
+    private final EndpointDirectory directory;
+    private final LogFilter filter = new LogFilter();
+
+    public ReplayLogQuota(VpnState state, EndpointDirectory directory) {
+        this.state = state;
+        this.directory = directory;
+    }
+
+    /** Whether a work unit's messages fit into the replay log. */
+    public enum Verdict {
+        /** They fit, after the oldest entries are trimmed. */
+        FITS,
+        /** They may fit after this draft is stored, because the draft's own messages can then be trimmed. */
+        IN_THE_NEXT_ENTRY,
+        /** They do not fit, because the used space cannot be freed now. */
+        NOT_NOW,
+        /** They exceed the whole quota. */
+        NEVER
+    }
+
+    /** Returns whether the replay log records messages published to this topic. */
+    public boolean accepts(TopicName topic) {
+        ReplayLogConfig log = directory.replayLog();
+        return log != null && filter.accepts(log, topic);
+    }
+
+    /**
+     * Checks whether a work unit's messages fit.
+     *
+     * @param unitBytes the size of the messages to be logged; 0 always fits
+     */
+    public Verdict check(long unitBytes, Draft draft) {
+        boolean isFirstInDraft = draft.loggedBytes() == 0 && draft.reservedLogBytes() <= 0;
+        Verdict verdict =
+                check(unitBytes, state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes(), isFirstInDraft);
+        return verdict == Verdict.NOT_NOW && !isFirstInDraft ? Verdict.IN_THE_NEXT_ENTRY : verdict;
+    }
+
+    /** Checks whether a work unit would fit in an entry of its own. */
+    Verdict checkInEmptyDraft(long unitBytes) {
+        return check(unitBytes, state.reservedLogBytes(), true);
+    }
+
+    private Verdict check(long unitBytes, long heldBytes, boolean isFirstInDraft) {
+        long quotaBytes = quotaBytes();
+        if (unitBytes == 0) {
+            return Verdict.FITS;
+        } else if (unitBytes > quotaBytes) {
+            return Verdict.NEVER;
+        }
+        long limitBytes = isFirstInDraft ? quotaBytes : ReplayLogTrim.thresholdBytes(quotaBytes);
+        return heldBytes + unitBytes <= limitBytes ? Verdict.FITS : Verdict.NOT_NOW;
+    }
+
+    /**
+     * Returns whether a message of a committing branch still fits. The quota may have been lowered since the branch was
+     * prepared.
+     */
+    public boolean fitsReserved(int sizeBytes, Draft draft) {
+
+        return directory.replayLog() != null && draft.loggedBytes() + sizeBytes <= quotaBytes();
+    }
+
+    /** Trims the oldest entries if the draft would take the log over its trim threshold. */
+    void trimFor(Draft draft) {
+        if (draft.loggedBytes() == 0 && draft.reservedLogBytes() <= 0) {
+            return;
+        }
+        long usedBytes = state.log().sizeBytes() + state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes();
+        long excessBytes = usedBytes - ReplayLogTrim.thresholdBytes(quotaBytes());
+        if (excessBytes > 0) {
+            draft.trim(state.entries().logged().oldest(excessBytes));
+        }
+    }
+
+    /** Checks the invariant that the log never exceeds its quota. Without a replay log, the quota is 0. */
+    boolean isWithinQuota() {
+        return state.log().sizeBytes() <= quotaBytes();
+    }
+
+    private long quotaBytes() {
+        ReplayLogConfig log = directory.replayLog();
+        return log == null ? 0 : log.settings().maxSpoolBytes();
+    }
+}

@@ -1,0 +1,36 @@
+package io.reprise.broker.engine.commit;
+
+import io.reprise.broker.engine.commit.ReplayLogQuota.Verdict;
+import io.reprise.broker.engine.log.Effect.PublisherAccepted;
+import io.reprise.broker.engine.log.Placement;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The result of routing one message of a work unit. */
+public sealed interface RoutingDecision {
+    /**
+     * The message will be stored.
+     *
+     * @param placements the message's destinations
+     * @param senderExpirationMillis the expiry time set by the publisher; 0 for never
+     * @param publisher the publisher sequence number to record; null if there is none
+     * @param logged whether the message is added to the replay log
+     */
+    record Accepted(
+            EncodedMessage message,
+            List<Placement> placements,
+            long senderExpirationMillis,
+            @Nullable PublisherAccepted publisher,
+            boolean logged)
+            implements RoutingDecision {}
+
+    /** The message was accepted before. It is acknowledged and dropped. */
+    record Duplicate(EncodedMessage message) implements RoutingDecision {}
+
+    /** The replay log has no space for the message's work unit, which must wait. */
+    record ReplayLogFull(Verdict verdict, long unitBytes) implements RoutingDecision {}
+
+    /** The message is rejected, and so is its whole work unit. */
+    record Refused(Rejected outcome) implements RoutingDecision {}
+}

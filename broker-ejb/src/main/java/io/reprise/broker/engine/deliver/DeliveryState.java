@@ -1,0 +1,55 @@
+package io.reprise.broker.engine.deliver;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * The delivery state of a message on an endpoint; see docs/state-machine.md. Prefetching is distinct from presenting:
+ * only a presented delivery can fail and count as an attempt.
+ */
+public enum DeliveryState {
+    /** Available to any session. */
+    FREE,
+    /** Prefetched for a session. Other sessions, expiry and administrators can still take it. */
+    BUFFERED,
+    /** Being read by a session, and not yet passed to application code. */
+    CLAIMED,
+    /** Passed to application code. From here on, the delivery counts as an attempt. */
+    PRESENTED,
+    /** Sent to a remote consumer, which may not have presented it yet. */
+    SENT,
+    /** The attempt has failed, and the new count is being stored. */
+    FAILED,
+    /** Returned without having been presented. Its delivery mark is being withdrawn in the log. */
+    RETURNING,
+    /** Waiting for its redelivery time or its first delivery time. */
+    DELAYED,
+    /** Acknowledged in a prepared XA branch that is not yet committed or rolled back. */
+    IN_DOUBT,
+    /** Reserved for a removal that is being stored. */
+    LEAVING,
+    /** Corrupt, or impossible to dead-letter. */
+    HELD,
+    /** Removed by an acknowledgement. */
+    ACKNOWLEDGED,
+    /** Removed for another reason: dead-lettered, expired, replaced, purged or retried. */
+    REMOVED;
+
+    /** Returns the legal successor states. */
+    public Set<DeliveryState> next() {
+        return switch (this) {
+            // A message delivered before the VPN's state was rebuilt is free here, and may still be settled.
+            case FREE -> EnumSet.of(BUFFERED, CLAIMED, DELAYED, IN_DOUBT, LEAVING, ACKNOWLEDGED, REMOVED);
+            case BUFFERED -> EnumSet.of(FREE, CLAIMED, DELAYED, IN_DOUBT, LEAVING, ACKNOWLEDGED, REMOVED);
+            case CLAIMED ->
+                EnumSet.of(FREE, PRESENTED, SENT, RETURNING, LEAVING, HELD, IN_DOUBT, ACKNOWLEDGED, REMOVED);
+            case PRESENTED, SENT -> EnumSet.of(FREE, FAILED, RETURNING, DELAYED, IN_DOUBT, ACKNOWLEDGED, REMOVED);
+            case FAILED, RETURNING -> EnumSet.of(FREE, DELAYED, IN_DOUBT, ACKNOWLEDGED, REMOVED);
+            case DELAYED -> EnumSet.of(FREE, IN_DOUBT, LEAVING, ACKNOWLEDGED, REMOVED);
+            case IN_DOUBT -> EnumSet.of(FREE, DELAYED, ACKNOWLEDGED, REMOVED);
+            case LEAVING -> EnumSet.of(FREE, DELAYED, HELD, IN_DOUBT, ACKNOWLEDGED, REMOVED);
+            case HELD -> EnumSet.of(FREE, LEAVING, IN_DOUBT, ACKNOWLEDGED, REMOVED);
+            case ACKNOWLEDGED, REMOVED -> EnumSet.noneOf(DeliveryState.class);
+        };
+    }
+}

@@ -1,0 +1,23 @@
+package io.reprise.broker.engine.deliver;
+
+/**
+ * A snapshot of an endpoint's delivery metrics.
+ *
+ * @param buffered messages that are prefetched and not yet presented
+ * @param inFlight unsettled messages that are presented or being read
+ * @param inDoubt messages acknowledged in prepared branches
+ * @param held messages that are corrupt or cannot be dead-lettered
+ * @param delayed messages that wait for their delivery time
+ * @param flows the number of bound flows
+ * @param activeFlows the number of flows that receive messages
+ * @param counters the totals since the broker started
+ */
+public record DispatchMetrics(
+        int buffered,
+        int inFlight,
+        int inDoubt,
+        int held,
+        int delayed,
+        int flows,
+        int activeFlows,
+        DispatchCounters counters) {}

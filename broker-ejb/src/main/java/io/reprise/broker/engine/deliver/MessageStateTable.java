@@ -1,0 +1,470 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.engine.collection.PackedMap;
+import io.reprise.broker.engine.log.Lanes;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.message.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * Tracks the {@link DeliveryState} of each message on an endpoint. A message is in exactly one collection: free,
+ * prefetched, claimed, delayed or undeliverable. Guarded by the {@link DispatchMonitor}.
+ */
+final class MessageStateTable {
+    private final Partitions partitions;
+    private final FreeMessages free;
+    private final PrefetchBuffers buffers;
+    private final Claims claims = new Claims();
+    private final SoloAttempts soloAttempts = new SoloAttempts(claims);
+    private final RemoteDeliveryHistory remoteHistory = new RemoteDeliveryHistory();
+    private final DelaySchedule delays = new DelaySchedule();
+    private final UndeliverableMessages undeliverable = new UndeliverableMessages();
+    private final PackedMap attempts = new PackedMap();
+    private final PackedMap oftenFailed = new PackedMap();
+    /** The expiry times of the replayed copies that expire. */
+    private final PackedMap expirations = new PackedMap();
+
+    private final BlockedKeys blockedKeys;
+    private final TransitionChecker transitions;
+
+    MessageStateTable(Partitions partitions, String endpoint) {
+        this.partitions = partitions;
+        this.free = new FreeMessages(partitions);
+        this.buffers = new PrefetchBuffers(free);
+        this.blockedKeys = new BlockedKeys(partitions, free);
+        this.transitions = new TransitionChecker(endpoint);
+    }
+
+    // ---- Committed changes ----
+
+    void placed(int lane, long msgId, boolean isDelayed) {
+        if (isDelayed) {
+            free.addTaken(effectiveLane(lane), msgId);
+            delays.add(msgId, DelaySchedule.NEVER);
+        } else {
+            free.add(effectiveLane(lane), msgId);
+        }
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    /**
+     * Adds a replayed copy.
+     *
+     * @param expirationMillis its expiry time on this endpoint, in epoch milliseconds; 0 for never
+     */
+    void copied(int lane, long msgId, long expirationMillis, boolean isDelayed) {
+        if (expirationMillis != 0) {
+            expirations.put(msgId, expirationMillis);
+        }
+        placed(lane, msgId, isDelayed);
+    }
+
+    long expirationMillis(long copyMsgId) {
+        return expirations.getOrDefault(copyMsgId, 0L);
+    }
+
+    void load(EndpointState state, int lane, long msgId, boolean inDoubt, long nowMillis) {
+        int countedAttempts = inDoubt ? state.attempts(msgId) : Math.max(state.attempts(msgId), state.presented(msgId));
+        if (countedAttempts > 0) {
+            raiseAttempts(msgId, countedAttempts);
+        }
+        state.strikes(msgId).ifPresent(strikes -> remoteHistory.markDoubted(msgId, strikes));
+        long expirationMillis = state.expirationMillis(msgId);
+        if (expirationMillis != 0) {
+            expirations.put(msgId, expirationMillis);
+        }
+        long untilMillis = state.delayedUntilMillis(msgId);
+        if (inDoubt) {
+            free.addTaken(effectiveLane(lane), msgId);
+            undeliverable.markInDoubt(msgId);
+            blockedKeys.block(msgId);
+        } else if (untilMillis > nowMillis) {
+            free.addTaken(effectiveLane(lane), msgId);
+            delays.add(msgId, untilMillis);
+            if (countedAttempts > 0) {
+                blockedKeys.block(msgId);
+            }
+        } else {
+            free.add(effectiveLane(lane), msgId);
+        }
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    /** Maps a stored lane to the endpoint's current partition count. */
+    private int effectiveLane(int lane) {
+        return Lanes.withPartition(lane, partitions.effectivePartition(Lanes.partition(lane)));
+    }
+
+    void forget(long msgId, DeliveryState finalState) {
+        if (finalState == DeliveryState.ACKNOWLEDGED) {
+            claims.acknowledged(msgId);
+        }
+        boolean taken = dropClaim(msgId) || undeliverable.forget(msgId) || buffers.take(msgId) || delays.remove(msgId);
+        blockedKeys.remove(msgId);
+        free.forget(msgId, taken);
+        if (attempts.remove(msgId)) {
+            oftenFailed.remove(msgId);
+        }
+        expirations.remove(msgId);
+        remoteHistory.forget(msgId);
+        soloAttempts.forget(msgId);
+        assert transitions.check(msgId, finalState);
+    }
+
+    /**
+     * Frees a message after a failed attempt, now or at {@code notBeforeMillis}, unless it was removed or has been
+     * claimed again.
+     */
+    void failed(long msgId, int newAttempts, long notBeforeMillis, long nowMillis) {
+        if (claims.isClaimedAndNotFailed(msgId)) {
+            // The count is for a delivery that a restart interrupted, and a session claimed the message before that
+            // count was stored.
+            raiseAttempts(msgId, newAttempts);
+        } else if (dropClaim(msgId) || undeliverable.clearInDoubt(msgId)) {
+            if (newAttempts == 0) {
+                remoteHistory.markDoubted(msgId, 0); // its prepared batch was rolled back
+            }
+            raiseAttempts(msgId, newAttempts);
+            if (notBeforeMillis > nowMillis) {
+                blockedKeys.block(msgId);
+            }
+            offer(msgId, notBeforeMillis, nowMillis);
+        } else if (free.contains(msgId) || buffers.contains(msgId)) {
+            // The message was restored after a replay, and its earlier consumer has released it only now.
+            raiseAttempts(msgId, newAttempts);
+        }
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    /** Raises a message's attempt count to at least the given number. */
+    void raiseAttempts(long msgId, int deliveries) {
+        if (attempts.raise(msgId, deliveries) >= EndpointSettings.STANDARD_DELIVERIES) {
+            oftenFailed.put(msgId, deliveries);
+        }
+    }
+
+    /** Returns the oldest message that has failed as often as a standard queue would allow. */
+    Optional<Long> oldestOftenFailed() {
+        return oftenFailed.firstKey();
+    }
+
+    /** Frees a message whose delivery was never presented. */
+    void returnUnpresented(long msgId) {
+        if (dropClaim(msgId)) {
+            free.putBack(msgId);
+        }
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    /** Delays a message until the given time. 0 ends the delay. */
+    void delay(long msgId, long untilMillis) {
+        if (!undeliverable.delayReserved(msgId, untilMillis)) {
+            if (untilMillis == 0 && delays.remove(msgId)) {
+                free.putBack(msgId);
+            } else if (untilMillis != 0 && takeUnpresented(msgId)) {
+                delays.add(msgId, untilMillis);
+            }
+        }
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    void prepared(long msgId) {
+        claims.acknowledged(msgId);
+        if (!claims.prepare(msgId) && !dropClaim(msgId)) {
+            // The message was delivered before the VPN's state was rebuilt, so it has no claim.
+            takeUnpresented(msgId);
+        }
+        undeliverable.markInDoubt(msgId);
+        blockedKeys.block(msgId);
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    // ---- Session operations ----
+
+    /**
+     * Cleans up after a closed session. Its prepared deliveries stay in doubt, and from now on block only their own
+     * keys.
+     */
+    void sessionClosed(EngineSession session) {
+        buffers.giveBack(session);
+        remoteHistory.forget(session);
+        claims.preparedBy(session).forEach(this::dropClaim);
+    }
+
+    /** Parks a claimed message that must wait for an earlier one with the same key. */
+    void park(long claimedMsgId) {
+        dropClaim(claimedMsgId);
+        free.park(claimedMsgId);
+        assert transitions.check(claimedMsgId, deliveryState(claimedMsgId));
+    }
+
+    /**
+     * Claims a session's next message. A partitioned queue does not prefetch, because that would pin partitions to the
+     * session.
+     */
+    long claimNext(EngineSession session, int prefetch, int idleSessions) {
+        long msgId = partitions.areUsed() ? free.takeNext(session) : buffers.next(session, prefetch, idleSessions);
+        if (msgId != FreeMessages.NONE) {
+            claim(session, msgId);
+        }
+        return msgId;
+    }
+
+    /** Claims the given message, and returns whether it was free. */
+    boolean claimFree(EngineSession session, long msgId) {
+        boolean taken = free.take(msgId);
+        if (taken) {
+            claim(session, msgId);
+        }
+        return taken;
+    }
+
+    private void claim(EngineSession session, long msgId) {
+        claims.add(session, msgId);
+        partitions.messageClaimed(free.partitionOf(msgId), session);
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    /** Returns whether a message is available for a session, regardless of whether the session may take one now. */
+    boolean hasAnyFor(EngineSession session) {
+        if (partitions.areUsed()) {
+            return free.hasAnyFor(session);
+        }
+        SelectorScan scan = session.flow().scan();
+        return scan == null ? hasAny() : scan.hasNext(free);
+    }
+
+    boolean hasAny() {
+        return buffers.hasAvailable();
+    }
+
+    void attachDelivery(EngineDelivery delivery) {
+        claims.attachDelivery(delivery.msgId(), delivery);
+    }
+
+    void present(EngineDelivery delivery, Runnable transition) {
+        transition.run();
+        assert transitions.check(delivery.msgId(), deliveryState(delivery.msgId()));
+    }
+
+    void markReturning(EngineDelivery delivery, DeliveryState state) {
+        if (delivery.isBatched() && claims.isClaimedBy(delivery)) {
+            remoteHistory.markDoubted(delivery.msgId(), 0);
+        }
+        claims.markReturning(delivery, state);
+        assert transitions.check(delivery.msgId(), deliveryState(delivery.msgId()));
+    }
+
+    void giveBack(EngineSession session, long msgId) {
+        if (claims.isClaimedBy(session, msgId)) {
+            dropClaim(msgId);
+            free.putBack(msgId);
+        }
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    /** Holds a corrupt message. Returns false if the session has not claimed it. */
+    boolean hold(EngineSession session, long msgId) {
+        boolean held = claims.isClaimedBy(session, msgId) && dropClaim(msgId) && undeliverable.hold(msgId);
+        if (held) {
+            blockedKeys.remove(msgId);
+        }
+        assert transitions.check(msgId, deliveryState(msgId));
+        return held;
+    }
+
+    boolean reserveClaimed(EngineSession session, long msgId) {
+        boolean reserved = claims.isClaimedBy(session, msgId) && dropClaim(msgId) && undeliverable.reserve(msgId, 0);
+        assert transitions.check(msgId, deliveryState(msgId));
+        return reserved;
+    }
+
+    // ---- Operations of administrators and background tasks ----
+
+    List<Long> reserve(int max, long lastMsgId) {
+        buffers.giveBackAll();
+        List<Long> taken = new ArrayList<>();
+        while (taken.size() < max) {
+            long msgId = free.takeUpTo(lastMsgId);
+            if (msgId == FreeMessages.NONE) {
+                break;
+            }
+            taken.add(msgId);
+            undeliverable.reserve(msgId, 0);
+        }
+        Map<Long, Long> delayed = delays.takeUpTo(lastMsgId, max - taken.size());
+        delayed.forEach(undeliverable::reserve);
+        taken.addAll(delayed.keySet());
+        taken.addAll(undeliverable.reserveHeld(lastMsgId, max - taken.size()));
+        assert taken.stream().allMatch(msgId -> transitions.check(msgId, deliveryState(msgId)));
+        return taken;
+    }
+
+    long reserveOldest() {
+        long oldest = LongStream.of(free.oldest(), buffers.oldest(), delays.oldest())
+                .filter(msgId -> msgId != FreeMessages.NONE)
+                .min()
+                .orElse(FreeMessages.NONE);
+        if (oldest != FreeMessages.NONE) {
+            reserve(oldest);
+        }
+        return oldest;
+    }
+
+    boolean reserve(long msgId) {
+        long dueMillis = delays.dueMillis(msgId);
+        boolean reserved = (takeUnpresented(msgId) || undeliverable.takeDead(msgId)) && undeliverable.reserve(msgId, dueMillis);
+        assert transitions.check(msgId, deliveryState(msgId));
+        return reserved;
+    }
+
+    boolean reserveEvenIfCorrupt(long msgId) {
+        boolean reserved = reserve(msgId) || undeliverable.takeHeld(msgId) && undeliverable.reserve(msgId, 0);
+        assert transitions.check(msgId, deliveryState(msgId));
+        return reserved;
+    }
+
+    void restore(long msgId, long nowMillis) {
+        Long dueMillis = undeliverable.restore(msgId);
+        if (dueMillis != null) {
+            offer(msgId, dueMillis, nowMillis);
+        }
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    void holdCorrupt(long msgId) {
+        if (undeliverable.restore(msgId) != null) {
+            undeliverable.hold(msgId);
+            blockedKeys.remove(msgId);
+        }
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    void holdReserved(MessageSlot slot, DeathReason reason) {
+        long msgId = slot.msgId();
+        if (undeliverable.restore(msgId) != null) {
+            undeliverable.dead(reason).add(slot, attempts(msgId));
+            blockedKeys.remove(msgId);
+        }
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    /** Frees held messages as {@link HeldDeadMessages#release} selects them; returns whether there were any. */
+    boolean releaseDead(DeathReason reason, DeadLetterCapacity capacity, int maxDeliveries) {
+        return undeliverable.dead(reason).release(capacity, maxDeliveries, this::putBack);
+    }
+
+    /** Frees the delayed messages that are due. */
+    void takeDue(long nowMillis) {
+        delays.takeDue(nowMillis, this::putBack);
+    }
+
+    private void putBack(long msgId) {
+        free.putBack(msgId);
+        assert transitions.check(msgId, deliveryState(msgId));
+    }
+
+    /** Adds a message to the {@link IdIndex}, unless it has left the endpoint. Returns false if the index is full. */
+    boolean index(int lane, long msgId, Message message) {
+        boolean present =
+                free.contains(effectiveLane(lane), msgId) || free.isParked(msgId) || deliveryState(msgId) != DeliveryState.FREE;
+        return !present || free.index().add(Lanes.priority(lane), msgId, message);
+    }
+
+    MessageStatus status(long msgId) {
+        long dueMillis = delays.dueMillis(msgId);
+        return new MessageStatus(toMessageState(deliveryState(msgId)), attempts(msgId), dueMillis, undeliverable.isDead(msgId));
+    }
+
+    private static MessageState toMessageState(DeliveryState deliveryState) {
+        return switch (deliveryState) {
+            case FREE, ACKNOWLEDGED, REMOVED -> MessageState.FREE;
+            case BUFFERED -> MessageState.BUFFERED;
+            case CLAIMED, PRESENTED, SENT, FAILED, RETURNING -> MessageState.IN_FLIGHT;
+            case DELAYED -> MessageState.DELAYED;
+            case IN_DOUBT -> MessageState.IN_DOUBT;
+            case LEAVING -> MessageState.LEAVING;
+            case HELD -> MessageState.HELD;
+        };
+    }
+
+    int attempts(long msgId) {
+        return (int) attempts.getOrDefault(msgId, 0);
+    }
+
+    FreeMessages free() {
+        return free;
+    }
+
+    PrefetchBuffers buffers() {
+        return buffers;
+    }
+
+    Claims claims() {
+        return claims;
+    }
+
+    BlockedKeys blockedKeys() {
+        return blockedKeys;
+    }
+
+    RemoteDeliveryHistory remoteHistory() {
+        return remoteHistory;
+    }
+
+    SoloAttempts soloAttempts() {
+        return soloAttempts;
+    }
+
+    DelaySchedule delays() {
+        return delays;
+    }
+
+    UndeliverableMessages undeliverable() {
+        return undeliverable;
+    }
+
+    private DeliveryState deliveryState(long msgId) {
+        DeliveryState undeliverableState = undeliverable.state(msgId);
+        if (undeliverableState != null) {
+            return undeliverableState;
+        }
+        if (delays.dueMillis(msgId) != 0) {
+            return DeliveryState.DELAYED;
+        }
+        DeliveryState claimed = claims.state(msgId);
+        if (claimed != null) {
+            return claimed;
+        }
+        return buffers.contains(msgId) ? DeliveryState.BUFFERED : DeliveryState.FREE;
+    }
+
+    /** Frees a message now, or delays it until {@code notBeforeMillis}. */
+    private void offer(long msgId, long notBeforeMillis, long nowMillis) {
+        if (notBeforeMillis > nowMillis) {
+            delays.add(msgId, notBeforeMillis);
+        } else {
+            free.putBack(msgId);
+        }
+    }
+
+    private boolean takeUnpresented(long msgId) {
+        return delays.remove(msgId) || free.take(msgId) || buffers.take(msgId);
+    }
+
+    private boolean dropClaim(long msgId) {
+        boolean dropped = claims.drop(msgId);
+        if (dropped || claims.dropPrepared(msgId)) {
+            partitions.claimEnded(free.partitionOf(msgId));
+        }
+        return dropped;
+    }
+}

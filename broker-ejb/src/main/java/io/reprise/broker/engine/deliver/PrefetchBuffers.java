@@ -1,0 +1,170 @@
+package io.reprise.broker.engine.deliver;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The ids of the messages that are prefetched for sessions. They have not been read or presented, and do not count as
+ * attempts. Prefetching is reversible: a session's buffer is returned if an earlier message becomes free, and an idle
+ * session steals from other buffers. Guarded by the {@link DispatchMonitor}.
+ */
+final class PrefetchBuffers {
+    private final FreeMessages free;
+    /** Each buffer is in delivery order. Sessions with an empty buffer have no entry. */
+    private final Map<EngineSession, LinkedHashSet<Long>> buffers = new HashMap<>();
+
+    private int size;
+
+    PrefetchBuffers(FreeMessages free) {
+        this.free = free;
+    }
+
+    /**
+     * Takes a session's next message, refilling its buffer first if that is empty.
+     *
+     * @param prefetch the maximum number of unpresented messages, including the returned one; 0 disables prefetching
+     * @param idleSessions the number of other sessions that wait for a message
+     * @return {@link FreeMessages#NONE} if no message is available
+     */
+    long next(EngineSession session, int prefetch, int idleSessions) {
+        Set<Long> buffer = buffers.get(session);
+        if (buffer != null && free.hasBefore(buffer.iterator().next())) {
+            giveBack(session);
+            buffer = null;
+        }
+        if (buffer == null) {
+            fill(session, Math.max(prefetch, 1), idleSessions);
+        }
+        return takeFirst(session);
+    }
+
+    /**
+     * Fills a buffer with free messages, taking only a fair share while other sessions are idle. If none are free,
+     * steals from the fullest buffer.
+     */
+    private void fill(EngineSession session, int maxMessages, int idleSessions) {
+        long share = idleSessions == 0 ? maxMessages : Math.min(maxMessages, 1 + (free.size() - 1) / (idleSessions + 1));
+        for (long i = 0; i < share; i++) {
+            long msgId = free.takeNext();
+            if (msgId == FreeMessages.NONE) {
+                break;
+            }
+            add(session, msgId);
+        }
+        if (!buffers.containsKey(session)) {
+            steal(session, maxMessages);
+        }
+    }
+
+    private void steal(EngineSession session, int maxMessages) {
+        if (buffers.isEmpty()) {
+            return;
+        }
+        EngineSession fullest =
+                Collections.max(buffers.keySet(), (first, second) -> Integer.compare(sizeOf(first), sizeOf(second)));
+        int count = Math.min(maxMessages, (sizeOf(fullest) + 1) / 2);
+        for (int i = 0; i < count; i++) {
+            add(session, takeFirst(fullest));
+        }
+    }
+
+    private void add(EngineSession session, long msgId) {
+        buffers.computeIfAbsent(session, key -> new LinkedHashSet<>()).add(msgId);
+        size++;
+    }
+
+    private long takeFirst(EngineSession session) {
+        Set<Long> buffer = buffers.get(session);
+        if (buffer == null) {
+            return FreeMessages.NONE;
+        }
+        Iterator<Long> ids = buffer.iterator();
+        long msgId = ids.next();
+        ids.remove();
+        size--;
+        if (buffer.isEmpty()) {
+            buffers.remove(session);
+        }
+        return msgId;
+    }
+
+    /** Returns whether any message is free or prefetched. */
+    boolean hasAvailable() {
+        return size > 0 || !free.isEmpty();
+    }
+
+    /** Returns a session's prefetched messages to the free messages. */
+    void giveBack(EngineSession session) {
+        Set<Long> buffer = buffers.remove(session);
+        if (buffer != null) {
+            size -= buffer.size();
+            buffer.forEach(free::putBack);
+        }
+    }
+
+    /** Returns all prefetched messages to the free messages. */
+    void giveBackAll() {
+        for (EngineSession session : List.copyOf(buffers.keySet())) {
+            giveBack(session);
+        }
+    }
+
+    void giveBackAll(EngineFlow flow) {
+        List<EngineSession> sessions = new ArrayList<>(buffers.keySet());
+        sessions.removeIf(session -> session.flow() != flow);
+        sessions.forEach(this::giveBack);
+    }
+
+    /** Returns the lowest prefetched id, or {@link FreeMessages#NONE}. */
+    long oldest() {
+        long oldest = FreeMessages.NONE;
+        for (Set<Long> buffer : buffers.values()) {
+            for (long msgId : buffer) {
+                oldest = oldest == FreeMessages.NONE ? msgId : Math.min(oldest, msgId);
+            }
+        }
+        return oldest;
+    }
+
+    /** Removes a message from the buffer that holds it, and returns whether it was prefetched. */
+    boolean take(long msgId) {
+        for (Map.Entry<EngineSession, LinkedHashSet<Long>> buffer : buffers.entrySet()) {
+            if (buffer.getValue().remove(msgId)) {
+                size--;
+                if (buffer.getValue().isEmpty()) {
+                    buffers.remove(buffer.getKey());
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean contains(long msgId) {
+        return buffers.values().stream().anyMatch(buffer -> buffer.contains(msgId));
+    }
+
+    Stream<Long> ids() {
+        return buffers.values().stream().flatMap(Set::stream);
+    }
+
+    int sizeOf(EngineSession session) {
+        Set<Long> buffer = buffers.get(session);
+        return buffer == null ? 0 : buffer.size();
+    }
+
+    boolean isEmpty(EngineSession session) {
+        return !buffers.containsKey(session);
+    }
+
+    int size() {
+        return size;
+    }
+}

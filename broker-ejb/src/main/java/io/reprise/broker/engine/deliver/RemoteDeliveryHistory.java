@@ -1,0 +1,88 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.engine.collection.PackedMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Records the lost connections and releases of an endpoint's messages at remote consumers. A message gets a
+ * <em>strike</em> each time it is the oldest open delivery on a lost connection; see docs/guarantees.md. Guarded by the
+ * {@link DispatchMonitor}.
+ */
+final class RemoteDeliveryHistory {
+    private static final int ALARM_STRIKES = 10;
+
+    private final PackedMap strikes = new PackedMap();
+    private final Set<Long> suspects = new HashSet<>(0);
+    private final TreeSet<Long> overAlarmThreshold = new TreeSet<>();
+    private final Map<Long, Map<EngineSession, Refusals>> refusals = new HashMap<>(0);
+
+    private static final class Refusals {
+        int releases;
+        boolean withheld;
+    }
+
+    void markDoubted(long msgId, int newStrikes) {
+        if (strikes.raise(msgId, newStrikes) >= ALARM_STRIKES) {
+            overAlarmThreshold.add(msgId);
+        }
+    }
+
+    /** Returns a message's strikes; empty if it was never marked as doubted. */
+    OptionalInt strikes(long msgId) {
+        int known = (int) strikes.getOrDefault(msgId, -1);
+        return known < 0 ? OptionalInt.empty() : OptionalInt.of(known);
+    }
+
+    Optional<String> describeStrikeAlarm() {
+        return overAlarmThreshold.stream()
+                .findFirst()
+                .map(msgId -> "Message " + msgId + " was the oldest open delivery of " + strikes.getOrDefault(msgId, 0)
+                        + " lost connections");
+    }
+
+    /** Counts a release, and returns how often this session has released the message. */
+    int released(EngineDelivery delivery) {
+        return ++refusalsOf(delivery).releases;
+    }
+
+    void withhold(EngineDelivery delivery) {
+        refusalsOf(delivery).withheld = true;
+    }
+
+    boolean isWithheld(EngineSession session, long msgId) {
+        Refusals known = refusals.getOrDefault(msgId, Map.of()).get(session);
+        return known != null && known.withheld;
+    }
+
+    void markSuspect(long msgId) {
+        suspects.add(msgId);
+    }
+
+    /** Whether another node had the message when its link ended. */
+    boolean isSuspect(long msgId) {
+        return !suspects.isEmpty() && suspects.contains(msgId);
+    }
+
+    void forget(long msgId) {
+        suspects.remove(msgId);
+        if (strikes.remove(msgId)) {
+            overAlarmThreshold.remove(msgId);
+        }
+        refusals.remove(msgId);
+    }
+
+    void forget(EngineSession session) {
+        refusals.values().removeIf(bySession -> bySession.remove(session) != null && bySession.isEmpty());
+    }
+
+    private Refusals refusalsOf(EngineDelivery delivery) {
+        return refusals.computeIfAbsent(delivery.msgId(), id -> new HashMap<>(2))
+                .computeIfAbsent(delivery.session(), session -> new Refusals());
+    }
+}

@@ -1,0 +1,139 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.delivery.DeathReason;
+import java.util.List;
+
+/**
+ * Reserves messages for expiry, overflow, dead-lettering or an administrator's action, so that no consumer receives
+ * them meanwhile. A reserved message is then removed or moved by a log entry, or returned with {@link #restore}.
+ * Thread-safe; guarded by the {@link DispatchMonitor}.
+ */
+public final class RemovalReservations {
+    private final DispatchMonitor monitor;
+    private final OfferTimer timer;
+
+    RemovalReservations(DispatchMonitor monitor, OfferTimer timer) {
+        this.monitor = monitor;
+        this.timer = timer;
+    }
+
+    /**
+     * Reserves up to {@code max} messages with ids up to {@code lastMsgId}. This includes held messages, but not those
+     * in flight or in doubt. The caller must {@link #restore} any that it does not remove.
+     */
+    public List<Long> reserve(int max, long lastMsgId) {
+        synchronized (monitor) {
+            return monitor.messages().reserve(max, lastMsgId);
+        }
+    }
+
+    /** Reserves the oldest free, prefetched or delayed message. Returns {@link FreeMessages#NONE} if there is none. */
+    public long reserveOldest() {
+        synchronized (monitor) {
+            return monitor.messages().reserveOldest();
+        }
+    }
+
+    /** Reserves a message. Returns false if it is unavailable, for example in flight or in doubt. */
+    public boolean reserve(long msgId) {
+        synchronized (monitor) {
+            return monitor.messages().reserve(msgId);
+        }
+    }
+
+    /**
+     * Reserves a message, unless a replay has started or failed since the reference was obtained. The id may then
+     * denote another copy.
+     */
+    public boolean reserveMessages(AckRef ref) {
+        synchronized (monitor) {
+            return monitor.isCurrent(ref) && monitor.messages().reserve(ref.msgId());
+        }
+    }
+
+    /** Reserves a message for an administrator, even if it is held as corrupt. */
+    public boolean reserveEvenIfCorrupt(long msgId) {
+        synchronized (monitor) {
+            return monitor.messages().reserveEvenIfCorrupt(msgId);
+        }
+    }
+
+    /** Reserves a message that the session has claimed but not presented. Returns false if it was removed meanwhile. */
+    boolean reserveClaimed(EngineSession session, long msgId) {
+        return monitor.tryChange(() -> monitor.messages().reserveClaimed(session, msgId));
+    }
+
+    /**
+     * Returns whether a message is still reserved. The start of a replay cancels all reservations, and the id may then
+     * denote a copy.
+     */
+    public boolean isReserved(long msgId) {
+        synchronized (monitor) {
+            return monitor.messages().undeliverable().isReserved(msgId);
+        }
+    }
+
+    /** Cancels the reservations of messages that were not removed. They become free, or delayed as before. */
+    public void restore(List<Long> msgIds) {
+        long nowMillis = monitor.context().clock().millis();
+        monitor.changeAndWakeAll(() -> msgIds.forEach(msgId -> monitor.messages().restore(msgId, nowMillis)));
+        timer.schedule();
+    }
+
+    /** Holds reserved messages that could not be dead-lettered, until {@link #releaseHeld}. */
+    void hold(List<MessageSlot> messages, DeathReason reason) {
+        monitor.changeAndWakeAll(() -> messages.forEach(slot -> monitor.messages().holdReserved(slot, reason)));
+    }
+
+    /**
+     * Offers the held messages that can now be dead-lettered or delivered. Those at the delivery limit stay held while
+     * there is no consumer, because only a consumer would move them.
+     */
+    void releaseHeld(DeadLetterCapacity capacity) {
+        boolean released;
+        synchronized (monitor) {
+            boolean expires = monitor.config().settings().respectTtlEnabled();
+            released = monitor.messages().releaseDead(DeathReason.TTL, capacity, expires ? 0 : Integer.MAX_VALUE);
+            if (monitor.flows().size() > 0) {
+                released |= monitor.messages().releaseDead(DeathReason.REDELIVERY, capacity, highestDeliveryLimit());
+            }
+        }
+        if (released) {
+            monitor.changeAndWakeAll(() -> {});
+        }
+    }
+
+    private int highestDeliveryLimit() {
+        return monitor.flows().all().stream()
+                .mapToInt(flow -> flow.policy().allowedDeliveries())
+                .max()
+                .orElse(0);
+    }
+
+    /** Holds a reserved message that cannot be read. */
+    public void holdCorrupt(long msgId) {
+        monitor.change(() -> monitor.messages().holdCorrupt(msgId));
+    }
+
+    boolean holdsDead() {
+        synchronized (monitor) {
+            return monitor.messages().undeliverable().holdsDead();
+        }
+    }
+
+    /** Returns whether the message has expired and waits for space on the dead message queue. */
+    public boolean isHeldExpired(long msgId) {
+        synchronized (monitor) {
+            return monitor.messages().undeliverable().dead(DeathReason.TTL).contains(msgId);
+        }
+    }
+
+    /** Returns a token that is replaced whenever {@link #isHeldExpired} becomes false for a message. */
+    public Object heldExpiredVersion() {
+        synchronized (monitor) {
+            return monitor.messages().undeliverable().dead(DeathReason.TTL).version();
+        }
+    }
+}

@@ -1,0 +1,342 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.model.message.Message;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of an endpoint's dispatch that sessions call on their own threads, to claim, read, present and return
+ * messages. Guarded by the {@link DispatchMonitor}. Signals and log access happen outside the monitor.
+ */
+final class SessionDispatcher {
+    private final DispatchMonitor monitor;
+    private final KeyGate keyGate;
+
+    SessionDispatcher(DispatchMonitor monitor) {
+        this.monitor = monitor;
+        this.keyGate = new KeyGate(monitor);
+    }
+
+    // ---- Claiming and waiting ----
+
+    /**
+     * Claims a session's next message and prefetches more. Returns {@link FreeMessages#NONE} if none is available.
+     * Other sessions can steal prefetched messages, so waiting ones are signalled.
+     */
+    long claim(EngineSession session) {
+        long msgId;
+        List<EngineSession> toWake;
+        synchronized (monitor) {
+            monitor.waiting().clearSignal(session);
+            msgId = monitor.mayTake(session) && session.flow().scan() == null
+                    ? monitor.messages()
+                            .claimNext(
+                                    session,
+                                    prefetch(session),
+                                    monitor.waiting().idleCount())
+                    : FreeMessages.NONE;
+            toWake = monitor.messages().buffers().isEmpty(session) ? List.of() : monitor.sessionsToWake();
+        }
+        toWake.forEach(EngineSession::signal);
+        return msgId;
+    }
+
+    /** Prefetching is off while any flow has a selector, because selectors see only free messages. */
+    private int prefetch(EngineSession session) {
+        return monitor.messages().free().hasScans() ? 0 : session.flow().prefetch(monitor.config());
+    }
+
+    /** Returns the next free message that a session's selector has not examined, or null. The message stays free. */
+    SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan) {
+        synchronized (monitor) {
+            monitor.waiting().clearSignal(session);
+            return monitor.mayTake(session) ? scan.next(monitor.messages().free()) : null;
+        }
+    }
+
+    /** The inputs that determine the result of matching a message against all selectors. */
+    record MatchInputs(SelectorRouter.Selectors selectors, int attempts) {}
+
+    MatchInputs matchInputs(long msgId) {
+        synchronized (monitor) {
+            return new MatchInputs(
+                    monitor.messages().free().router().selectors(),
+                    monitor.messages().attempts(msgId));
+        }
+    }
+
+    /** Gives a message to the scans that it matches, and wakes one of their sessions. An outdated result is ignored. */
+    void route(EngineSession session, SelectorScan.Step step, MatchInputs inputs, Collection<SelectorScan> matching) {
+        EngineSession toWake = null;
+        synchronized (monitor) {
+            boolean routed = inputs.equals(matchInputs(step.msgId()))
+                    && monitor.messages().free().router().route(step.priority(), step.msgId(), matching);
+            if (routed
+                    && !matching.isEmpty()
+                    && !matching.contains(session.flow().scan())) {
+                toWake = monitor.waiting()
+                        .signalFirst(other -> other.flow().scan() != null
+                                && matching.contains(other.flow().scan())
+                                && monitor.mayTake(other));
+            }
+        }
+        if (toWake != null) {
+            toWake.signal();
+        }
+    }
+
+    /**
+     * Claims a message that matches the session's selector. Returns false if it is no longer available, or the session
+     * may not take one now.
+     */
+    boolean claimMatching(EngineSession session, SelectorScan scan, long msgId) {
+        return monitor.tryChange(() -> {
+            if (!monitor.mayTake(session)) {
+                scan.rescan(monitor.messages().free(), msgId);
+                return false;
+            }
+            return !monitor.messages().remoteHistory().isWithheld(session, msgId)
+                    && monitor.messages().claimFree(session, msgId);
+        });
+    }
+
+    /** Adds a peeked message to the {@link IdIndex}. */
+    void index(long msgId, Message message) {
+        synchronized (monitor) {
+            monitor.messages().index(monitor.messages().free().lane(msgId), msgId, message);
+        }
+    }
+
+    /**
+     * Signals another session, because this session's selector did not match the message that it may have been woken
+     * for.
+     */
+    void forwardSignal() {
+        monitor.change(() -> {});
+    }
+
+    /** Schedules a peeked message that could not be read to be examined again by the flow's next session. */
+    void rescan(SelectorScan scan, long msgId) {
+        monitor.change(() -> scan.rescan(monitor.messages().free(), msgId));
+    }
+
+    /**
+     * Registers a session as waiting. Only registered sessions are signalled, so that no signal goes to a session that
+     * is not receiving.
+     *
+     * @return false if the session need not wait, because a message is available or the session has ended
+     */
+    boolean registerWaiting(EngineSession session) {
+        synchronized (monitor) {
+            if (session.isEnded() || monitor.mayTake(session) && monitor.messages().hasAnyFor(session)) {
+                return false;
+            }
+            monitor.waiting().add(session);
+            return true;
+        }
+    }
+
+    /** Unregisters a waiting session, and passes any signal that it had on to the next. */
+    void stopWaiting(EngineSession session) {
+        monitor.change(() -> monitor.waiting().remove(session));
+    }
+
+    /** Unregisters a closed session, and returns its prefetched messages uncounted. */
+    void sessionClosed(EngineSession session) {
+        monitor.changeAndWakeAll(() -> {
+            monitor.waiting().remove(session);
+            monitor.messages().sessionClosed(session);
+        });
+    }
+
+    // ---- Delivering ----
+
+    /** Reads a message for delivery; see {@link MessageReader#read(long)}. */
+    @Nullable
+    StoredContent read(long msgId) {
+        MessageReader reader = monitor.context().reader();
+        StoredContent stored = monitor.hasPriorities()
+                ? reader.scattered().read(monitor.config().id(), msgId, () -> upcoming(msgId))
+                : null;
+        return stored == null ? reader.read(msgId) : stored;
+    }
+
+    /** The messages that sessions have reserved and not read, and the free ones that follow this one in its priority. */
+    private List<Long> upcoming(long msgId) {
+        synchronized (monitor) {
+            MessageStateTable messages = monitor.messages();
+            return Stream.of(
+                            messages.claims().unread(),
+                            messages.buffers().ids(),
+                            messages.free().following(msgId, ScatteredReader.MAX_MESSAGES))
+                    .flatMap(ids -> ids)
+                    .limit(ScatteredReader.MAX_MESSAGES)
+                    .toList();
+        }
+    }
+
+    KeyGate keyGate() {
+        return keyGate;
+    }
+
+    /** Returns the delivery history of a claimed message. */
+    ClaimInfo claimInfo(int priority, long msgId) {
+        synchronized (monitor) {
+            int attempts = monitor.messages().attempts(msgId);
+            // A copy that a replay added after a crash cannot have been presented before the crash, however old its id
+            // is.
+            boolean suspect = monitor.backlogs().isCopy(msgId)
+                    ? msgId <= monitor.backlogs().suspectMsgId()
+                    : monitor.horizon().isSuspect(priority, msgId);
+            return new ClaimInfo(
+                    attempts,
+                    monitor.horizon().isBeyond(priority, msgId),
+                    suspect || monitor.messages().remoteHistory().isSuspect(msgId),
+                    monitor.messages().remoteHistory().strikes(msgId));
+        }
+    }
+
+    /**
+     * Attaches a delivery to its claim after the message was read. Returns false if the message was removed meanwhile
+     * or the session has ended. A session is marked as closed before it collects its deliveries, so none is left behind
+     * with a closed session.
+     */
+    boolean take(int priority, EngineDelivery delivery) {
+        EngineSession session = delivery.session();
+        boolean taken;
+        boolean advanceHorizon;
+        synchronized (monitor) {
+            if (!monitor.isCurrent(delivery) || !monitor.messages().claims().isClaimedBy(session, delivery.msgId())) {
+                return false;
+            }
+            taken = !session.isEnded() && monitor.messages().soloAttempts().admits(delivery, monitor);
+            advanceHorizon = taken && monitor.horizon().shouldAdvance(priority, delivery.msgId());
+            if (taken) {
+                monitor.messages().attachDelivery(delivery);
+            }
+        }
+        if (!taken) {
+            release(session, delivery.msgId());
+        }
+        if (advanceHorizon) {
+            monitor.context().sink().storeMark(new PendingDeliveryMark(delivery.ref(), 0, priority));
+        }
+        return taken;
+    }
+
+    /**
+     * Presents a delivery. From here on it counts as an attempt. Returns false if its message was removed meanwhile,
+     * the session has ended or delivery is paused.
+     */
+    boolean present(EngineDelivery delivery) {
+        return handOut(delivery, delivery::recordPresented);
+    }
+
+    /** As {@link #present}, for a remote consumer: nothing is recorded in the log. */
+    boolean send(EngineDelivery delivery, Runnable onOutcome) {
+        return handOut(delivery, () -> delivery.recordSent(onOutcome));
+    }
+
+    private boolean handOut(EngineDelivery delivery, Runnable transition) {
+        EngineSession session = delivery.session();
+        boolean isFirstDelivery;
+        synchronized (monitor) {
+            if (session.isEnded()
+                    || !monitor.messages().claims().isClaimedBy(delivery)
+                    || !monitor.context().mayPresent().getAsBoolean()) {
+                return false;
+            }
+            monitor.messages().present(delivery, transition);
+            isFirstDelivery = delivery.deliveryCount() == 1 && !monitor.backlogs().isCopy(delivery.msgId());
+            boolean isRedelivery = delivery.deliveryCount() > 1;
+            monitor.counters().redelivered += isRedelivery ? 1 : 0;
+            session.flow().countPresented(isRedelivery);
+        }
+        SettlementSink sink = monitor.context().sink();
+        long nowMillis = monitor.context().clock().millis();
+        monitor.traffic().sent().add(nowMillis, delivery.ref().sizeBytes());
+        if (isFirstDelivery) {
+            sink.delivered(nowMillis - delivery.spooledTimeMillis());
+        }
+        if (!delivery.isMarked() && !delivery.wasSent() && !delivery.batchRole().isShareable()) {
+            sink.presented(delivery);
+        }
+        return true;
+    }
+
+    void wakeAll() {
+        monitor.changeAndWakeAll(() -> {});
+    }
+
+    /** Returns a session's unsettled deliveries. */
+    List<EngineDelivery> presentedTo(EngineSession session) {
+        synchronized (monitor) {
+            return monitor.messages().claims().presentedTo(session);
+        }
+    }
+
+    // ---- Returning ----
+
+    /**
+     * Returns a delivery that was never presented, without counting it. If it is marked in the log, the mark is
+     * withdrawn first.
+     */
+    void release(EngineDelivery delivery) {
+        if (delivery.isMarked()) {
+            beginReturn(delivery, DeliveryState.RETURNING);
+            monitor.context().sink().release(delivery);
+        } else {
+            releaseUnmarked(delivery);
+        }
+    }
+
+    /** Frees a delivery's message without counting an attempt, if this delivery still holds the claim. */
+    void releaseUnmarked(EngineDelivery delivery) {
+        monitor.change(() -> {
+            if (monitor.messages().claims().isClaimedBy(delivery)) {
+                monitor.messages().giveBack(delivery.session(), delivery.msgId());
+            }
+        });
+    }
+
+    /** Frees a message without counting an attempt, if this session still holds the claim. */
+    void release(EngineSession session, long msgId) {
+        monitor.change(() -> monitor.messages().giveBack(session, msgId));
+    }
+
+    /**
+     * Records that a delivery's message is being returned. The session's prefetched messages are also returned,
+     * uncounted, so that they cannot overtake it.
+     *
+     * @param state {@code FAILED} or {@code RETURNING}
+     */
+    void beginReturn(EngineDelivery delivery, DeliveryState state) {
+        boolean nothingPrefetched;
+        synchronized (monitor) {
+            if (monitor.isCurrent(delivery)) {
+                monitor.messages().markReturning(delivery, state);
+            }
+            nothingPrefetched = monitor.messages().buffers().isEmpty(delivery.session());
+        }
+        if (!nothingPrefetched) {
+            monitor.changeAndWakeAll(() -> monitor.messages().buffers().giveBack(delivery.session()));
+        }
+    }
+
+    /**
+     * Returns whether the delivery's message has been claimed again. This happens if a replay started after the
+     * delivery, failed, and restored the message. Only an acknowledgement of the old delivery then has an effect.
+     */
+    boolean isSuperseded(EngineDelivery delivery) {
+        synchronized (monitor) {
+            return monitor.isCurrent(delivery) && monitor.messages().claims().isSuperseded(delivery);
+        }
+    }
+
+    /** Holds a corrupt message. Returns false if it was removed meanwhile. */
+    boolean hold(EngineSession session, long msgId) {
+        return monitor.tryChange(() -> monitor.messages().hold(session, msgId));
+    }
+}

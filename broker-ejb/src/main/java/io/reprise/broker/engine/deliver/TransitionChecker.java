@@ -1,0 +1,36 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.engine.collection.PackedMap;
+
+/**
+ * Checks the state changes of messages against the transitions that {@link DeliveryState} allows. It is called only
+ * from assertions, as in tests, and then records the state of each message that is not free. Guarded by the {@link
+ * DispatchMonitor}.
+ */
+final class TransitionChecker {
+    private final String endpoint;
+    private final PackedMap states = new PackedMap();
+
+    TransitionChecker(String endpoint) {
+        this.endpoint = endpoint;
+    }
+
+    /**
+     * Records a message's new state.
+     *
+     * @return always true, for use in an {@code assert} statement
+     * @throws AssertionError if the transition is illegal
+     */
+    boolean check(long msgId, DeliveryState newState) {
+        DeliveryState oldState = DeliveryState.values()[(int) states.getOrDefault(msgId, DeliveryState.FREE.ordinal())];
+        if (newState != oldState && !oldState.next().contains(newState)) {
+            throw new AssertionError("message " + msgId + " on " + endpoint + " from " + oldState + " to " + newState);
+        }
+        if (newState == DeliveryState.FREE || newState.next().isEmpty()) {
+            states.remove(msgId);
+        } else {
+            states.put(msgId, newState.ordinal());
+        }
+        return true;
+    }
+}

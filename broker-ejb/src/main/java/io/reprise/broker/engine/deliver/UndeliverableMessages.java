@@ -1,0 +1,130 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.model.delivery.DeathReason;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages on an endpoint that cannot currently be delivered to any session. Guarded by the {@link
+ * DispatchMonitor}.
+ */
+final class UndeliverableMessages {
+    /** Messages acknowledged in a prepared branch that is not yet committed or rolled back. */
+    private final Set<Long> inDoubt = new HashSet<>();
+    /** Corrupt messages, which are kept but not delivered [LOG.md L11]. */
+    private final Set<Long> corrupt = new HashSet<>();
+    /** Messages that have expired or reached their delivery limit, and could not be dead-lettered. */
+    private final HeldDeadMessages expired = new HeldDeadMessages();
+
+    private final HeldDeadMessages exhausted = new HeldDeadMessages();
+    /** Messages reserved for removal, each with the due time of its delay, or 0 if it had none. */
+    private final Map<Long, Long> reserved = new HashMap<>();
+
+    /** Marks a message as acknowledged in a prepared branch, which cancels any reservation for removal. */
+    void markInDoubt(long msgId) {
+        reserved.remove(msgId);
+        takeDead(msgId);
+        inDoubt.add(msgId);
+    }
+
+    /** Records that the message's branch has completed, and returns whether the message was in doubt. */
+    boolean clearInDoubt(long msgId) {
+        return inDoubt.remove(msgId);
+    }
+
+    boolean hold(long msgId) {
+        return corrupt.add(msgId);
+    }
+
+    /**
+     * Reserves a message for removal.
+     *
+     * @param dueMillis the due time of its delay; 0 if it was free
+     */
+    boolean reserve(long msgId, long dueMillis) {
+        return reserved.put(msgId, dueMillis) == null;
+    }
+
+    boolean isReserved(long msgId) {
+        return reserved.containsKey(msgId);
+    }
+
+    /** Sets the due time that applies if a reserved message is restored. Returns false if it is not reserved. */
+    boolean delayReserved(long msgId, long untilMillis) {
+        return reserved.replace(msgId, untilMillis) != null;
+    }
+
+    /** Reserves up to {@code max} held messages with ids up to {@code lastMsgId}. */
+    List<Long> reserveHeld(long lastMsgId, int max) {
+        List<Long> taken = Stream.concat(
+                        Stream.concat(expired.ids().limit(max), exhausted.ids().limit(max)), corrupt.stream())
+                .filter(msgId -> msgId <= lastMsgId)
+                .sorted()
+                .limit(max)
+                .toList();
+        taken.forEach(msgId -> {
+            takeHeld(msgId);
+            reserved.put(msgId, 0L);
+        });
+        return taken;
+    }
+
+    /** Removes a message that could not be dead-lettered, and returns whether it was present. */
+    boolean takeDead(long msgId) {
+        return expired.remove(msgId) || exhausted.remove(msgId);
+    }
+
+    /** Cancels a reservation. Returns the message's due time, 0 if it was free, or null if it was not reserved. */
+    @Nullable
+    Long restore(long msgId) {
+        return reserved.remove(msgId);
+    }
+
+    HeldDeadMessages dead(DeathReason reason) {
+        return reason == DeathReason.TTL ? expired : exhausted;
+    }
+
+    boolean holdsDead() {
+        return expired.size() + exhausted.size() > 0;
+    }
+
+    /** Removes a held message of either kind, and returns whether it was present. */
+    boolean takeHeld(long msgId) {
+        return takeDead(msgId) || corrupt.remove(msgId);
+    }
+
+    /** Returns a message's state, or null if it is not in this collection. */
+    @Nullable
+    DeliveryState state(long msgId) {
+        if (inDoubt.contains(msgId)) {
+            return DeliveryState.IN_DOUBT;
+        }
+        if (reserved.containsKey(msgId)) {
+            return DeliveryState.LEAVING;
+        }
+        return corrupt.contains(msgId) || isDead(msgId) ? DeliveryState.HELD : null;
+    }
+
+    boolean isDead(long msgId) {
+        return expired.contains(msgId) || exhausted.contains(msgId);
+    }
+
+    /** Removes a message that has left the endpoint, and returns whether it was present. */
+    boolean forget(long msgId) {
+        return inDoubt.remove(msgId) || corrupt.remove(msgId) || takeDead(msgId) || reserved.remove(msgId) != null;
+    }
+
+    int inDoubtCount() {
+        return inDoubt.size();
+    }
+
+    /** Returns the number of messages that are corrupt or could not be dead-lettered. */
+    int heldCount() {
+        return corrupt.size() + expired.size() + exhausted.size();
+    }
+}

@@ -1,0 +1,88 @@
+package io.reprise.broker.engine.live;
+
+import java.util.Arrays;
+
+/** A circular buffer of one subject's newest messages, oldest first and without gaps. Used only by the live loop. */
+final class HistoryBuffer {
+    /**
+     * Each message has three longs: its id, the time it was received, and its size with its lifetime in the upper 32
+     * bits.
+     */
+    private static final int COLUMNS = 3;
+
+    private long[] cells = new long[COLUMNS];
+    private int first;
+    private int size;
+
+    int size() {
+        return size;
+    }
+
+    long msgId(int index) {
+        return cells[offsetOf(index)];
+    }
+
+    long receivedMillis(int index) {
+        return cells[offsetOf(index) + 1];
+    }
+
+    int sizeBytes(int index) {
+        return (int) cells[offsetOf(index) + 2];
+    }
+
+    void add(long msgId, long receivedMillis, int sizeBytes) {
+        if (size * COLUMNS == cells.length) {
+            resize(size * 2);
+        }
+        size++;
+        int offset = offsetOf(size - 1);
+        cells[offset] = msgId;
+        cells[offset + 1] = receivedMillis;
+        cells[offset + 2] = sizeBytes;
+    }
+
+    /** Sets when the newest message expires; 0 if never. A lifetime that does not fit an int outlasts any history. */
+    void expireNewestAt(long expirationMillis) {
+        if (expirationMillis != 0) {
+            long lifetimeMillis = Math.max(0, expirationMillis - receivedMillis(size - 1));
+            cells[offsetOf(size - 1) + 2] |= (Math.min(lifetimeMillis, Integer.MAX_VALUE) + 1) << Integer.SIZE;
+        }
+    }
+
+    boolean isExpired(int index, long nowMillis) {
+        long lifetimePlusOne = cells[offsetOf(index) + 2] >>> Integer.SIZE;
+        return lifetimePlusOne != 0 && nowMillis - receivedMillis(index) >= lifetimePlusOne - 1;
+    }
+
+    void removeFirst() {
+        first = (first + 1) % capacity();
+        size--;
+        if (size >= 8 && size < capacity() / 4) {
+            resize(size * 2);
+        }
+    }
+
+    private int capacity() {
+        return cells.length / COLUMNS;
+    }
+
+    private int offsetOf(int index) {
+        return (first + index) % capacity() * COLUMNS;
+    }
+
+    private void resize(int newCapacity) {
+        long[] old = cells;
+        long[] resized = new long[newCapacity * COLUMNS];
+        int untilEnd = Math.min(size, capacity() - first) * COLUMNS;
+        System.arraycopy(old, first * COLUMNS, resized, 0, untilEnd);
+        System.arraycopy(old, 0, resized, untilEnd, size * COLUMNS - untilEnd);
+        cells = resized;
+        first = 0;
+    }
+
+    @Override
+    public String toString() {
+        return Arrays.toString(
+                java.util.stream.IntStream.range(0, size).mapToLong(this::msgId).toArray());
+    }
+}

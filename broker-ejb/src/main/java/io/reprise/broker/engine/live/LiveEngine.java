@@ -1,0 +1,437 @@
+package io.reprise.broker.engine.live;
+
+import io.reprise.broker.engine.client.ClientCounters;
+import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
+import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
+import io.reprise.broker.engine.log.DelayedSlots;
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.HistoryChanges;
+import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.traffic.Meter;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.Expiry;
+import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.live.LiveStart;
+import io.reprise.broker.model.live.LiveStatistics;
+import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.live.SnapshotView;
+import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageCodec;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves a VPN's live subscribers, snapshots and history for one ownership epoch [LOG.md L27, L28]. Events enter an
+ * {@link Inbox}, the {@link LiveLoop} applies them to the {@link LiveState}, and each subscriber's own thread reads the
+ * resulting messages. Thread-safe.
+ */
+public final class LiveEngine implements LiveFeed {
+    /** The largest message that any endpoint accepts. */
+    private static final int MAX_MESSAGE_BYTES = 30_000_000;
+
+    /** The maximum number of attempts to read a snapshot that keeps being replaced during the read. */
+    private static final int SNAPSHOT_ATTEMPTS = 10;
+
+    private static final int EXPIRY_BATCH = 1_000;
+
+    private final LiveContext context;
+    private final LiveCounters counters = new LiveCounters();
+    private final Inbox inbox;
+    private final LiveLoop loop;
+    private final LiveState state;
+    private final LiveEventReader eventReader;
+    private final DelayedMessages delayed;
+    private final LiveCharge charge;
+    private final StreamHost host = new Host();
+    private volatile LiveGauges gauges = LiveGauges.EMPTY;
+    private volatile @Nullable String endReason;
+
+    public LiveEngine(LiveContext context) {
+        this(context, Inbox.Bounds.DEFAULT);
+    }
+
+    LiveEngine(LiveContext context, Inbox.Bounds bounds) {
+        CurrentLimits limits = new CurrentLimits(context.settings());
+        this.context = context;
+        this.inbox = new Inbox(bounds, counters);
+        this.eventReader = new LiveEventReader(context, counters, limits);
+        this.state = new LiveState(counters, limits, context.clock(), this::signal);
+        this.loop = new LiveLoop(
+                inbox, context.executor(), state::handle, this::updateGauges, context.memory()::relieve, this::onLoopError);
+        this.delayed = new DelayedMessages(context, this::enqueueDelayed);
+        this.charge = new LiveCharge(context.memory(), state, () -> inbox.sizeBytes() + delayed.directBytes(), loop);
+    }
+
+    private void onLoopError(Error error) {
+        context.onError().accept(error);
+        state.end("the live event loop failed: " + error);
+    }
+
+    private void signal(Subscriber stream) {
+        loop.signal(stream);
+    }
+
+    private void updateGauges() {
+        gauges = LiveGauges.of(state);
+        charge.update();
+    }
+
+    // ---- events from the log ----
+
+    @Override
+    public void recovered(MessageSlot slot, boolean snapshot, boolean inHistory) {
+        if (DelayedSlots.isDelayed(slot)) {
+            delayed.add(slot);
+            return;
+        }
+        if (!snapshot && TopicName.isTemporary(slot.topic())) {
+            return;
+        }
+        loop.call(() -> {
+            state.recovered(slot, snapshot, inHistory);
+            return true;
+        });
+    }
+
+    @Override
+    public void recoveredThrough(long lastMsgId) {
+        loop.call(() -> {
+            state.recoveredThrough(lastMsgId);
+            return true;
+        });
+        delayed.releaseDue();
+    }
+
+    @Override
+    public void committed(EntryHead head, byte[] body) {
+        if (concernsSubjects(head)) {
+            inbox.addEntry(head, body);
+            loop.wake();
+        }
+        boolean anyDelayed = false;
+        for (MessageSlot slot : head.messages()) {
+            if (DelayedSlots.isDelayed(slot)) {
+                delayed.add(slot);
+                anyDelayed = true;
+            }
+        }
+        if (anyDelayed) {
+            delayed.releaseDue();
+        }
+    }
+
+    private static boolean concernsSubjects(EntryHead head) {
+        for (MessageSlot slot : head.messages()) {
+            if (Subjects.isSequenced(slot) || LiveState.isSnapshot(slot)) {
+                return true;
+            }
+        }
+        for (Effect effect : head.effects()) {
+            if (effect instanceof Effect.Removed removed && removed.endpointId() == VpnState.SNAPSHOTS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void retransmitted(Message message) {
+        long now = context.clock().millis();
+        // A duplicate that is not due yet is dropped; its original still waits.
+        if (message.deliveryTimeMillis() <= now) {
+            loop.submit(() -> state.retransmitted(message, now));
+        }
+    }
+
+    @Override
+    public long retainFromMsgId() {
+        // The order matters: a message is recorded as unread before it leaves the inbox.
+        long waiting = inbox.firstUnprocessedMsgId();
+        return Math.min(waiting, state.subjects().unread().fromMsgId());
+    }
+
+    @Override
+    public HistoryChanges takeHistoryChanges() {
+        return loop.call(state.subjects()::takeHistoryChanges);
+    }
+
+    @Override
+    public void recovering(long missingThroughMsgId) {
+        loop.call(() -> {
+            state.subjects().recovering(missingThroughMsgId);
+            return true;
+        });
+    }
+
+    // ---- subscribers and publishers ----
+
+    public LiveSubscription subscribe(LiveRequest request, Runnable onReady) {
+        return subscribe(request, onReady, ClientCounters.ANONYMOUS);
+    }
+
+    /** Subscribes, and counts the subscription in a client's statistics. */
+    public LiveSubscription subscribe(LiveRequest request, Runnable onReady, ClientCounters client) {
+        requireServed();
+        if (request.start() instanceof LiveStart.AfterPosition
+                && (request.filters().size() > 1
+                        || !Subscriptions.isExact(request.filters().get(0)))) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "subscription of '" + request.clientName() + "' after a position",
+                    request.filters(),
+                    "one subject without wildcards");
+        }
+        LiveStream stream = new LiveStream(request, onReady, host, client, context.memory());
+        loop.submit(() -> state.subscribe(stream));
+        return stream;
+    }
+
+    public void publish(Message direct) {
+        publish(direct, ClientCounters.ANONYMOUS);
+    }
+
+    /** Publishes a direct message, and counts it in a client's statistics. */
+    public void publish(Message direct, ClientCounters client) {
+        requireServed();
+        if (direct.deliveryMode() != DeliveryMode.DIRECT) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "message on '" + direct.topic() + "' published direct",
+                    direct.deliveryMode(),
+                    "DIRECT");
+        }
+        if (direct.sizeBytes() > MAX_MESSAGE_BYTES) {
+            throw BrokerException.refused(
+                    ErrorCode.MESSAGE_TOO_BIG,
+                    "message on '" + direct.topic() + "'",
+                    direct.sizeBytes() + " B",
+                    "at most " + MAX_MESSAGE_BYTES + " B");
+        }
+        if (direct.retained()) {
+            // Reject a message that cannot be encoded now. When it is stored later, the publisher can no longer be
+            // notified.
+            MessageCodec.encode(direct);
+        }
+        counters.direct.add(context.clock().millis(), direct.sizeBytes());
+        client.directPublished();
+        if (!direct.topic().isQueueTopic()
+                && !context.store().deferBehindGuaranteed(direct, () -> enqueueDirect(direct), counters.intakeDiscards::increment)) {
+            enqueueDirect(direct);
+        }
+        context.store().promote(direct, client);
+    }
+
+    private void enqueueDirect(Message direct) {
+        long now = context.clock().millis();
+        if (direct.retained() && charge.hasTooManyUnwritten()) {
+            counters.intakeDiscards.increment();
+        } else if (direct.deliveryTimeMillis() <= now) {
+            inbox.addDirect(direct, now);
+            loop.wake();
+        } else if (!context.memory().isQueueShareUsed() && delayed.add(direct, now)) {
+            delayed.releaseDue();
+        } else {
+            counters.intakeDiscards.increment();
+        }
+    }
+
+    private void enqueueDelayed(DelayedMessages.Direct due) {
+        long now = context.clock().millis();
+        if (!Expiry.hasPassed(Expiry.of(due.arrivalMillis(), due.message().ttlMillis()), now)) {
+            loop.submit(() -> state.onDirect(due.message(), now, due.arrivalMillis()));
+        }
+    }
+
+    /** Returns the meter of published direct messages. */
+    public Meter received() {
+        return counters.direct;
+    }
+
+    /** Returns the meter of messages delivered to live subscribers. */
+    public Meter sent() {
+        return counters.delivered;
+    }
+
+    private void requireServed() {
+        String reason = endReason;
+        if (reason != null) {
+            throw new BrokerException(
+                    ErrorCode.VPN_DOWN, "VPN '" + context.vpn() + "' is not served here now: " + reason);
+        }
+    }
+
+    /**
+     * Ends all subscriptions and rejects further publishes, because this broker no longer serves the VPN. Idempotent,
+     * and safe to call from any thread.
+     */
+    public void end(String reason) {
+        if (endReason == null) {
+            endReason = reason;
+            delayed.end();
+            loop.call(() -> {
+                state.end(reason);
+                charge.close();
+                return true;
+            });
+        }
+    }
+
+    // ---- snapshots ----
+
+    public Optional<LiveMessage> snapshot(TopicName subject) {
+        requireServed();
+        for (int attempt = 0; attempt < SNAPSHOT_ATTEMPTS; attempt++) {
+            Optional<InitialMessages.Snapshot> found = loop.call(() -> Optional.ofNullable(state.snapshot(subject.text())));
+            LiveMessage message = found.isEmpty() ? null : eventReader.readSnapshot(found.get());
+            if (message != null && !eventReader.isDeliverable(message)) {
+                return Optional.empty();
+            }
+            if (message != null) {
+                counters.snapshotsServed.increment();
+                return Optional.of(message);
+            }
+            if (found.isEmpty()) {
+                return Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns a page of snapshots, sorted by subject.
+     *
+     * @param afterSubject exclusive; empty for the first page
+     * @param limit at least 1
+     */
+    public List<SnapshotView> snapshots(String afterSubject, int limit) {
+        requireServed();
+        return loop.call(() -> state.snapshots(afterSubject, limit));
+    }
+
+    public Optional<SnapshotView> snapshotView(String subject) {
+        requireServed();
+        return loop.call(() -> state.snapshotView(subject));
+    }
+
+    public boolean deleteSnapshot(TopicName subject) {
+        requireServed();
+        boolean existed = loop.call(() -> state.removeUnwritten(subject.text()));
+        context.store().delete(subject.text()).await().orThrow();
+        return existed;
+    }
+
+    // ---- background tasks ----
+
+    /**
+     * Writes the direct snapshots that are not stored yet. Called every {@code snapshotFlushInterval}. Blocks on the
+     * database if large snapshots must be uploaded.
+     */
+    public void flush() {
+        List<DirectSnapshot> unwritten = loop.call(state::takeUnwritten);
+        if (unwritten.isEmpty()) {
+            return;
+        }
+        try {
+            LiveStore.PreparedSnapshots prepared = context.store().prepare(unwritten);
+            // Submit from within the loop. A concurrent deletion then either comes first and excludes the snapshot, or
+            // follows it in the log.
+            loop.call(() -> prepared.store(state::isBeingWritten))
+                    .whenDecided(Runnable::run, outcome -> onFlushCompleted(!isNotStored(outcome)));
+        } catch (RuntimeException e) {
+            onFlushCompleted(false);
+            throw e;
+        }
+    }
+
+    private static boolean isNotStored(CommitOutcome outcome) {
+        return outcome instanceof CommitOutcome.Rejected || outcome instanceof CommitOutcome.Unknown;
+    }
+
+    private void onFlushCompleted(boolean isWritten) {
+        loop.submit(() -> state.onFlushCompleted(isWritten));
+    }
+
+    /**
+     * Evicts old and expired messages, which are already hidden from subscribers, and retries delayed messages. Blocks
+     * on the database.
+     */
+    public void evictExpired() {
+        loop.call(() -> {
+            state.evictExpired();
+            return true;
+        });
+        delayed.releaseDue();
+        boolean more = true;
+        while (more) {
+            Map<String, Long> expired = loop.call(
+                    () -> state.subjects().snapshots().expired(context.clock().millis(), EXPIRY_BATCH));
+            more = !expired.isEmpty()
+                    && context.store().expireSnapshots(expired).await().orThrow().messages() > 0;
+        }
+    }
+
+    public LiveStatistics statistics() {
+        return gauges.toStatistics(counters, context.store());
+    }
+
+    /** The operations that this engine provides to its streams. */
+    private final class Host implements StreamHost {
+        @Override
+        public LiveEvent.@Nullable Received read(InitialMessage initial, Predicate<String> hasLaterUpdate) {
+            return eventReader.read(initial, hasLaterUpdate);
+        }
+
+        @Override
+        public LiveEvent.Received read(Update update, long discardedBefore) {
+            return eventReader.read(update, discardedBefore);
+        }
+
+        @Override
+        public boolean isExpired(Update update) {
+            return eventReader.isExpired(update);
+        }
+
+        @Override
+        public void countRecovery(boolean isComplete) {
+            (isComplete ? counters.completeRecoveries : counters.incompleteRecoveries).increment();
+        }
+
+        @Override
+        public void countDiscarded(long directMessages) {
+            counters.directDiscards.add(directMessages);
+        }
+
+        @Override
+        public void unsubscribe(LiveStream stream) {
+            loop.submit(() -> state.unsubscribe(stream));
+        }
+
+        @Override
+        public void scheduleConflationEnd(LiveStream stream, long intervalMillis) {
+            context.timer().schedule(intervalMillis, stream::endConflationInterval);
+        }
+    }
+
+    /**
+     * Opens a tap for a client.
+     *
+     * @param check throws if the client may not subscribe to a filter
+     */
+    public Tap openTap(Runnable onReady, ClientCounters client, Consumer<TopicFilter> check) {
+        requireServed();
+        return new Tap(loop, state, host, onReady, client, check, context.memory());
+    }
+}

@@ -1,0 +1,149 @@
+package io.reprise.broker.engine.live;
+
+import io.reprise.broker.engine.deliver.MessageReader;
+import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
+import io.reprise.broker.engine.live.InitialMessages.HistoryMessage;
+import io.reprise.broker.engine.live.InitialMessages.Snapshot;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.live.Expiry;
+import io.reprise.broker.model.live.LiveEvent.Received;
+import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.live.LiveMessageType;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.message.MalformedWireException;
+import io.reprise.broker.model.message.Message;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns a stream's buffered items into events for its subscriber, and reads any content that is not in memory. Safe to
+ * call from any thread. May block on the database.
+ */
+final class LiveEventReader {
+    private static final System.Logger LOG = SafeLogger.of(LiveEventReader.class);
+
+    private final LiveContext context;
+    private final LiveCounters counters;
+    private final Supplier<LiveLimits> limits;
+
+    LiveEventReader(LiveContext context, LiveCounters counters, Supplier<LiveLimits> limits) {
+        this.context = context;
+        this.counters = counters;
+        this.limits = limits;
+    }
+
+    @Nullable
+    Received read(InitialMessage initial, Predicate<String> hasLaterUpdate) {
+        if (initial instanceof HistoryMessage historyMessage) {
+            return toEvent(historyMessage);
+        }
+        Snapshot snapshot = (Snapshot) initial;
+        try {
+            LiveMessage message = readSnapshot(snapshot);
+            if (message != null && !isDeliverable(message)) {
+                return null;
+            }
+            if (message != null) {
+                counters.snapshotsServed.increment();
+                return toEvent(LiveMessageType.SNAPSHOT, message, 0, OptionalLong.empty());
+            }
+        } catch (MalformedWireException | BrokerException e) {
+            LOG.log(System.Logger.Level.ERROR, "the snapshot of '" + snapshot.subject().topic + "' is damaged", e);
+            return null;
+        } catch (RuntimeException e) {
+            throw new BrokenStreamException("a snapshot can't be read: " + e.getMessage(), e);
+        }
+        if (!hasLaterUpdate.test(snapshot.subject().topic) && !isExpired(snapshot)) {
+            throw new BrokenStreamException(
+                    "the snapshot of '" + snapshot.subject().topic + "' was replaced before it was read", null);
+        }
+        return null;
+    }
+
+    /**
+     * Returns a snapshot's message, or null if it has expired or was replaced and deleted.
+     *
+     * @throws RuntimeException if it cannot be read or is corrupt
+     */
+    @Nullable
+    LiveMessage readSnapshot(Snapshot snapshot) {
+        Content inMemory = snapshot.inMemory();
+        Content content = inMemory == null ? readStored(snapshot) : inMemory;
+        Message message = content == null || isExpired(snapshot) ? null : content.message(context.reader());
+        return content == null || message == null ? null : content.toLiveMessage(message, snapshot.head());
+    }
+
+    private @Nullable Content readStored(Snapshot snapshot) {
+        MessageReader reader = context.reader();
+        return Content.of(snapshot.single() ? reader.readSingle(snapshot.msgId()) : reader.read(snapshot.msgId()));
+    }
+
+    private boolean isExpired(Snapshot snapshot) {
+        long nowMillis = context.clock().millis();
+        return limits.get().isSnapshotExpired(snapshot.receivedMillis(), nowMillis)
+                || Expiry.hasPassed(snapshot.expirationMillis(), nowMillis);
+    }
+
+    /**
+     * Returns whether a message is due and has not expired. This checks the content, because entry heads written by
+     * older releases may lack these times.
+     */
+    boolean isDeliverable(LiveMessage live) {
+        long nowMillis = context.clock().millis();
+        return live.message().deliveryTimeMillis() <= nowMillis
+                && !Expiry.hasPassed(live.expirationMillis(), nowMillis);
+    }
+
+    boolean isExpired(Update update) {
+        long expirationMillis = update.content().expirationMillis();
+        return expirationMillis != 0
+                && Expiry.hasPassed(expirationMillis, context.clock().millis());
+    }
+
+    private @Nullable Received toEvent(HistoryMessage historyMessage) {
+        LiveMessage message;
+        try {
+            Content content = Content.of(context.reader().read(historyMessage.msgId()));
+            Message decoded = content == null ? null : content.message(context.reader());
+            message = content == null || decoded == null ? null : content.toLiveMessage(decoded, historyMessage.head());
+        } catch (RuntimeException e) {
+            throw new BrokenStreamException("message " + historyMessage.msgId() + " can't be read: " + e.getMessage(), e);
+        }
+        if (message == null) {
+            throw new BrokenStreamException(
+                    "message " + historyMessage.msgId() + " was evicted from the history before it was read", null);
+        }
+        if (Expiry.hasPassed(message.expirationMillis(), context.clock().millis())) {
+            return null;
+        }
+        counters.historyHits.increment();
+        boolean isRecovered = historyMessage.type() == LiveMessageType.RECOVERED;
+        return toEvent(historyMessage.type(), message, 0, isRecovered ? OptionalLong.of(historyMessage.msgId()) : OptionalLong.empty());
+    }
+
+    Received read(Update update, long discardedBefore) {
+        Message message;
+        try {
+            message = update.content().message(context.reader());
+        } catch (RuntimeException e) {
+            throw new BrokenStreamException(
+                    "message " + update.content().msgId() + " can't be read: " + e.getMessage(), e);
+        }
+        if (message == null) {
+            throw new BrokenStreamException(
+                    "message " + update.content().msgId() + " was deleted before it was read", null);
+        }
+        return toEvent(
+                LiveMessageType.UPDATE,
+                update.content().toLiveMessage(message, update.head()),
+                discardedBefore,
+                OptionalLong.of(update.throughMsgId()));
+    }
+
+    private Received toEvent(LiveMessageType type, LiveMessage message, long discardedBefore, OptionalLong throughMsgId) {
+        counters.delivered.add(context.clock().millis(), message.message().sizeBytes());
+        return new Received(type, message, discardedBefore, throughMsgId);
+    }
+}

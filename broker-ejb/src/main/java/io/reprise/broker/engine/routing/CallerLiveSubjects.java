@@ -1,0 +1,90 @@
+package io.reprise.broker.engine.routing;
+
+import io.reprise.broker.engine.access.Revocable;
+import io.reprise.broker.engine.client.ClientCounters;
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.live.Tap;
+import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.live.LiveStatistics;
+import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.LiveSpi;
+import io.reprise.broker.model.topic.TopicName;
+import java.util.Optional;
+
+/**
+ * Applies a caller's access rules to live operations, and passes them to the VPN's current ownership epoch. Stateless
+ * and thread-safe.
+ */
+final class CallerLiveSubjects implements LiveSpi {
+    private final CallScope scope;
+    private final ClientCounters client;
+
+    CallerLiveSubjects(CallScope scope, ClientCounters client) {
+        this.scope = scope;
+        this.client = client;
+    }
+
+    @Override
+    public LiveSubscription subscribe(LiveRequest request, Runnable onReady) {
+        Runnable check =
+                () -> request.filters().forEach(filter -> scope.access().requireSubscribe(scope.directory(), filter));
+        check.run();
+        LiveSubscription subscription =
+                scope.epoch().live().subscribe(request, onReady, scope.statistics(request.clientName()));
+        try {
+            if (subscription instanceof Revocable revocable) {
+                scope.watch(revocable, check);
+            }
+            return subscription;
+        } catch (RuntimeException failure) {
+            subscription.close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public LiveTap openTap(String clientName, Runnable onReady) {
+        Tap tap = scope.epoch()
+                .live()
+                .openTap(
+                        onReady,
+                        scope.statistics(clientName),
+                        filter -> scope.access().requireSubscribe(scope.directory(), filter));
+        try {
+            scope.watch(tap, tap::checkAccess);
+            return tap;
+        } catch (RuntimeException failure) {
+            tap.close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public void publish(Message direct) {
+        scope.access().requireSend(scope.directory(), direct.topic());
+        TemporaryTopics.requireExists(scope, direct.topic());
+        scope.epoch().live().publish(direct, client);
+    }
+
+    @Override
+    public Optional<LiveMessage> snapshot(TopicName subject) {
+        scope.access().requireRead(scope.directory(), subject);
+        return scope.epoch().live().snapshot(subject);
+    }
+
+    @Override
+    public boolean deleteSnapshot(TopicName subject) {
+        scope.access().requirePublish(scope.directory(), subject);
+        return scope.epoch().live().deleteSnapshot(subject);
+    }
+
+    @Override
+    public LiveStatistics statistics() {
+        VpnEpoch epoch = scope.vpn().epochOrNull();
+        return epoch == null ? LiveStatistics.NONE : epoch.live().statistics();
+    }
+}

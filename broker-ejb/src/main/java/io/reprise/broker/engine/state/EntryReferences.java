@@ -1,0 +1,178 @@
+package io.reprise.broker.engine.state;
+
+import io.reprise.broker.engine.collection.PackedMap;
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.Effect.BranchPrepared;
+import io.reprise.broker.engine.log.Effect.EpochOpened;
+import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.Placement;
+import java.util.List;
+import java.util.Set;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
+
+/**
+ * Counts the references that keep log entries from being reclaimed: messages on endpoints, moved messages that share a
+ * body [LOG.md L13], messages in the replay log or the history, and prepared branches. Used only by the committer
+ * thread, except for {@link #entries()} and {@link #uploads()}.
+ */
+final class EntryReferences {
+    private final EntryIndex entries = new EntryIndex();
+    /** For each original message, the number of moved messages that share its body. */
+    private final PackedMap roots = new PackedMap();
+
+    private final Roaring64NavigableMap history = new Roaring64NavigableMap();
+    private final UnusedUploads uploads = new UnusedUploads();
+    private boolean recovering;
+
+    UnusedUploads uploads() {
+        return uploads;
+    }
+
+    void beginRecovery() {
+        recovering = true;
+    }
+
+    /** Returns the entry index. Safe to call from any thread. */
+    EntryIndex entries() {
+        return entries;
+    }
+
+    /**
+     * Adds a new entry, with one reference for each placement on an existing endpoint and each logged message. Returns
+     * whether the entry filled its index block.
+     *
+     * @param endpointIds the existing endpoints
+     */
+    boolean append(long commitNo, EntryHead head, int headBytes, int bodyBytes, Set<Long> endpointIds) {
+        if (entries.wasIndexed(commitNo)) {
+            return false;
+        }
+        LoggedPart logged = LoggedPart.of(head.messages());
+        int references = logged.messages();
+        int flags = uploads(head.messages()) | (logged.messages() > 0 ? IndexBlock.LOGGED : 0);
+        int unreferenced = 0;
+        for (MessageSlot slot : head.messages()) {
+            int placed = references(slot, endpointIds);
+            references += placed;
+            unreferenced += placed == 0 && !slot.logged() ? 1 : 0;
+        }
+        for (Effect effect : head.effects()) {
+            if (effect instanceof EpochOpened) {
+                flags |= IndexBlock.OPENING;
+            } else if (effect instanceof BranchPrepared prepared) {
+                references++;
+                flags |= IndexBlock.UNMEASURED | uploads(prepared.work().messages());
+            }
+        }
+        long firstMsgId = head.messages().isEmpty() ? 0 : head.messages().get(0).msgId();
+        int span = head.messages().isEmpty() ? 0 : (int) (lastIdOf(head) - firstMsgId + 1);
+        boolean full = entries.append(commitNo, firstMsgId, span, bodyBytes, references, flags, logged);
+        entries.setEstimate(commitNo, EntryUsage.estimate(head, headBytes, bodyBytes), unreferenced);
+        return full;
+    }
+
+    /** Records the uploads of these messages, and returns the resulting flags for their entry. */
+    private int uploads(List<MessageSlot> slots) {
+        for (MessageSlot slot : slots) {
+            if (slot.body().upload() != null) {
+                if (!recovering) {
+                    uploads.referenced(slots);
+                }
+                return IndexBlock.UPLOADS | IndexBlock.UNMEASURED;
+            }
+        }
+        return 0;
+    }
+
+    private static int references(MessageSlot slot, Set<Long> endpointIds) {
+        int references = 0;
+        for (Placement placement : slot.placements()) {
+            references += endpointIds.contains(placement.endpointId()) ? 1 : 0;
+        }
+        return references;
+    }
+
+    private static long lastIdOf(EntryHead head) {
+        return head.messages().get(head.messages().size() - 1).msgId();
+    }
+
+    /**
+     * Adds the references of a message on an endpoint. {@code rootMsgId} is the original whose body it shares, or 0.
+     */
+    void retain(long msgId, long rootMsgId) {
+        entries.retain(msgId);
+        retainRoot(rootMsgId);
+    }
+
+    /** Adds a reference to the original of a moved message. Does nothing for 0. */
+    void retainRoot(long rootMsgId) {
+        if (rootMsgId != 0) {
+            roots.put(rootMsgId, roots.getOrDefault(rootMsgId, 0) + 1);
+            entries.retain(rootMsgId);
+        }
+    }
+
+    /** Releases the references of a message that has left an endpoint. */
+    void release(long msgId, long rootMsgId) {
+        entries.release(msgId);
+        if (rootMsgId != 0) {
+            long moved = roots.getOrDefault(rootMsgId, 0);
+            if (moved > 1) {
+                roots.put(rootMsgId, moved - 1);
+            } else {
+                roots.remove(rootMsgId);
+            }
+            entries.release(rootMsgId);
+        }
+    }
+
+    /** Adds a reference to the entry in which a branch was prepared. */
+    void retainEntry(long commitNo) {
+        entries.retainEntry(commitNo);
+    }
+
+    /** Releases that reference when the branch is committed or rolled back. */
+    void releaseEntry(long commitNo) {
+        entries.releaseEntry(commitNo);
+    }
+
+    /** Returns whether a moved message shares this message's body. */
+    boolean isRoot(long msgId) {
+        return roots.containsKey(msgId);
+    }
+
+    void apply(HistoryChanges changes) {
+        changes.forEach(
+                added -> {
+                    if (!history.contains(added)) {
+                        history.addLong(added);
+                        entries.retain(added);
+                    }
+                },
+                removed -> {
+                    if (history.contains(removed)) {
+                        history.removeLong(removed);
+                        entries.release(removed);
+                    }
+                });
+    }
+
+    boolean isInHistory(long msgId) {
+        return history.contains(msgId);
+    }
+
+    /**
+     * Starts a recount by clearing all references except those of the replay log, which follow from its totals. {@link
+     * #endRecount} must follow.
+     */
+    void beginRecount(LogTotals log) {
+        recovering = false;
+        roots.clear();
+        entries.beginRecount(log);
+    }
+
+    void endRecount() {
+        entries.endRecount();
+    }
+}

@@ -1,9 +1,0 @@
-package io.reprise.broker.engine.state;
-
-/**
- * The size of a VPN's log entries and uploads.
- *
- * @param neededBytes the size that compaction would leave, as of each entry's last measurement
- * @param appendedBytes the running total of new entries in this ownership epoch
- */
-public record StorageFigures(long storedBytes, long neededBytes, long appendedBytes) {}

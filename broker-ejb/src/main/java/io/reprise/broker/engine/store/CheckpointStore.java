@@ -1,0 +1,143 @@
+package io.reprise.broker.engine.store;
+
+import io.reprise.broker.model.store.BacklogRow;
+import io.reprise.broker.model.store.Checkpoint;
+import io.reprise.broker.model.store.ClientSessionRow;
+import io.reprise.broker.model.store.DeliveryNote;
+import io.reprise.broker.model.store.EndpointEntity;
+import io.reprise.broker.model.store.EndpointTotal;
+import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.PreparedBranch;
+import io.reprise.broker.model.store.PublisherSequence;
+import io.reprise.broker.model.store.ReplayLogEntity;
+import io.reprise.broker.model.store.ReplayLogFilterEntity;
+import io.reprise.broker.model.store.SubscriptionEntity;
+import io.reprise.broker.model.store.Vpn;
+import io.reprise.broker.model.store.VpnObjectEntity;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.hibernate.ScrollMode;
+import org.hibernate.ScrollableResults;
+import org.hibernate.StatelessSession;
+import org.hibernate.query.MutationQuery;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes checkpoints of the in-memory state, and loads them for recovery [LOG.md L15]. Used by background tasks and the
+ * recovering thread.
+ */
+final class CheckpointStore {
+    private static final List<Class<?>> CHECKPOINT_ENTITIES = List.of(
+            EndpointTotal.class,
+            BacklogRow.class,
+            DeliveryNote.class,
+            PublisherSequence.class,
+            ClientSessionRow.class,
+            PreparedBranch.class,
+            EntryBlock.class);
+    private static final List<String> ENDPOINT_TABLES = List.of("backlog", "delivery_note", "endpoint_total");
+    private static final List<String> BACKLOG_TABLES = List.of("backlog", "delivery_note");
+    private static final int FETCH_SIZE = 1_000;
+    private static final int ROWS_PER_DELETE = 1_000;
+
+    private final SessionRunner sessions;
+    private final String vpn;
+    private final OwnerWrites writes;
+
+    CheckpointStore(SessionRunner sessions, OwnerWrites writes) {
+        this.sessions = sessions;
+        this.vpn = writes.vpn();
+        this.writes = writes;
+    }
+
+    /**
+     * Writes a batch. The rows of deleted endpoints and dropped backlogs may be many, so they are deleted first, in
+     * separate transactions. This is safe because recovery ignores them, whether or not the rest of the batch is
+     * written.
+     */
+    void write(CheckpointBatch batch) {
+        batch.deletedEndpoints().forEach(endpoint -> deleteRows(ENDPOINT_TABLES, endpoint, null));
+        batch.droppedBacklogs()
+                .forEach(backlog -> deleteRows(BACKLOG_TABLES, backlog.endpointId(), backlog.generation()));
+        writes.inTransaction(session -> session.doWork(connection -> {
+            for (Map.Entry<Class<?>, List<Object>> rows : byType(batch.upserts())) {
+                CheckpointTable.of(rows.getKey()).upsert(connection, rows.getValue());
+            }
+            for (Map.Entry<Class<?>, List<Object>> rows : byType(batch.deletes())) {
+                CheckpointTable.of(rows.getKey()).delete(connection, rows.getValue());
+            }
+            CheckpointTable.of(Checkpoint.class).upsert(connection, List.of(batch.checkpoint()));
+        }));
+    }
+
+    private static Set<Map.Entry<Class<?>, List<Object>>> byType(List<Object> rows) {
+        Map<Class<?>, List<Object>> byType = new LinkedHashMap<>();
+        rows.forEach(row -> byType.computeIfAbsent(row.getClass(), type -> new ArrayList<>())
+                .add(row));
+        return byType.entrySet();
+    }
+
+    /**
+     * @param generation the backlog whose rows are deleted; null for all backlogs of the endpoint
+     */
+    private void deleteRows(List<String> tables, long endpointId, @Nullable Integer generation) {
+        for (String table : tables) {
+            int[] deleted = {ROWS_PER_DELETE};
+            while (deleted[0] == ROWS_PER_DELETE) {
+                writes.inTransaction(session -> {
+                    MutationQuery delete = session.createNativeMutationQuery("DELETE FROM " + table
+                                    + " WHERE vpn = :vpn AND endpoint_id = :endpoint"
+                                    + (generation == null ? "" : " AND generation = :generation") + " LIMIT "
+                                    + ROWS_PER_DELETE)
+                            .setParameter("vpn", vpn)
+                            .setParameter("endpoint", endpointId);
+                    if (generation != null) {
+                        delete.setParameter("generation", generation);
+                    }
+                    deleted[0] = delete.executeUpdate();
+                });
+            }
+        }
+    }
+
+    CheckpointHeader load(long tailCommitNo, Consumer<Object> rows) {
+        return sessions.call(session -> {
+            CHECKPOINT_ENTITIES.forEach(type -> stream(session, type, rows));
+            Vpn row = session.get(Vpn.class, vpn);
+            return new CheckpointHeader(row.origin(), session.get(Checkpoint.class, vpn), tailCommitNo);
+        });
+    }
+
+    List<Object> loadConfiguration() {
+        return sessions.call(session -> {
+            List<Object> rows = new ArrayList<>();
+            rows.add(session.get(Vpn.class, vpn));
+            stream(session, EndpointEntity.class, rows::add);
+            stream(session, SubscriptionEntity.class, rows::add);
+            stream(session, ReplayLogEntity.class, rows::add);
+            stream(session, ReplayLogFilterEntity.class, rows::add);
+            stream(session, VpnObjectEntity.class, rows::add);
+            return rows;
+        });
+    }
+
+    /**
+     * Streams the rows in key order, without holding them all in memory. The database snapshot stays open meanwhile,
+     * which is harmless because these rows are not written during recovery.
+     */
+    private void stream(StatelessSession session, Class<?> type, Consumer<Object> rows) {
+        try (ScrollableResults<?> results = session.createSelectionQuery(
+                        "from " + type.getSimpleName() + " e where e.vpn = :vpn", type)
+                .setParameter("vpn", vpn)
+                .setFetchSize(FETCH_SIZE)
+                .scroll(ScrollMode.FORWARD_ONLY)) {
+            while (results.next()) {
+                rows.accept(results.get());
+            }
+        }
+    }
+}

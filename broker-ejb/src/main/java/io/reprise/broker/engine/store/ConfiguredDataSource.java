@@ -1,0 +1,119 @@
+package io.reprise.broker.engine.store;
+
+import java.io.PrintWriter;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.logging.Logger;
+import javax.sql.DataSource;
+
+/**
+ * Borrows connections from a pool and applies the broker's session settings, which also proves that they are alive. A
+ * pending interrupt does not abort the borrowing, and is restored afterwards [LOG.md L29]. Thread-safe.
+ */
+final class ConfiguredDataSource implements DataSource {
+    /** A pool that was idle during a database restart may return many dead connections in a row. */
+    private static final int MAX_ATTEMPTS = 30;
+
+    private final DataSource pool;
+    private final SessionSettings settings;
+
+    ConfiguredDataSource(DataSource pool, SessionSettings settings) {
+        this.pool = pool;
+        this.settings = settings;
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+        boolean interrupted = Thread.interrupted();
+        try {
+            return checkGaleraMember(borrow());
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private Connection checkGaleraMember(Connection connection) throws SQLException {
+        try {
+            settings.checkMember(connection);
+            return connection;
+        } catch (SQLException failure) {
+            Connections.discard(connection);
+            throw failure;
+        }
+    }
+
+    private Connection borrow() throws SQLException {
+        for (int attempt = 1; ; attempt++) {
+            Connection connection = pool.getConnection();
+            try {
+                settings.apply(connection);
+                return connection;
+            } catch (SQLException failure) {
+                Connections.discard(connection);
+                if (SqlFailure.of(failure) != SqlFailure.UNCLEAR) {
+                    throw failure;
+                }
+                if (attempt == MAX_ATTEMPTS) {
+                    throw deadConnectionsError(failure);
+                }
+            }
+        }
+    }
+
+    /** Without validation, a pool keeps returning the same dead connection after a database restart. */
+    private static SQLException deadConnectionsError(SQLException failure) {
+        SQLException error = new SQLException(
+                "The datasource returned " + MAX_ATTEMPTS
+                        + " dead connections in a row; it must validate them (validate-on-match = true with a "
+                        + "valid-connection-checker, or an exception-sorter). Last error: " + SqlFailure.text(failure),
+                "08000");
+        error.addSuppressed(failure);
+        return error;
+    }
+
+    @Override
+    public Connection getConnection(String user, String password) throws SQLException {
+        throw new SQLFeatureNotSupportedException("Credentials are configured on the connection pool.");
+    }
+
+    @Override
+    public PrintWriter getLogWriter() throws SQLException {
+        return pool.getLogWriter();
+    }
+
+    @Override
+    public void setLogWriter(PrintWriter out) throws SQLException {
+        pool.setLogWriter(out);
+    }
+
+    @Override
+    public void setLoginTimeout(int seconds) throws SQLException {
+        pool.setLoginTimeout(seconds);
+    }
+
+    @Override
+    public int getLoginTimeout() throws SQLException {
+        return pool.getLoginTimeout();
+    }
+
+    @Override
+    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
+        return pool.getParentLogger();
+    }
+
+    @Override
+    public <T> T unwrap(Class<T> type) throws SQLException {
+        if (type.isInstance(this)) {
+            return type.cast(this);
+        }
+        return pool.unwrap(type);
+    }
+
+    @Override
+    public boolean isWrapperFor(Class<?> type) throws SQLException {
+        return type.isInstance(this) || pool.isWrapperFor(type);
+    }
+}

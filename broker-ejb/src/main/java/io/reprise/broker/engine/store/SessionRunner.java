@@ -1,0 +1,87 @@
+package io.reprise.broker.engine.store;
+
+import io.reprise.broker.model.error.BrokerException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.hibernate.SessionFactory;
+import org.hibernate.StatelessSession;
+import org.hibernate.Transaction;
+
+/**
+ * Runs short database operations on pooled connections; only the committer's appends bypass it. Database failures are
+ * thrown as {@link StoreUnavailableException}. May be used from any thread.
+ */
+final class SessionRunner {
+    private final SessionFactory factory;
+
+    SessionRunner(SessionFactory factory) {
+        this.factory = factory;
+    }
+
+    /** Runs work in autocommit mode. */
+    <T> T call(Function<StatelessSession, T> work) {
+        try (StatelessSession session = factory.openStatelessSession()) {
+            return work.apply(session);
+        } catch (RuntimeException failure) {
+            throw translate(failure);
+        }
+    }
+
+    /** Runs work in one transaction, and rolls it back if the work throws. */
+    <T> T inTransaction(Function<StatelessSession, T> work) {
+        return call(session -> {
+            Transaction transaction = session.beginTransaction();
+            try {
+                T result = work.apply(session);
+                transaction.commit();
+                return result;
+            } catch (RuntimeException failure) {
+                rollback(transaction, failure);
+                throw failure;
+            }
+        });
+    }
+
+    /**
+     * Runs work in a transaction that first checks the owner's epoch [LOG.md L8]. The check must really update the
+     * owner's row, which stays locked until the commit.
+     *
+     * @throws FencedException if the epoch has ended; nothing was written
+     */
+    void inOwnerTransaction(String vpn, long epoch, Consumer<StatelessSession> work) {
+        inTransaction(session -> {
+            int updatedRows = session.createNativeMutationQuery(
+                            "UPDATE vpn_owner SET touch = touch + 1 WHERE vpn = :vpn AND epoch = :epoch")
+                    .setParameter("vpn", vpn)
+                    .setParameter("epoch", epoch)
+                    .executeUpdate();
+            if (updatedRows == 0) {
+                throw new FencedException("VPN '" + vpn + "' was taken over: epoch " + epoch + " has ended");
+            }
+            work.accept(session);
+            return updatedRows;
+        });
+    }
+
+    /**
+     * Rolls back after a failure. If the rollback also fails, its exception is added to the original one as suppressed.
+     */
+    static void rollback(Transaction transaction, RuntimeException failure) {
+        try {
+            if (transaction.isActive() || transaction.getStatus().canRollback()) {
+                transaction.rollback();
+            }
+        } catch (RuntimeException rollbackFailure) {
+            failure.addSuppressed(rollbackFailure);
+        }
+    }
+
+    private static RuntimeException translate(RuntimeException failure) {
+        boolean alreadyTranslated = failure instanceof BrokerException
+                || failure instanceof FencedException
+                || failure instanceof StoreUnavailableException;
+        return alreadyTranslated || SqlFailure.sqlCause(failure) == null
+                ? failure
+                : new StoreUnavailableException(SqlFailure.text(failure), failure);
+    }
+}

@@ -1,0 +1,101 @@
+package io.reprise.broker.engine.owner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.store.OwnerRow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class OwnerObservationsTest {
+    private static final Set<String> SURVIVOR = Set.of("b");
+    private final OwnerObservations observations = new OwnerObservations(Duration.ofSeconds(6), row -> Optional.empty());
+    private List<OwnerRow> rows = List.of(row("v", "a", 0, false));
+    private long nowMillis;
+
+    @Test
+    void waitsThreeSecondsForAnOwnerOutsideTheView() {
+        assertThat(millisUntilDue(SURVIVOR)).isEqualTo(3_000);
+    }
+
+    @Test
+    void waitsSixSecondsForAnOwnerInTheView() {
+        assertThat(millisUntilDue(Set.of("a", "b"))).isEqualTo(6_000);
+    }
+
+    @Test
+    void neverReplacesAnUnreachableOwnerThatSendsHeartbeats() {
+        for (int reads = 0; reads < 100; reads++) {
+            rows = List.of(row("v", "a", reads / 4, false));
+            assertThat(read(SURVIVOR)).isEmpty();
+        }
+        assertThat(observations.owners().values()).singleElement().matches(Owner::heartbeatSeen);
+    }
+
+    @Test
+    void restartsTheCountAfterAFailedRead() {
+        millisUntilDue(SURVIVOR);
+
+        observations.readFailed();
+
+        assertThat(observations.dueForTakeover("b", SURVIVOR, SURVIVOR::contains)).isEmpty();
+        assertThat(millisUntilDue(SURVIVOR)).isEqualTo(3_000);
+    }
+
+    @Test
+    void restartsTheCountAfterASlowRead() {
+        read(SURVIVOR);
+
+        nowMillis += 1_001;
+
+        assertThat(millisUntilDue(SURVIVOR)).isEqualTo(3_000);
+    }
+
+    @Test
+    void takesAReleasedVpnAtOnceWhileItsOwnerIsStillInTheView() {
+        rows = List.of(row("v", "a", 0, true));
+
+        assertThat(millisUntilDue(Set.of("a", "b"))).isZero();
+    }
+
+    @Test
+    void givesTheNodeWithFewerVpnsOneSecond() {
+        rows = List.of(row("v", "a", 0, true), row("w", "b", 0, false));
+
+        assertThat(millisUntilDue(Set.of("b", "c"))).isEqualTo(1_000);
+    }
+
+    @Test
+    void dividesVacantVpnsAmongTheMembers() {
+        rows = Stream.of("v", "w", "x", "y").map(vpn -> row(vpn, "a", 0, true)).toList();
+        Set<String> members = Set.of("b", "c");
+
+        assertThat(read(members)).containsExactly("v", "x");
+        assertThat(observations.dueForTakeover("c", members, members::contains)).containsExactly("w", "y");
+    }
+
+    private long millisUntilDue(Set<String> members) {
+        long waited = 0;
+        while (read(members).isEmpty() && waited < 60_000) {
+            waited += 250;
+        }
+        return waited;
+    }
+
+    private List<String> read(Set<String> members) {
+        nowMillis += 250;
+        observations.read(rows, TimeUnit.MILLISECONDS.toNanos(nowMillis));
+        return observations.dueForTakeover("b", members, members::contains);
+    }
+
+    private static OwnerRow row(String vpn, String owner, long touch, boolean released) {
+        return new OwnerRow(vpn, 1, touch, owner, owner, released, 1, Instant.EPOCH);
+    }
+}

@@ -1,0 +1,59 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.fixture.ChildJvm;
+import io.reprise.broker.engine.fixture.TestBroker;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/** A broker in a separate process, which a test kills while it moves a message to the dead message queue. */
+final class DeadLetteringProcess implements AutoCloseable {
+    private static final String PRESENTED = "presented";
+
+    private final Process process;
+
+    private DeadLetteringProcess(Process process) {
+        this.process = process;
+    }
+
+    /** Starts the process, and returns when its consumer has received the queue's first message. */
+    static DeadLetteringProcess start(String url, String user, String password, String queue) throws IOException {
+        Process process = ChildJvm.start(DeadLetteringProcess.class, url, user, password, queue);
+        String line = process.inputReader(StandardCharsets.UTF_8).readLine();
+        if (!PRESENTED.equals(line)) {
+            process.destroyForcibly();
+            throw new IOException("The process said " + line);
+        }
+        return new DeadLetteringProcess(process);
+    }
+
+    /**
+     * Makes the consumer fail its delivery. If that was the last attempt, the move to the dead message queue starts.
+     */
+    void fail() throws IOException {
+        process.outputWriter(StandardCharsets.UTF_8).append('\n').flush();
+    }
+
+    /** Kills the process. */
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    /** The arguments are the database's URL, user and password, and the queue name. */
+    public static void main(String[] args) throws IOException {
+        TestBroker broker = TestBroker.onDatabase(args[0], args[1], args[2]);
+        DeliverySession session = broker.consume(args[3]);
+        Delivery delivery = session.receive(Duration.ofSeconds(20));
+        if (delivery == null) {
+            throw new IllegalStateException("Nothing came from " + args[3]);
+        }
+        System.out.println(PRESENTED);
+        System.out.flush();
+        while (System.in.read() >= 0) {
+            session.release(delivery);
+        }
+    }
+}

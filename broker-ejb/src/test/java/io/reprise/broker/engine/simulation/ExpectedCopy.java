@@ -1,0 +1,195 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.message.Message;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The ledger's record of a message on one endpoint. Where the guarantees allow several outcomes, it keeps a range. */
+final class ExpectedCopy {
+    /** The order of delivery within one priority. */
+    static final Comparator<ExpectedCopy> POSITION =
+            Comparator.<ExpectedCopy, Boolean>comparing(copy -> !copy.replayed).thenComparingLong(copy -> copy.msgId);
+
+    final EndpointLedger endpoint;
+    final ConfirmedMessage sent;
+    final int priority;
+
+    /** The endpoints from which it was dead-lettered and to which it has not been retried, oldest first. */
+    final List<String> origins = new ArrayList<>();
+
+    /** The endpoint of its first dead-lettering, which the broker lists; empty before that. */
+    String firstOrigin = "";
+
+    /** The message id. For a moved message, it is 0 until the broker lists the message. */
+    long msgId;
+
+    boolean replayed;
+    boolean present = true;
+
+    /** The broker's last listing of the message, or null if it has not been listed yet. */
+    @Nullable
+    MessageView view;
+
+    /** The step in which it last became available. */
+    int sinceStep;
+
+    /** The expiry time, or 0 if the message does not expire. */
+    long expiresMillis;
+
+    /** It must not be delivered before this time. */
+    long notBeforeMillis;
+
+    /** It must be available from this time on. */
+    long dueMillis;
+
+    int minAttempts;
+    int maxAttempts;
+    int strikes;
+
+    /** The clients that have acknowledged it in a prepared transaction. */
+    final List<Client> preparedBy = new ArrayList<>();
+
+    /** The step in which a consumer last rejected it. */
+    int rejectedStep = -1;
+
+    /** The step in which the broker became obliged to dead-letter the message. */
+    int deadLetterDueStep = -1;
+
+    /** Whether a replay voided a delivery of it. The broker may count that attempt only in memory. */
+    boolean voided;
+
+    @Nullable
+    OpenDelivery holder;
+
+    private ExpectedCopy(EndpointLedger endpoint, ConfirmedMessage sent) {
+        this.endpoint = endpoint;
+        this.sent = sent;
+        this.priority =
+                endpoint.settings.respectMsgPriorityEnabled() ? sent.send().priority() : Message.DEFAULT_PRIORITY;
+        this.sinceStep = endpoint.ledger.step();
+    }
+
+    static ExpectedCopy published(EndpointLedger endpoint, ConfirmedMessage sent, long expiresMillis) {
+        ExpectedCopy copy = new ExpectedCopy(endpoint, sent);
+        copy.msgId = sent.msgId();
+        copy.expiresMillis = expiresMillis;
+        copy.arrive(sent.deliveryTimeMillis());
+        return copy;
+    }
+
+    /** Creates a replayed copy, whose time to live starts when the broker adds it to the endpoint. */
+    static ExpectedCopy replayed(EndpointLedger endpoint, ConfirmedMessage sent) {
+        ExpectedCopy copy = new ExpectedCopy(endpoint, sent);
+        copy.msgId = sent.msgId();
+        copy.replayed = true;
+        copy.waitUntil(sent.deliveryTimeMillis());
+        return copy;
+    }
+
+    ExpectedCopy deadLetteredTo(EndpointLedger queue) {
+        ExpectedCopy copy = new ExpectedCopy(queue, sent);
+        copy.origins.addAll(origins);
+        copy.origins.add(endpoint.name);
+        copy.firstOrigin = firstOrigin.isEmpty() ? endpoint.name : firstOrigin;
+        copy.expiresMillis = expiry(queue, 0);
+        copy.arrive(0);
+        return copy;
+    }
+
+    ExpectedCopy retriedTo(EndpointLedger origin) {
+        ExpectedCopy copy = new ExpectedCopy(origin, sent);
+        copy.origins.addAll(origins.subList(0, origins.size() - 1));
+        copy.firstOrigin = firstOrigin;
+        // The sender's times do not apply to a message that is still a dead letter.
+        boolean dead = !copy.origins.isEmpty();
+        copy.expiresMillis = expiry(origin, dead ? 0 : sent.send().ttlMillis());
+        copy.arrive(dead ? 0 : sent.deliveryTimeMillis());
+        return copy;
+    }
+
+    /** Returns when a message that arrives now expires, or 0. */
+    static long expiry(EndpointLedger endpoint, long ttlMillis) {
+        return Stream.of(ttlMillis, endpoint.settings.maxTtl().toMillis())
+                .filter(millis -> millis > 0 && endpoint.settings.respectTtlEnabled())
+                .min(Long::compare)
+                .map(millis -> endpoint.ledger.nowMillis() + millis)
+                .orElse(0L);
+    }
+
+    private void arrive(long deliveryTimeMillis) {
+        waitUntil(Math.max(
+                deliveryTimeMillis, now() + endpoint.settings.deliveryDelay().toMillis()));
+    }
+
+    void waitUntil(long millis) {
+        notBeforeMillis = millis;
+        dueMillis = millis;
+    }
+
+    void voidDelivery() {
+        if (holder != null) {
+            maxAttempts = holder.delivery.deliveryCount();
+        }
+        voided |= isTaken();
+        holder = null;
+    }
+
+    private long now() {
+        return endpoint.ledger.nowMillis();
+    }
+
+    boolean isExpired() {
+        return expiresMillis != 0 && now() >= expiresMillis && endpoint.settings.respectTtlEnabled();
+    }
+
+    boolean isTaken() {
+        return holder != null || !preparedBy.isEmpty();
+    }
+
+    /**
+     * Returns the open sessions whose delivery of the message has not ended, because it is unsettled or only prepared.
+     */
+    Stream<Client> deliveringSessions() {
+        return Stream.concat(Stream.ofNullable(holder).map(held -> held.client), preparedBy.stream())
+                .filter(client -> client.binding.clients.contains(client));
+    }
+
+    boolean isListedAs(MessageState state) {
+        return view != null && view.state() == state;
+    }
+
+    /** Whether the broker may dead-letter it instead of delivering it. */
+    boolean mayBeDeadLettered() {
+        return !isTaken()
+                && (isExpired()
+                        || endpoint.policy().isExhausted(maxAttempts)
+                        || rejectedStep == endpoint.ledger.step()
+                        || isListedAs(MessageState.HELD));
+    }
+
+    /** Whether the message's own state allows it to be delivered. */
+    boolean isAvailable() {
+        return !isTaken() && !mayBeDeadLettered() && now() >= dueMillis;
+    }
+
+    /** Whether it has failed or was released, and may still be waiting for its next attempt. */
+    boolean isBackingOff() {
+        return (maxAttempts > 0 || dueMillis > notBeforeMillis) && now() < dueMillis;
+    }
+
+    /** Whether it waits for the replay to add it, or for the replay's end. */
+    boolean awaitsReplay() {
+        return endpoint.replay != null && endpoint.replay.holdsBack && (!replayed || view == null);
+    }
+
+    @Override
+    public String toString() {
+        return (replayed ? "replayed #" : "#") + sent.send().number() + " on " + endpoint.name + " ("
+                + (view == null ? "not listed" : view.state().text()) + ")";
+    }
+}

@@ -1,0 +1,158 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.endpoint.RedeliveryPolicy;
+
+/**
+ * A delivery that a client has not settled. Each method records the effect of one outcome on the message in the ledger.
+ */
+final class OpenDelivery {
+    /** See {@link RemoteReceiver}. */
+    private static final long RELEASE_DELAY_MILLIS = 1_000;
+
+    final Client client;
+    final ExpectedCopy copy;
+    final Delivery delivery;
+
+    /** Whether it is in a batch of two or more, whose failure does not count. */
+    boolean batched;
+
+    /** Whether the message was sent alone, because the broker suspects it of causing an earlier failure. */
+    boolean probe;
+
+    private boolean prepared;
+
+    /** Whether its acknowledgement has no effect, because a later delivery of the message decides. */
+    private boolean ignored;
+
+    OpenDelivery(Client client, ExpectedCopy copy, Delivery delivery) {
+        this.client = client;
+        this.copy = copy;
+        this.delivery = delivery;
+    }
+
+    /** Whether a replay or another acknowledgement has voided this delivery. */
+    boolean isVoid() {
+        return copy.holder != this;
+    }
+
+    void acknowledged() {
+        ignored |= !prepared && !copy.preparedBy.isEmpty();
+        end();
+        if (!ignored) {
+            copy.endpoint.remove(copy);
+        }
+    }
+
+    void prepared() {
+        prepared = true;
+        ignored = isVoid() && copy.isTaken();
+        end();
+        if (!ignored) {
+            copy.preparedBy.add(client);
+        }
+    }
+
+    /** Records that the prepared acknowledgement was rolled back. */
+    void rolledBack() {
+        if (ignored) {
+            return;
+        }
+        copy.preparedBy.remove(client);
+        copy.sinceStep = copy.endpoint.ledger.step();
+        if (copy.voided) {
+            copy.maxAttempts++;
+            mayCount();
+        } else if (batched) {
+            copy.endpoint.hasDoubts = true;
+        } else {
+            count();
+            copy.waitUntil(nowMillis() + backOffMillis());
+        }
+    }
+
+    void released() {
+        if (isVoid()) {
+            // The broker counted it provisionally when a replay restored the message, and may take that back.
+            copy.minAttempts = Math.max(0, copy.minAttempts - 1);
+        }
+        end();
+        if (client.isRemote()) {
+            copy.dueMillis = Math.max(copy.dueMillis, nowMillis() + RELEASE_DELAY_MILLIS);
+        }
+    }
+
+    /** Records that the message is available again at once, with its count unchanged. */
+    void returned() {
+        end();
+    }
+
+    void failed() {
+        if (isVoid()) {
+            end();
+            mayCount();
+        } else if (batched) {
+            end();
+            copy.endpoint.hasDoubts = true;
+        } else {
+            end();
+            count();
+            copy.waitUntil(nowMillis() + backOffMillis());
+            expectDeadLetterIf(copy.endpoint.policy().isExhausted(copy.minAttempts));
+        }
+    }
+
+    void rejected() {
+        copy.rejectedStep = copy.endpoint.ledger.step();
+        expectDeadLetterIf(!isVoid());
+        batched = false;
+        failed();
+    }
+
+    /** Records that the consumer was lost. The attempt may or may not count. */
+    void perhapsFailed() {
+        end();
+        mayCount();
+    }
+
+    /** Records that the server stopped. The attempt counts, but no back-off is promised. */
+    void interrupted() {
+        if (!isVoid()) {
+            count();
+        }
+        perhapsFailed();
+    }
+
+    private void end() {
+        client.unsettledDeliveries.remove(this);
+        if (!isVoid()) {
+            copy.holder = null;
+            copy.sinceStep = copy.endpoint.ledger.step();
+        }
+    }
+
+    private void count() {
+        copy.minAttempts = delivery.deliveryCount();
+        copy.maxAttempts = delivery.deliveryCount();
+    }
+
+    private void mayCount() {
+        copy.maxAttempts = Math.max(copy.maxAttempts, delivery.deliveryCount());
+        copy.dueMillis = Math.max(copy.dueMillis, nowMillis() + backOffMillis());
+    }
+
+    private void expectDeadLetterIf(boolean isLastAttempt) {
+        if (isLastAttempt) {
+            copy.deadLetterDueStep = copy.endpoint.ledger.step();
+        }
+    }
+
+    private long backOffMillis() {
+        RedeliveryPolicy policy = copy.endpoint.policy();
+        return policy.isExhausted(delivery.deliveryCount()) ? 0 : policy.delayMillis(delivery.deliveryCount());
+    }
+
+    private long nowMillis() {
+        return copy.endpoint.ledger.nowMillis();
+    }
+}

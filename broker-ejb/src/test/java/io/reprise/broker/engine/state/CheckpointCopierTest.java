@@ -1,0 +1,171 @@
+package io.reprise.broker.engine.state;
+
+import static io.reprise.broker.engine.state.VpnStateFixture.removed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.log.Alias;
+import io.reprise.broker.engine.log.DeadLetterEvent;
+import io.reprise.broker.engine.log.Effect.BranchDecided;
+import io.reprise.broker.engine.log.Effect.BranchPrepared;
+import io.reprise.broker.engine.log.Effect.EndpointCreated;
+import io.reprise.broker.engine.log.Effect.EndpointDeleted;
+import io.reprise.broker.engine.log.Effect.Horizon;
+import io.reprise.broker.engine.log.Effect.PreparedWork;
+import io.reprise.broker.engine.log.Placement;
+import io.reprise.broker.engine.store.CheckpointBatch;
+import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.store.BacklogRow;
+import io.reprise.broker.model.store.DeliveryNote;
+import io.reprise.broker.model.store.EndpointTotal;
+import io.reprise.broker.model.store.EntryBlock;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the rows of a checkpoint batch, and the {@code tail_from} at which recovery starts [LOG.md L15]. */
+class CheckpointCopierTest {
+    private static final long QUEUE = 1;
+
+    private final VpnStateFixture fixture = new VpnStateFixture();
+
+    @Test
+    void aBranchIsDeletedOnlyIfItsRowMayHaveBeenWritten() {
+        BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
+        BranchPrepared prepare = new BranchPrepared(branch, new PreparedWork(List.of(), List.of(), List.of()));
+        fixture.commit(prepare);
+        fixture.commit(new BranchDecided(branch, true));
+        assertThat(fixture.checkpointCopier().copy().deletes()).isEmpty();
+        fixture.checkpointCopier().batchWritten();
+
+        fixture.commit(prepare);
+        fixture.checkpointCopier().copy();
+        fixture.checkpointCopier().batchFailed();
+        fixture.commit(new BranchDecided(branch, true));
+
+        assertThat(fixture.checkpointCopier().copy().deletes()).hasSize(1);
+    }
+
+    @Test
+    void tailStartsAtTheFirstEntryUntilAnIndexBlockIsWritten() {
+        fixture.commitEmpty(IndexBlock.ENTRIES - 3);
+
+        assertThat(fixture.checkpointCopier().copy().checkpoint().tailFrom()).isEqualTo(1);
+        fixture.checkpointCopier().batchWritten();
+
+        fixture.commitEmpty(1);
+        assertThat(fixture.checkpointCopier().copy().checkpoint().tailFrom()).isEqualTo(IndexBlock.ENTRIES);
+    }
+
+    @Test
+    void rowsThatDoNotFitTheBatchHoldTheTailBack() {
+        for (long queue = 1; queue <= 5; queue++) {
+            fixture.commit(new EndpointCreated(queue));
+        }
+        fixture.commitEmpty(2 * IndexBlock.ENTRIES);
+
+        CheckpointBatch first = fixture.checkpointCopier().copy(4);
+
+        assertThat(first.upserts()).hasSize(4);
+        assertThat(first.checkpoint().tailFrom())
+                .as("the entry that created the third queue: two blocks of the index came first")
+                .isEqualTo(4);
+    }
+
+    @Test
+    void rowsOfAFailedBatchAreCopiedAgain() {
+        fixture.commit(new EndpointCreated(QUEUE));
+        fixture.publish(QUEUE, 1);
+        fixture.commitEmpty(IndexBlock.ENTRIES);
+        fixture.checkpointCopier().copy();
+        fixture.publish(QUEUE, 1);
+
+        fixture.checkpointCopier().batchFailed();
+        CheckpointBatch retry = fixture.checkpointCopier().copy();
+
+        assertThat(retry.upserts())
+                .extracting(row -> (Object) row.getClass())
+                .containsExactlyInAnyOrder(EntryBlock.class, EndpointTotal.class, BacklogRow.class);
+        assertThat(retry.checkpoint().asOf()).isEqualTo(fixture.state().lastCommitNo());
+    }
+
+    /** Deleting a large part of the log empties many blocks at once. */
+    @Test
+    void batchStaysWithinTheRowLimit() {
+        fixture.commit(new EndpointCreated(QUEUE));
+        fixture.commitEmpty(300 * IndexBlock.ENTRIES);
+        fixture.checkpoint();
+        fixture.reclaim();
+        for (long queue = 2; queue < 500; queue++) {
+            fixture.commit(new EndpointCreated(queue));
+        }
+
+        CheckpointBatch batch = fixture.checkpointCopier().copy();
+
+        assertThat(batch.upserts().size() + batch.deletes().size()).isEqualTo(CheckpointCopier.MAX_ROWS);
+        assertThat(batch.checkpoint().tailFrom())
+                .isGreaterThan(299 * IndexBlock.ENTRIES)
+                .isLessThanOrEqualTo(fixture.state().lastCommitNo());
+    }
+
+    @Test
+    void deletingAnEndpointDeletesItsRows() {
+        fixture.commit(new EndpointCreated(QUEUE));
+        fixture.publish(QUEUE, 3);
+        fixture.checkpoint();
+        fixture.commit(new EndpointDeleted(QUEUE));
+
+        CheckpointBatch batch = fixture.checkpointCopier().copy();
+
+        assertThat(batch.deletedEndpoints()).containsExactly(QUEUE);
+        assertThat(batch.upserts()).isEmpty();
+    }
+
+    @Test
+    void batchStoresAMovedMessagesOriginalIdAndEndpointHorizons() {
+        fixture.commit(new EndpointCreated(QUEUE));
+        fixture.commit(new EndpointCreated(2));
+        fixture.publish(QUEUE, 1);
+        fixture.commit(
+                List.of(VpnStateFixture.message(2, false, 2)
+                        .movedTo(
+                                new Placement(2, 4, 0),
+                                0,
+                                new Alias(1, true, QUEUE, "q", new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 3)))
+                        .withMsgId(2)),
+                removed(QUEUE, 1),
+                new Horizon(2, 4, 1_002));
+
+        CheckpointBatch batch = fixture.checkpointCopier().copy();
+
+        assertThat(batch.upserts())
+                .filteredOn(DeliveryNote.class::isInstance)
+                .singleElement()
+                .satisfies(row -> {
+                    DeliveryNote note = (DeliveryNote) row;
+                    assertThat(note.endpointId()).isEqualTo(2);
+                    assertThat(note.msgId()).isEqualTo(2);
+                    assertThat(note.originalMsgId()).isEqualTo(1);
+                });
+        assertThat(batch.upserts())
+                .filteredOn(row -> row instanceof EndpointTotal total && total.horizons().length > 0)
+                .hasSize(1);
+    }
+
+    @Test
+    void backlogRowStaysWithin9KilobytesForSparseAndDenseIds() {
+        fixture.commit(new EndpointCreated(QUEUE));
+        long id = 1;
+        for (int i = 0; i < 70_000; i++) {
+            fixture.commit(List.of(VpnStateFixture.message(id, false, QUEUE)));
+            id += i < 20_000 ? 997 : 2;
+        }
+        fixture.commit(removed(
+                QUEUE, LongStream.range(0, 10_000).map(i -> 1 + i * 2 * 997).toArray()));
+        fixture.checkpoint();
+
+        assertThat(fixture.store().checkpointRows(BacklogRow.class))
+                .hasSizeGreaterThan(3)
+                .allSatisfy(row -> assertThat(row.bits().length).isLessThan(9 * 1024));
+    }
+}

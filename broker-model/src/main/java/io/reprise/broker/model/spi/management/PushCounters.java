@@ -1,0 +1,73 @@
+package io.reprise.broker.model.spi.management;
+
+import io.reprise.broker.model.management.PushStatistics;
+import java.time.Instant;
+
+/** The mutable counters behind one object's {@link PushStatistics}. Guarded by this object's monitor. */
+public final class PushCounters {
+    private boolean up;
+    private String lastFailureReason = "";
+    private long lastFailureTime;
+    private long inFlight;
+    private long posted;
+    private long acked;
+    private long failed;
+    private long unreachable;
+    private long targetNotAllowed;
+
+    public synchronized void markUp() {
+        up = true;
+    }
+
+    /** Marks the object as down without a failure, because it was disabled or the broker is stopping. */
+    public synchronized void markDisabled() {
+        up = false;
+    }
+
+    /** Marks the object as down because of a failure. */
+    public synchronized void markDown(String reason, Instant now) {
+        up = false;
+        setLastFailure(reason, now);
+    }
+
+    /** Counts a message that was taken from the queue for posting. */
+    public synchronized void recordStarted() {
+        inFlight++;
+    }
+
+    /** Counts a message that was posted and acknowledged. */
+    public synchronized void recordAcked() {
+        inFlight--;
+        posted++;
+        acked++;
+    }
+
+    /** Counts a message that was posted but not accepted by the target. */
+    public synchronized void recordFailed(String reason, Instant now) {
+        inFlight--;
+        posted++;
+        failed++;
+        setLastFailure(reason, now);
+    }
+
+    /** Counts a message that was requeued because the target was unreachable or throttling. */
+    public synchronized void recordUnreachable() {
+        inFlight--;
+        unreachable++;
+    }
+
+    /** Counts an attempt that was skipped because the target is not on the allow list. */
+    public synchronized void recordTargetNotAllowed() {
+        targetNotAllowed++;
+    }
+
+    private void setLastFailure(String reason, Instant now) {
+        lastFailureReason = reason;
+        lastFailureTime = now.getEpochSecond();
+    }
+
+    public synchronized PushStatistics snapshot() {
+        return new PushStatistics(
+                up, lastFailureReason, lastFailureTime, inFlight, posted, acked, failed, unreachable, targetNotAllowed);
+    }
+}

@@ -1,0 +1,55 @@
+package io.reprise.broker.ra.inbound;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Distinguishes a container that refuses a delivery from an application that fails to process it [WILDFLY.md 5]. It
+ * matches class names and message codes, because the adapter links against no server class.
+ */
+final class ContainerRefusals {
+    private static final Set<String> EXCEPTION_TYPES = Set.of(
+            "jakarta.resource.spi.UnavailableException",
+            "jakarta.resource.spi.work.WorkRejectedException",
+            "org.jboss.as.ejb3.component.EJBComponentUnavailableException");
+
+    /** The server is undeploying or suspended (0421), or no bean instance became free in time (0378). */
+    private static final Set<String> WILDFLY_CODES = Set.of("WFLYEJB0421", "WFLYEJB0378");
+
+    private static final int MAX_DEPTH = 5;
+
+    private ContainerRefusals() {}
+
+    /**
+     * Returns whether the container refused the delivery.
+     *
+     * @param bean the bean's class; if it appears in the stack trace, the application has seen the message
+     */
+    static boolean isRefusal(Throwable thrown, @Nullable Class<?> bean) {
+        Throwable current = thrown;
+        for (int depth = 0; current != null && depth < MAX_DEPTH; depth++) {
+            if (isRefusalItself(current)) {
+                return !isOnStackTrace(bean, current);
+            }
+            current = current.getCause();
+        }
+        return false;
+    }
+
+    private static boolean isRefusalItself(Throwable thrown) {
+        String message = thrown.getMessage();
+        return EXCEPTION_TYPES.contains(thrown.getClass().getName())
+                || (message != null && WILDFLY_CODES.stream().anyMatch(message::startsWith));
+    }
+
+    private static boolean isOnStackTrace(@Nullable Class<?> bean, Throwable thrown) {
+        for (Class<?> type = bean; type != null && type != Object.class; type = type.getSuperclass()) {
+            for (StackTraceElement frame : thrown.getStackTrace()) {
+                if (frame.getClassName().equals(type.getName())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,15 @@
+package io.reprise.broker.ra.inbound;
+
+/** The outcome of one delivery to a bean. */
+enum DeliveryOutcome {
+    /** The message was acknowledged, or will be as part of a batch. */
+    DONE,
+    /** Failed: it comes again, counted. */
+    FAILED,
+    /** The bean did not get the message. It is redelivered without counting an attempt. */
+    REFUSED,
+    /** Its batch failed. It is delivered again in its own transaction, uncounted. */
+    BATCH_FAILED,
+    /** The transaction is prepared but undecided. The transaction manager's recovery will resolve it. */
+    IN_DOUBT
+}

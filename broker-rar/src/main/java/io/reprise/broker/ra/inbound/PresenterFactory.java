@@ -1,0 +1,64 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.ra.xa.VpnAccess;
+import jakarta.resource.spi.InvalidPropertyException;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+
+/** Creates the {@link Presenter} for each session of one bean. Immutable. */
+final class PresenterFactory {
+    private final MessageEndpointFactory factory;
+    private final boolean transacted;
+    private final boolean live;
+    private final ActivationSettings.Delivery settings;
+    private final AdapterEnvironment environment;
+
+    /**
+     * @throws NoSuchMethodException if the bean is not a {@code MessageListener}
+     */
+    PresenterFactory(MessageEndpointFactory factory, ActivationSettings settings, AdapterEnvironment environment)
+            throws NoSuchMethodException, InvalidPropertyException {
+        this.factory = factory;
+        this.transacted = BeanEndpoint.isTransacted(factory);
+        this.live = settings.flow().live().isPresent();
+        this.settings = settings.delivery();
+        this.environment = environment;
+        int messages = this.settings.maxMessagesPerTransaction();
+        if (messages > 1 && (live || !transacted)) {
+            throw new InvalidPropertyException("maxMessagesPerTransaction = '" + messages + "': "
+                    + (live
+                            ? "a live subscriber's messages cannot be retried"
+                            : "the bean has no container-managed transaction")
+                    + "; allowed: 1");
+        }
+    }
+
+    /**
+     * @param outcomes receives the outcome of each delivery
+     */
+    Presenter create(CreditReceiver receiver, String vpnName, Presenter.OutcomeListener outcomes) {
+        Settlement settlement = settlement(receiver, environment.engine().vpn(vpnName));
+        BeanEndpoint endpoint = new BeanEndpoint(
+                factory, environment.transactions(), settings.transactionTimeout(), settlement.resource());
+        return new Presenter(
+                receiver,
+                endpoint,
+                settlement,
+                settings.allowList(),
+                BatchLimit.of(settings, environment.clock()),
+                outcomes);
+    }
+
+    private Settlement settlement(CreditReceiver receiver, VpnAccess vpn) {
+        if (live) {
+            return new LiveSettlement(receiver);
+        }
+        if (transacted) {
+            return new TransactedSettlement(receiver, vpn, environment.executor());
+        }
+        return settings.dupsOk()
+                ? new DupsOkSettlement(receiver, vpn, System::nanoTime)
+                : new AutoSettlement(receiver, vpn);
+    }
+}

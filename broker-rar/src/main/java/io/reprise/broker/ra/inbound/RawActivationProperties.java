@@ -1,0 +1,193 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.model.endpoint.EndpointAttribute;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The unparsed activation properties, with typed accessors. Problems and warnings are collected so that all can be
+ * reported together. Each problem names the property, its value and the allowed values. Not thread-safe.
+ */
+final class RawActivationProperties {
+    private static final long MAX_MILLIS = Integer.MAX_VALUE;
+    private static final Set<ActivationProperty> MAY_HOLD_SECRETS = EnumSet.of(
+            ActivationProperty.PASSWORD,
+            ActivationProperty.DLQ_PASSWORD,
+            ActivationProperty.CONNECTION_PARAMETERS,
+            ActivationProperty.JNDI_PARAMS);
+
+    private final Map<ActivationProperty, String> values = new EnumMap<>(ActivationProperty.class);
+    private final Set<String> problems = new LinkedHashSet<>();
+    private final List<String> remarks = new ArrayList<>();
+
+    RawActivationProperties(Map<String, String> properties) {
+        properties.forEach(
+                (name, value) -> ActivationProperty.named(name).ifPresent(property -> add(property, name, value)));
+        values.forEach(this::checkSupport);
+    }
+
+    Set<String> problems() {
+        return problems;
+    }
+
+    List<String> remarks() {
+        return remarks;
+    }
+
+    Optional<String> text(ActivationProperty property) {
+        return Optional.ofNullable(values.get(property));
+    }
+
+    /** Drops a property, if it is set, with a warning. */
+    void ignore(ActivationProperty property, String reason) {
+        String value = values.remove(property);
+        if (value != null) {
+            remarks.add(property.key() + " = '" + maskIfSecret(property, value) + "' is ignored: " + reason);
+        }
+    }
+
+    /** Replaces a value that matches the regular expression, in any case, with a warning. */
+    void replace(ActivationProperty property, String regex, String replacement) {
+        String value = values.get(property);
+        if (value != null && value.toLowerCase(Locale.ROOT).matches(regex)) {
+            values.put(property, replacement);
+            remarks.add(property.key() + " = '" + value + "' is treated as '" + replacement + "'");
+        }
+    }
+
+    boolean flag(ActivationProperty property, boolean defaultValue) {
+        return oneOf(property, Map.of("true", true, "false", false)).orElse(defaultValue);
+    }
+
+    int number(ActivationProperty property, int from, int to, int defaultValue) {
+        return parse(property, value -> {
+                    int number = Integer.parseInt(value);
+                    if (number < from || number > to) {
+                        throw new IllegalArgumentException("out of range");
+                    }
+                    return number;
+                })
+                .orElse(defaultValue);
+    }
+
+    /** Parses an ISO 8601 duration, or a plain number as a multiple of {@code unit}. */
+    Optional<Duration> duration(ActivationProperty property, Duration unit) {
+        return parse(property, value -> {
+            Duration duration = value.startsWith("P") || value.startsWith("p")
+                    ? Duration.parse(value)
+                    : unit.multipliedBy(Long.parseLong(value));
+            if (duration.isNegative() || duration.toMillis() > MAX_MILLIS) {
+                throw new IllegalArgumentException("out of range");
+            }
+            return duration;
+        });
+    }
+
+    /** Parses one of a fixed set of keywords, ignoring case. */
+    <T> Optional<T> oneOf(ActivationProperty property, Map<String, T> meanings) {
+        return parse(property, value -> {
+            T meaning = meanings.get(value.toLowerCase(Locale.ROOT));
+            if (meaning == null) {
+                throw new IllegalArgumentException("unknown");
+            }
+            return meaning;
+        });
+    }
+
+    /** Parses a value by the rules of an endpoint attribute. */
+    <T> Optional<T> attribute(ActivationProperty property, EndpointAttribute<T> attribute) {
+        return parse(property, value -> {
+            T read = attribute.required(EndpointKind.QUEUE).read(toJsonValue(value.toLowerCase(Locale.ROOT)));
+            if (read == null) {
+                throw new IllegalArgumentException("not an allowed value");
+            }
+            return read;
+        });
+    }
+
+    private static Object toJsonValue(String text) {
+        if (text.equals("true") || text.equals("false")) {
+            return Boolean.valueOf(text);
+        }
+        try {
+            return Long.valueOf(text);
+        } catch (NumberFormatException notNumeric) {
+            return text;
+        }
+    }
+
+    <T> Optional<T> parse(ActivationProperty property, Function<String, T> parser) {
+        String value = values.get(property);
+        if (value == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(parser.apply(value));
+        } catch (BrokerException e) {
+            addProblem(property, value, String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException | DateTimeParseException | ArithmeticException e) {
+            addProblem(property, value, "allowed: " + property.allowed());
+        }
+        return Optional.empty();
+    }
+
+    void addProblem(ActivationProperty property, String value, String allowed) {
+        problems.add(property.key() + " = '" + maskIfSecret(property, value) + "': " + allowed);
+    }
+
+    private static String maskIfSecret(ActivationProperty property, String value) {
+        return MAY_HOLD_SECRETS.contains(property) && !value.isEmpty() ? "***" : value;
+    }
+
+    void addConflict(ActivationProperty property, ActivationProperty other, String rule) {
+        addProblem(
+                property,
+                values.getOrDefault(property, ""),
+                "contradicts " + other.key() + " = '" + maskIfSecret(other, values.getOrDefault(other, "")) + "': " + rule);
+    }
+
+    private void add(ActivationProperty property, String name, String rawValue) {
+        String value = rawValue.strip();
+        if (value.isEmpty()) {
+            return;
+        }
+        String previous = values.putIfAbsent(property, value);
+        if (previous != null && !previous.equals(value)) {
+            addProblem(
+                    property,
+                    value,
+                    "given twice, also as '" + maskIfSecret(property, previous) + "'; allowed: one of " + property.key() + " "
+                            + property.aliases());
+        }
+        if (!name.equals(property.key())) {
+            remarks.add(name + " is interpreted as " + property.key());
+        }
+    }
+
+    private void checkSupport(ActivationProperty property, String value) {
+        switch (property.support()) {
+            case LEGACY -> remarks.add(property.key() + " = '" + maskIfSecret(property, value) + "' has no effect on Reprise");
+            case NOT_BUILT -> {
+                if (!value.equalsIgnoreCase(property.defaultText())) {
+                    addProblem(
+                            property,
+                            value,
+                            "not supported by this version; allowed: " + property.allowed() + ". " + property.text());
+                }
+            }
+            case BUILT -> {}
+        }
+    }
+}

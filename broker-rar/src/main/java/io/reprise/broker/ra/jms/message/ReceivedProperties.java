@@ -1,0 +1,94 @@
+package io.reprise.broker.ra.jms.message;
+
+import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.StoredMessage;
+import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.ra.live.LiveDelivery;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes, on demand, the properties that the broker adds to a received message. If the message is sent again, only
+ * those that describe the message itself are kept: retained, closure, content type and dead message queue eligibility.
+ * In particular, the publisher id and sequence are not kept, because the copy would be dropped as a duplicate.
+ */
+public final class ReceivedProperties {
+    private final StoredMessage delivery;
+
+    public ReceivedProperties(StoredMessage delivery) {
+        this.delivery = delivery;
+    }
+
+    Message message() {
+        return delivery.message();
+    }
+
+    /** Returns the named property, or null if there is none. */
+    @Nullable
+    Object value(String name) {
+        VendorProperty property = VendorProperty.find(name);
+        if (property == null) {
+            return name.equals(VendorProperty.PRESERVE_UNDELIVERED)
+                            && !message().dmqEligible()
+                    ? false
+                    : null;
+        }
+        return value(property);
+    }
+
+    /** Returns the property's value, or null if the message does not have it. */
+    public @Nullable Object value(VendorProperty property) {
+        return delivery instanceof LiveDelivery live ? liveValue(live, property) : storedValue(property);
+    }
+
+    private @Nullable Object storedValue(VendorProperty property) {
+        return switch (property) {
+            case DELIVERY_MODE -> message().deliveryMode().onEndpoint().name();
+            case REPLICATION_GROUP_MSG_ID -> delivery.replicationGroupMsgId().format();
+            case DEATH_REASON -> deadLetterValue(deadLetter -> deadLetter.reason().text());
+            case DEATH_QUEUE -> deadLetterValue(DeadLetter::endpointName);
+            case DEATH_TIME -> deadLetterValue(DeadLetter::timeMillis);
+            case DEATH_COUNT -> deadLetterValue(DeadLetter::deliveryCount);
+            default -> property.valueIn(message());
+        };
+    }
+
+    /** Returns a property of a live delivery. Its delivery mode is always DIRECT, however the message was published. */
+    private static @Nullable Object liveValue(LiveDelivery delivery, VendorProperty property) {
+        LiveMessage live = delivery.live();
+        return switch (property) {
+            case DELIVERY_MODE -> DeliveryMode.DIRECT.name();
+            case MESSAGE_TYPE -> delivery.type().name();
+            case QOS -> live.guaranteed() ? "GUARANTEED" : "STANDARD";
+            case EPOCH -> live.position().epoch();
+            case SEQ -> live.position().seq();
+            case HEAD_EPOCH -> live.head().epoch();
+            case HEAD_SEQ -> live.head().seq();
+            case DISCARDED -> delivery.discardedBefore() > 0 ? delivery.discardedBefore() : null;
+            case RECOVERY -> recovery(delivery.recoveryComplete());
+            default -> property.valueIn(live.message());
+        };
+    }
+
+    private static @Nullable Object recovery(@Nullable Boolean complete) {
+        return complete == null ? null : complete ? "DATA_SYNC" : "DATA_RESYNC";
+    }
+
+    private @Nullable Object deadLetterValue(Function<DeadLetter, Object> getter) {
+        return delivery.deadLetter().map(getter).orElse(null);
+    }
+
+    void addNamesTo(Set<String> names) {
+        for (VendorProperty property : VendorProperty.values()) {
+            if (property.isListed() && value(property.propertyName()) != null) {
+                names.add(property.propertyName());
+            }
+        }
+        if (!message().dmqEligible()) {
+            names.add(VendorProperty.PRESERVE_UNDELIVERED);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.reprise.broker.ra.live;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** One delivery session of a live subscriber. Used by one thread at a time, but any thread may return a delivery. */
+final class LiveSession implements ConsumerSession {
+    private final LiveFlow flow;
+    /** The flow's signal count before the last take. */
+    private long lastSignalCount;
+
+    /** Only the latest delivery can be presented or released by token; earlier ones count as consumed. */
+    private volatile @Nullable Delivery latest;
+
+    LiveSession(LiveFlow flow) {
+        this.flow = flow;
+    }
+
+    @Override
+    public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
+        lastSignalCount = flow.signalCount();
+        Delivery taken = flow.take();
+        if (taken != null) {
+            latest = taken;
+        }
+        return taken;
+    }
+
+    @Override
+    public @Nullable Delivery take(Duration timeout) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            Delivery delivery = takeNow(NO_TIME_OUT);
+            long leftNanos = deadlineNanos - System.nanoTime();
+            if (delivery != null
+                    || leftNanos <= 0
+                    || flow.isFinished()
+                    || Thread.currentThread().isInterrupted()) {
+                return delivery;
+            }
+            flow.await(lastSignalCount, Duration.ofNanos(leftNanos));
+        }
+    }
+
+    @Override
+    public boolean present(Delivery taken) {
+        flow.markPresented((LiveDelivery) taken);
+        return true;
+    }
+
+    @Override
+    public void whenAvailable(Runnable wakeUp) {
+        flow.whenSignalled(lastSignalCount, wakeUp);
+    }
+
+    /** Wake-ups go to all sessions of the flow, so there is none to pass on. */
+    @Override
+    public void cancelWait() {}
+
+    @Override
+    public boolean takeAhead() {
+        return false;
+    }
+
+    @Override
+    public boolean beginBatch(Delivery taken) {
+        return present(taken);
+    }
+
+    @Override
+    public @Nullable Delivery extendBatch(Delivery previous) {
+        return null;
+    }
+
+    @Override
+    public boolean joinBatch(Delivery taken, Delivery previous) {
+        return false;
+    }
+
+    /** A live message is never redelivered, so only a release has an effect. */
+    @Override
+    public void apply(Delivery delivery, DeliveryAction action) {
+        if (action == DeliveryAction.RELEASE) {
+            flow.release((LiveDelivery) delivery);
+        }
+    }
+
+    @Override
+    public void whenClosed(Runnable callback) {
+        flow.whenFinished(callback);
+    }
+
+    @Override
+    public @Nullable Delivery find(long token) {
+        Delivery last = latest;
+        return last != null && last.token() == token ? last : null;
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,46 @@
+package io.reprise.broker.ra.live;
+
+import io.reprise.broker.model.live.LiveStart;
+import java.time.Duration;
+
+/**
+ * The options with which a consumer or message-driven bean subscribes to a topic as a live subscriber. Immutable.
+ *
+ * @param start selects the messages that are delivered before the live ones
+ * @param conflation if positive, only the newest message of each subject is delivered in each such interval
+ */
+public record LiveSubscriptionSpec(LiveStart start, Duration conflation) {
+    /** The option names, which are used both as activation properties and as destination options. */
+    public static final String TOPIC_DELIVERY = "topicDelivery";
+
+    public static final String SNAPSHOT = "snapshot";
+    public static final String HISTORY = "history";
+    public static final String CONFLATE = "conflate";
+    /** Destination options only. The epoch and the sequence number must be given together. */
+    public static final String EPOCH = "epoch";
+
+    public static final String SEQ = "seq";
+
+    /** The {@code topicDelivery} value that selects a live subscription. */
+    public static final String DIRECT = "direct";
+
+    /**
+     * The {@code topicDelivery} value that selects delivery from an endpoint, which is the default if no live option is
+     * given.
+     */
+    public static final String GUARANTEED = "guaranteed";
+
+    /**
+     * Creates options without a start position. The subscription starts with the history if {@code history} is
+     * positive, and otherwise with the snapshot if that is requested.
+     */
+    public static LiveSubscriptionSpec of(int history, boolean snapshot, Duration conflation) {
+        LiveStart withoutHistory = snapshot ? new LiveStart.Snapshot() : new LiveStart.Nothing();
+        return new LiveSubscriptionSpec(history > 0 ? new LiveStart.History(history) : withoutHistory, conflation);
+    }
+
+    @Override
+    public String toString() {
+        return TOPIC_DELIVERY + "=" + DIRECT + ", start=" + start + ", " + CONFLATE + "=" + conflation;
+    }
+}

@@ -1,0 +1,25 @@
+package io.reprise.broker.ra.live;
+
+import io.reprise.broker.model.live.LiveStart;
+import java.util.OptionalLong;
+
+/**
+ * The position from which a live subscriber resumes when it subscribes again. It outlives the subscriptions.
+ * Thread-safe.
+ */
+public final class ResumePosition {
+    private OptionalLong throughMsgId = OptionalLong.empty();
+
+    /** Records that all messages up to and including this id were presented. */
+    synchronized void advanceTo(long msgId) {
+        throughMsgId = OptionalLong.of(msgId);
+    }
+
+    /**
+     * Returns the start of a new subscription: after the last presented message, or {@code initialStart} if no position
+     * is recorded yet.
+     */
+    synchronized LiveStart start(LiveStart initialStart) {
+        return throughMsgId.isPresent() ? new LiveStart.AfterMessage(throughMsgId.getAsLong()) : initialStart;
+    }
+}

@@ -1,0 +1,213 @@
+package io.reprise.broker.ra.xa;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.publish.CommitOutcome.Stored;
+import io.reprise.broker.model.publish.CommitOutcome.Unknown;
+import io.reprise.broker.model.spi.VpnSpi;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.Function;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+
+/**
+ * Translates a transaction manager's prepare, commit and rollback calls into engine operations, and their outcomes into
+ * XA error codes [LOG.md L25].
+ *
+ * <p>Before the second phase, a rejection is {@code XA_RBROLLBACK} and an unknown outcome is {@code XAER_RMFAIL}. The
+ * second phase ends in success, a heuristic outcome, or {@code XAER_RMFAIL}, so that recovery tries again. A branch
+ * that the engine does not know is {@code XAER_NOTA}. Narayana's recovery treats that as complete, which is correct
+ * because prepares are durable.
+ */
+final class BranchCompleter {
+    private static final Logger LOG = SafeLogger.of(BranchCompleter.class);
+    private static final Set<BranchState> UNPREPARED = EnumSet.of(BranchState.ACTIVE, BranchState.ROLLBACK_ONLY);
+    private static final Set<BranchState> UNDECIDED = EnumSet.of(
+            BranchState.ACTIVE, BranchState.ROLLBACK_ONLY, BranchState.PREPARED, BranchState.PREPARE_UNKNOWN);
+
+    private final VpnAccess access;
+    private final boolean waitsInOutage;
+
+    /**
+     * @param waitsInOutage whether to wait while the VPN is unavailable; false for recovery, because a stopping server
+     *     waits for the recovery scan
+     */
+    BranchCompleter(VpnAccess access, boolean waitsInOutage) {
+        this.access = access;
+        this.waitsInOutage = waitsInOutage;
+    }
+
+    void commitOnePhase(Branch branch, Duration timeout) throws XAException {
+        beginFirstPhase(branch);
+        if (branch.unit().isEmpty()) {
+            branch.settle(BranchState.COMMITTED);
+            return;
+        }
+        CommitOutcome outcome =
+                branch.onePhaseCommits().commit(access, branch, timeout, () -> callEngine(vpn -> vpn.commit(branch.unit())));
+        LOG.log(Level.DEBUG, "branch {0} in one phase: {1}", branch.id(), outcome);
+        if (outcome instanceof Stored) {
+            branch.settle(BranchState.COMMITTED);
+            return;
+        }
+        boolean rejected = outcome instanceof Rejected;
+        branch.completeAndReturnDeliveries(rejected ? BranchState.ROLLED_BACK : BranchState.OUTCOME_UNKNOWN);
+        throw XaFailure.of(rejected ? XAException.XA_RBROLLBACK : XAException.XAER_RMFAIL, branch.id(), outcome);
+    }
+
+    int prepare(Branch branch, Xid xid) throws XAException {
+        beginFirstPhase(branch);
+        if (branch.unit().isEmpty()) {
+            branch.settle(BranchState.COMMITTED);
+            return XAResource.XA_RDONLY;
+        }
+        CommitOutcome outcome = callEngine(vpn -> vpn.prepare(xid, branch.unit()));
+        LOG.log(Level.DEBUG, "branch {0} prepare: {1}", branch.id(), outcome);
+        if (outcome instanceof Stored) {
+            branch.leaveInDoubt(BranchState.PREPARED);
+            return XAResource.XA_OK;
+        }
+        if (outcome instanceof Rejected) {
+            branch.completeAndReturnDeliveries(BranchState.ROLLED_BACK);
+            throw XaFailure.of(XAException.XA_RBROLLBACK, branch.id(), outcome);
+        }
+        branch.leaveInDoubt(BranchState.PREPARE_UNKNOWN);
+        throw XaFailure.of(XAException.XAER_RMFAIL, branch.id(), outcome);
+    }
+
+    void commitPrepared(Branch branch, Xid xid) throws XAException {
+        begin(branch, Set.of(BranchState.PREPARED));
+        boolean triedBefore = branch.markCommitAttempted();
+        CommitOutcome outcome = callEngine(vpn -> vpn.commitPrepared(xid));
+        LOG.log(Level.DEBUG, "branch {0} commit: {1}", branch.id(), outcome);
+        settleIfHeuristic(branch, outcome);
+        if (outcome instanceof Stored || (isUnknownBranch(outcome) && triedBefore)) {
+            branch.settle(BranchState.COMMITTED);
+        } else {
+            throw notDecided(branch, outcome);
+        }
+    }
+
+    void rollback(Branch branch, Xid xid) throws XAException {
+        switch (begin(branch, UNDECIDED)) {
+            case PREPARED -> rollbackPrepared(branch, xid);
+            case PREPARE_UNKNOWN -> rollbackAfterUnknownPrepare(branch, xid);
+            default -> branch.completeAndReturnDeliveries(BranchState.ROLLED_BACK);
+        }
+    }
+
+    /**
+     * Commits a branch that is not in the registry, for example one from before a restart. Returns the engine's
+     * outcome.
+     */
+    CommitOutcome commitRecovered(Xid xid) {
+        return callEngine(vpn -> vpn.commitPrepared(xid));
+    }
+
+    CommitOutcome rollbackRecovered(Xid xid) {
+        return callEngine(vpn -> vpn.rollbackPrepared(xid));
+    }
+
+    CommitOutcome forget(Xid xid) {
+        return callEngine(vpn -> vpn.forgetHeuristic(xid));
+    }
+
+    /** Records that the decision on a prepared branch was not stored, and returns the exception to report. */
+    private static XAException notDecided(Branch branch, CommitOutcome outcome) {
+        if (isUnknownBranch(outcome)) {
+            branch.settle(BranchState.OUTCOME_UNKNOWN);
+            return XaFailure.of(XAException.XAER_NOTA, branch.id(), outcome);
+        }
+        branch.leaveInDoubt(BranchState.PREPARED);
+        return XaFailure.of(XAException.XAER_RMFAIL, branch.id(), outcome);
+    }
+
+    private static void settleIfHeuristic(Branch branch, CommitOutcome outcome) throws XAException {
+        XAException heuristic = XaFailure.heuristic(branch.id(), outcome);
+        if (heuristic != null) {
+            branch.settle(
+                    heuristic.errorCode == XAException.XA_HEURCOM ? BranchState.COMMITTED : BranchState.ROLLED_BACK);
+            throw heuristic;
+        }
+    }
+
+    private void rollbackPrepared(Branch branch, Xid xid) throws XAException {
+        CommitOutcome outcome = callEngine(vpn -> vpn.rollbackPrepared(xid));
+        settleIfHeuristic(branch, outcome);
+        if (outcome instanceof Stored) {
+            branch.settle(BranchState.ROLLED_BACK);
+        } else {
+            throw notDecided(branch, outcome);
+        }
+    }
+
+    /**
+     * Rolls back a branch whose prepare had an unknown outcome. If it was prepared and this fails, recovery finds it
+     * without a commit record and rolls it back.
+     */
+    private void rollbackAfterUnknownPrepare(Branch branch, Xid xid) throws XAException {
+        // The prepare has just waited, and a second wait would hold up a stopping server.
+        boolean waits = waitsInOutage && !branch.onePhaseCommits().isStopping();
+        CommitOutcome outcome = new BranchCompleter(access, waits).rollbackRecovered(xid);
+        settleIfHeuristic(branch, outcome);
+        if (outcome instanceof Stored) {
+            branch.settle(BranchState.ROLLED_BACK);
+        } else if (isUnknownBranch(outcome)) {
+            branch.completeAndReturnDeliveries(BranchState.ROLLED_BACK);
+        } else {
+            branch.completeAndReturnDeliveries(BranchState.OUTCOME_UNKNOWN);
+            throw XaFailure.of(XAException.XAER_RMFAIL, branch.id(), outcome);
+        }
+    }
+
+    private void beginFirstPhase(Branch branch) throws XAException {
+        if (begin(branch, UNPREPARED) == BranchState.ROLLBACK_ONLY) {
+            branch.completeAndReturnDeliveries(BranchState.ROLLED_BACK);
+            throw XaFailure.of(XAException.XA_RBROLLBACK, "branch " + branch.id() + " is marked for rollback");
+        }
+    }
+
+    private static BranchState begin(Branch branch, Set<BranchState> from) throws XAException {
+        BranchState before = branch.beginDecision(from);
+        if (!from.contains(before)) {
+            int code = before == BranchState.DECIDING ? XAException.XAER_RMFAIL : XAException.XAER_PROTO;
+            throw XaFailure.of(code, "branch " + branch.id() + " is " + before + ", allowed: " + from);
+        }
+        return before;
+    }
+
+    /**
+     * Calls the engine. Failing to reach it counts as a rejection. An exception from the call itself makes the outcome
+     * unknown.
+     */
+    private CommitOutcome callEngine(Function<VpnSpi, CommitOutcome> operation) {
+        VpnSpi vpn;
+        try {
+            vpn = access.vpn();
+            if (!waitsInOutage) {
+                vpn.requireAvailable();
+            }
+        } catch (BrokerException e) {
+            return new Rejected(e.code(), String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            return new Rejected(ErrorCode.VPN_DOWN, "VPN " + access.name() + ": " + e);
+        }
+        try {
+            return operation.apply(vpn);
+        } catch (RuntimeException | Error e) {
+            return new Unknown("VPN " + access.name() + " failed: " + e);
+        }
+    }
+
+    static boolean isUnknownBranch(CommitOutcome outcome) {
+        return outcome instanceof Rejected rejected && rejected.code() == ErrorCode.XA_UNKNOWN_BRANCH;
+    }
+}

@@ -1,0 +1,31 @@
+package io.reprise.broker.web.error;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.ws.rs.core.HttpHeaders;
+import java.io.IOException;
+
+/** Writes problem documents for servlets, as {@link ErrorResponses} does for JAX-RS resources. Stateless. */
+public final class ServletErrors {
+    private ServletErrors() {}
+
+    /** Writes an error response. Nothing may have been written to the response before. */
+    public static void writeProblem(HttpServletResponse response, BrokerException refusal) throws IOException {
+        writeProblem(response, refusal.code(), refusal.code().httpStatus(), String.valueOf(refusal.getMessage()));
+    }
+
+    /** Writes an error response with the given HTTP status. */
+    public static void writeProblem(HttpServletResponse response, ErrorCode code, int status, String text)
+            throws IOException {
+        byte[] body = ErrorResponses.body(false, code, status, text, "", "");
+        response.setStatus(status);
+        response.setContentType(ErrorResponses.PROBLEM_JSON);
+        response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        if (code.retryable() && status == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
+            response.setHeader(HttpHeaders.RETRY_AFTER, ErrorResponses.RETRY_AFTER_SECONDS);
+        }
+        response.setContentLength(body.length);
+        response.getOutputStream().write(body);
+    }
+}

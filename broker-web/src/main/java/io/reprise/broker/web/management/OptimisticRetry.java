@@ -1,0 +1,34 @@
+package io.reprise.broker.web.management;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.web.condition.PreconditionFailed;
+import java.util.function.Supplier;
+
+/** Retries a read-modify-write operation that loses to a concurrent change. Stateless. */
+public final class OptimisticRetry {
+    /** Every failed attempt means that a concurrent change succeeded. */
+    private static final int MAX_ATTEMPTS = 1_000;
+
+    private OptimisticRetry() {}
+
+    /**
+     * Runs the change, and retries it if another request changed or created the same object. Each attempt evaluates the
+     * request's preconditions again.
+     */
+    public static <T> T run(Supplier<T> change) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return change.get();
+            } catch (PreconditionFailed e) {
+                throw e;
+            } catch (BrokerException e) {
+                boolean conflict =
+                        e.code() == ErrorCode.VERSION_CONFLICT || e.code() == ErrorCode.ALREADY_EXISTS;
+                if (!conflict || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.reprise.broker.web.management.endpoint;
+
+import io.reprise.broker.model.replay.ReplayStatus;
+
+/**
+ * The replay status of an endpoint as API attributes, with SEMP's names where they exist. Times are Unix seconds, and 0
+ * means never. Starts are counted since the endpoint was created, and rejections since the broker started.
+ *
+ * @param replayState {@code n/a}, {@code initializing}, {@code active}, {@code pending-complete}, {@code complete},
+ *     {@code failed}
+ * @param replayStartCount replays started
+ * @param replaySuccessCount completed
+ * @param replayFailureCount failed or cancelled
+ * @param replayRefusedCount starts refused
+ * @param replayedTxMsgCount messages that the last replay added to the endpoint
+ * @param replayedAckedMsgCount replayed messages that have left the endpoint
+ * @param lastReplayStartTime when the last replay started
+ * @param lastReplayCompleteTime when a replay last completed
+ * @param lastReplayFailureTime when a replay last failed
+ * @param lastReplayFailureReason why a replay last failed, or {@code n/a}
+ * @param lastReplayedMsgTxTime when messages were last put on the endpoint
+ * @param replayCursorMsgId the replay's current position in the log
+ * @param replayRangeEndMsgId the last message of the replayed range
+ * @param replayRemainingMsgCount logged messages still to scan
+ * @param replayEstimatedEndTime estimated end of the scan; 0 if unknown
+ * @param replayHeldBackMsgCount live messages waiting behind the replay
+ * @param replaySetAsideMsgCount messages that are restored if the replay fails
+ * @param replaySkippedMsgCount damaged messages that the last replay skipped, whatever their topic
+ */
+public record EndpointReplayStatistics(
+        String replayState,
+        long replayStartCount,
+        long replaySuccessCount,
+        long replayFailureCount,
+        long replayRefusedCount,
+        long replayedTxMsgCount,
+        long replayedAckedMsgCount,
+        long lastReplayStartTime,
+        long lastReplayCompleteTime,
+        long lastReplayFailureTime,
+        String lastReplayFailureReason,
+        long lastReplayedMsgTxTime,
+        long replayCursorMsgId,
+        long replayRangeEndMsgId,
+        long replayRemainingMsgCount,
+        long replayEstimatedEndTime,
+        long replayHeldBackMsgCount,
+        long replaySetAsideMsgCount,
+        long replaySkippedMsgCount) {
+    private static final long MILLIS_PER_SECOND = 1_000;
+
+    static EndpointReplayStatistics of(ReplayStatus status) {
+        return new EndpointReplayStatistics(
+                status.state().sempName(),
+                status.startCount(),
+                status.successCount(),
+                status.failureCount(),
+                status.refusedCount(),
+                status.replayedTxMsgs(),
+                status.replayedAckedMsgs(),
+                status.lastStartTimeMillis() / MILLIS_PER_SECOND,
+                status.lastCompleteTimeMillis() / MILLIS_PER_SECOND,
+                status.lastFailureTimeMillis() / MILLIS_PER_SECOND,
+                status.lastFailure().reason(),
+                status.lastTxTimeMillis() / MILLIS_PER_SECOND,
+                status.cursorMsgId(),
+                status.rangeEndMsgId(),
+                status.remainingLogMsgs(),
+                status.estimatedEndMillis() / MILLIS_PER_SECOND,
+                status.heldBackMsgs(),
+                status.setAsideMsgs(),
+                status.skippedMsgs());
+    }
+}

@@ -1,0 +1,90 @@
+package io.reprise.broker.web.management.replay;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.management.ReplayLogView;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.ReplayEnd;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.web.request.JsonFields;
+import io.reprise.broker.web.semp.SempCall;
+import java.io.InputStream;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The parsed body of a {@code startReplay} request.
+ *
+ * @param request the range and rate of the replay
+ * @param dryRun whether to preview the replay without starting it
+ * @param logName the name of the log, if the caller gave one
+ */
+record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> logName) {
+    private static final String LOG_NAME = "replayLogName";
+    private static final String FROM_TIME = "fromTime";
+    private static final String AFTER_MSG = "afterMsg";
+    private static final String TO_TIME = "toTime";
+    private static final String TO_MSG = "toMsg";
+    private static final String RATE = "ratePerSecond";
+    private static final String DRY_RUN = "dryRun";
+    private static final Set<String> FIELDS = Set.of(LOG_NAME, FROM_TIME, AFTER_MSG, TO_TIME, TO_MSG, RATE, DRY_RUN);
+
+    /**
+     * Parses the body. Relative times count back from the current time of {@code clock}.
+     *
+     * @throws BrokerException {@code INVALID_PARAMETER} listing all validation errors
+     */
+    static StartReplayBody read(SempCall call, InputStream json, InstantSource clock) {
+        JsonFields fields = JsonFields.ofBody(call.uri(), json, FIELDS);
+        Optional<Instant> from = fields.time(FROM_TIME, clock);
+        Optional<ReplicationGroupMsgId> after = fields.messageId(AFTER_MSG);
+        Optional<Instant> toTime = fields.endTime(TO_TIME, clock);
+        Optional<ReplicationGroupMsgId> toMsg = fields.messageId(TO_MSG);
+        fields.rejectBoth(FROM_TIME, AFTER_MSG);
+        fields.rejectBoth(TO_TIME, TO_MSG);
+        rejectEndBeforeStart(fields, from, toTime);
+        ReplayRequest request = new ReplayRequest(start(from, after), end(toTime, toMsg), rate(fields));
+        boolean dryRun = fields.flag(DRY_RUN).orElse(false);
+        Optional<String> logName = fields.text(LOG_NAME, "the name of the VPN's replay log");
+        fields.problems().throwIfAny();
+        return new StartReplayBody(request, dryRun, logName);
+    }
+
+    /**
+     * Listed times are rounded down to seconds, so a start time equal to the log's listed creation time is replaced by
+     * the exact creation time.
+     */
+    StartReplayBody alignedWith(ReplayLogView log) {
+        if (!request.from().equals(new ReplayStart.FromTime(Instant.ofEpochSecond(log.createdMillis() / 1_000)))) {
+            return this;
+        }
+        ReplayStart created = new ReplayStart.FromTime(Instant.ofEpochMilli(log.createdMillis()));
+        return new StartReplayBody(new ReplayRequest(created, request.to(), request.ratePerSecond()), dryRun, logName);
+    }
+
+    private static int rate(JsonFields fields) {
+        return fields.number(RATE, 0, ReplayRequest.MAX_RATE_PER_SECOND)
+                .orElse(0L)
+                .intValue();
+    }
+
+    private static ReplayStart start(Optional<Instant> from, Optional<ReplicationGroupMsgId> after) {
+        return after.<ReplayStart>map(ReplayStart.AfterMessage::new)
+                .or(() -> from.map(ReplayStart.FromTime::new))
+                .orElseGet(ReplayStart.Beginning::new);
+    }
+
+    private static ReplayEnd end(Optional<Instant> time, Optional<ReplicationGroupMsgId> message) {
+        return message.<ReplayEnd>map(ReplayEnd.AtMessage::new)
+                .or(() -> time.map(ReplayEnd.AtTime::new))
+                .orElseGet(ReplayEnd.WholeLog::new);
+    }
+
+    private static void rejectEndBeforeStart(JsonFields fields, Optional<Instant> from, Optional<Instant> to) {
+        if (from.isPresent() && to.isPresent() && to.get().isBefore(from.get())) {
+            fields.problems().addInvalid(TO_TIME, to.get().toString(), FROM_TIME + ", " + from.get() + ", or later");
+        }
+    }
+}

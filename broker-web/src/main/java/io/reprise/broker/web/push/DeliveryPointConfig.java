@@ -1,0 +1,56 @@
+package io.reprise.broker.web.push;
+
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.object.ObjectView;
+import io.reprise.broker.model.object.VpnObjects;
+import io.reprise.broker.model.push.RestDeliveryPointAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The configuration of a REST delivery point and its child objects. Equal configurations behave identically. Immutable.
+ *
+ * @param consumers in name order
+ * @param bindings in name order
+ */
+record DeliveryPointConfig(String vpn, ObjectView point, List<ObjectView> consumers, List<ObjectView> bindings) {
+    private static final int PAGE_SIZE = 1_000;
+
+    /** Reads the configurations of all delivery points in a VPN. */
+    static List<DeliveryPointConfig> of(String vpn, VpnObjects objects) {
+        return readAll(objects, ObjectKind.REST_DELIVERY_POINT, "").stream()
+                .map(point -> new DeliveryPointConfig(
+                        vpn,
+                        point,
+                        readAll(objects, ObjectKind.REST_CONSUMER, point.name().name()),
+                        readAll(objects, ObjectKind.QUEUE_BINDING, point.name().name())))
+                .toList();
+    }
+
+    private static List<ObjectView> readAll(VpnObjects objects, ObjectKind kind, String parent) {
+        List<ObjectView> all = new ArrayList<>();
+        List<ObjectView> page = List.of();
+        do {
+            String after = all.isEmpty() ? "" : all.get(all.size() - 1).name().name();
+            page = objects.page(kind, parent, after, PAGE_SIZE);
+            all.addAll(page);
+        } while (page.size() == PAGE_SIZE);
+        return all;
+    }
+
+    ObjectName name() {
+        return point.name();
+    }
+
+    boolean isEnabled() {
+        return point.values().get(RestDeliveryPointAttributes.ENABLED);
+    }
+
+    /** Returns the names of the delivery point and its child objects. */
+    Stream<ObjectName> names() {
+        return Stream.concat(Stream.of(point), Stream.concat(consumers.stream(), bindings.stream()))
+                .map(ObjectView::name);
+    }
+}

@@ -1,0 +1,43 @@
+package io.reprise.broker.web.security;
+
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.access.CredentialCheck;
+import java.util.Optional;
+import org.wildfly.security.auth.server.RealmUnavailableException;
+import org.wildfly.security.auth.server.SecurityDomain;
+import org.wildfly.security.auth.server.SecurityIdentity;
+import org.wildfly.security.evidence.PasswordGuessEvidence;
+
+/**
+ * Checks credentials against an Elytron security domain, without changing the calling thread's identity. Thread-safe.
+ */
+record SecurityDomainCheck(SecurityDomain domain) implements CredentialCheck {
+    private static final System.Logger LOG = SafeLogger.of(SecurityDomainCheck.class);
+
+    @Override
+    public Optional<ClientIdentity> check(String username, String password) {
+        PasswordGuessEvidence evidence = new PasswordGuessEvidence(password.toCharArray());
+        try {
+            SecurityIdentity identity = domain.authenticate(username, evidence);
+            boolean administrator = identity.getRoles().contains(Roles.ADMIN);
+            return administrator || identity.getRoles().contains(Roles.CLIENT)
+                    ? Optional.of(new ClientIdentity(
+                            identity.getPrincipal().getName(), ClientIdentity.IN_SERVER, administrator))
+                    : Optional.empty();
+        } catch (SecurityException denied) {
+            LOG.log(System.Logger.Level.DEBUG, "user '" + username + "' was denied access", denied);
+            return Optional.empty();
+        } catch (RealmUnavailableException | RuntimeException fault) {
+            // LDAP and JDBC realms propagate their drivers' exceptions. These must not be reported as a wrong password.
+            throw new BrokerException(
+                    ErrorCode.VPN_STARTING,
+                    "user '" + username + "' can't be checked now: the server's security realm says " + fault,
+                    fault);
+        } finally {
+            evidence.destroy();
+        }
+    }
+}

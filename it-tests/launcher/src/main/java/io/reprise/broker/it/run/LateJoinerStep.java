@@ -1,0 +1,73 @@
+package io.reprise.broker.it.run;
+
+import io.reprise.broker.it.demo.DemonstrationResult;
+import io.reprise.broker.it.demo.LateArchive;
+import io.reprise.broker.it.demo.LateJoiner;
+import io.reprise.broker.it.demo.LateResult;
+import io.reprise.broker.it.server.ServerManagement;
+import io.reprise.broker.it.suite.RepriseClient;
+import java.io.PrintStream;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The demonstration step that deploys a bean after publishing has finished. The bean gets a full replay in order, and
+ * then a live message.
+ */
+final class LateJoinerStep {
+
+    /** The number of lines to print; the rest of the 1,707 add nothing new. */
+    private static final int LINES_SHOWN = 5;
+
+    private final ServerManagement management;
+    private final RepriseClient client;
+    private final DemonstrationClient calls;
+    private final PrintStream out;
+
+    LateJoinerStep(ServerManagement management, RepriseClient client, DemonstrationClient calls, PrintStream out) {
+        this.management = management;
+        this.client = client;
+        this.calls = calls;
+        this.out = out;
+    }
+
+    /**
+     * Deletes the queue of an earlier run, and with it the used {@code replayId}, so that the bean replays in every
+     * run.
+     */
+    void prepare() {
+        if (client.hasQueue(LateJoiner.QUEUE)) {
+            client.deleteQueue(LateJoiner.QUEUE);
+        }
+    }
+
+    void run(String run, Counts counts) {
+        out.println("Late joiner: deploying " + LateArchive.NAME
+                + ", whose bean requests a full replay (replayFrom=beginning):");
+        management.deploy(LateArchive.create());
+        LateResult replayed = receive(run, DemonstrationResult.EVENTS);
+        counts.add("replayed to the late joiner", replayed.received(), DemonstrationResult.EVENTS);
+        counts.recordOrder(replayed.inOrder());
+        if (replayed.ofEarlierRuns() > 0) {
+            counts.remark("messages from earlier runs replayed to the late joiner: " + replayed.ofEarlierRuns());
+        }
+        out.println("Late joiner: publishing one live message:");
+        int number = DemonstrationResult.EVENTS + 1;
+        calls.call("POST", "/demo/live?run=" + run + "&number=" + number, out::println);
+        counts.add("received live by the late joiner", receive(run, 1).received(), 1);
+    }
+
+    private LateResult receive(String run, int count) {
+        AtomicInteger lineNumber = new AtomicInteger();
+        String last = calls.call(
+                "GET", "/late/received?run=" + run + "&count=" + count, line -> show(line, lineNumber.incrementAndGet()));
+        return LateResult.parse(last);
+    }
+
+    private void show(String line, int lineNumber) {
+        if (lineNumber <= LINES_SHOWN) {
+            out.println(line);
+        } else if (lineNumber == LINES_SHOWN + 1) {
+            out.println("… and so on");
+        }
+    }
+}

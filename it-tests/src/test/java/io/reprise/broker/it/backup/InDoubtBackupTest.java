@@ -1,0 +1,118 @@
+package io.reprise.broker.it.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.it.EmbeddedBroker;
+import io.reprise.broker.it.database.DatabaseDump;
+import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests that transactions that are in doubt during a backup are still in doubt after the restore, and can be completed
+ * there (see docs/backup.md).
+ */
+@Timeout(300)
+@Tag("system")
+class InDoubtBackupTest {
+    private static final BranchId COMMITTED = branch(1);
+    private static final BranchId ROLLED_BACK = branch(2);
+    private static final BranchId UNDECIDED = branch(3);
+
+    @TempDir
+    private Path folder;
+
+    private static BranchId branch(int number) {
+        return new BranchId(4711, new byte[] {(byte) number}, new byte[] {(byte) number, 2});
+    }
+
+    @Test
+    void restoredPreparedBranchesAreInDoubtAndCanBeCommittedOrRolledBack() throws Exception {
+        Path dump = folder.resolve("doubt.sql");
+        try (EmbeddedMariaDb server = EmbeddedMariaDb.startTemporary();
+                EmbeddedMariaDb other = EmbeddedMariaDb.startTemporary()) {
+            try (EmbeddedBroker original = BackupTest.start(server, EmbeddedMariaDb.DATABASE)) {
+                BackupTest.configure(original);
+                MessageVpn vpn = original.broker().vpn("default");
+                for (String name : List.of("a", "b", "c")) {
+                    vpn.commit(WorkUnit.publishing(workQueueMessage(name))).orThrow();
+                }
+                prepareAckAndPublish(vpn, COMMITTED, "of a");
+                prepareAckAndPublish(vpn, ROLLED_BACK, "of b");
+                prepareAckAndPublish(vpn, UNDECIDED, "x".repeat(400_000));
+                DatabaseDump.write(server, EmbeddedMariaDb.DATABASE, dump);
+                vpn.rollbackPrepared(COMMITTED).orThrow(); // Happens after the dump, so the backup does not contain it.
+            }
+
+            DatabaseDump.load(other, EmbeddedMariaDb.DATABASE, dump);
+
+            try (EmbeddedBroker restored = BackupTest.start(other, EmbeddedMariaDb.DATABASE)) {
+                MessageVpn vpn = restored.broker().vpn("default");
+                assertThat(vpn.preparedBranches().stream().map(BranchId::of))
+                        .containsExactlyInAnyOrder(COMMITTED, ROLLED_BACK, UNDECIDED);
+                assertThat(bodies(vpn)).as("all of it in doubt").isEmpty();
+
+                assertThat(vpn.commitPrepared(COMMITTED)).isInstanceOf(CommitOutcome.Stored.class);
+                vpn.rollbackPrepared(ROLLED_BACK).orThrow();
+
+                assertThat(bodies(vpn)).containsExactlyInAnyOrder("of a", "b");
+                assertThat(vpn.preparedBranches().stream().map(BranchId::of)).containsExactly(UNDECIDED);
+            }
+            try (EmbeddedBroker reopened = BackupTest.start(other, EmbeddedMariaDb.DATABASE)) {
+                MessageVpn vpn = reopened.broker().vpn("default");
+                vpn.commitPrepared(UNDECIDED).orThrow();
+                assertThat(bodies(vpn)).containsExactlyInAnyOrder("of a", "b", "x".repeat(400_000));
+            }
+        }
+    }
+
+    private static Message workQueueMessage(String body) {
+        return Message.to(TopicName.queueTopic(BackupLoad.WORK)).text(body).build();
+    }
+
+    /** Prepares a branch that acknowledges the next message and publishes another. */
+    private static void prepareAckAndPublish(MessageVpn vpn, BranchId branch, String body) {
+        Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, BackupLoad.WORK, "doubtful"));
+        DeliverySession session = flow.openSession();
+        Delivery delivery = Objects.requireNonNull(session.receive(Duration.ofSeconds(20)));
+        WorkUnit unit = WorkUnit.acknowledging(delivery).publish(workQueueMessage(body));
+        assertThat(vpn.prepare(branch, unit)).isInstanceOf(CommitOutcome.Stored.class);
+        flow.close();
+        session.close();
+    }
+
+    /** Returns the bodies of the deliverable messages, and leaves the messages on the queue. */
+    private static List<String> bodies(MessageVpn vpn) {
+        List<String> bodies = new ArrayList<>();
+        Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, BackupLoad.WORK, "reader"));
+        DeliverySession session = flow.openSession();
+        List<Delivery> received = new ArrayList<>();
+        for (Delivery next = session.receiveNow(); next != null; next = session.receiveNow()) {
+            received.add(next);
+            bodies.add(new String(next.message().body(), StandardCharsets.UTF_8));
+        }
+        received.forEach(session::giveBack);
+        flow.close();
+        session.close();
+        return bodies;
+    }
+}
