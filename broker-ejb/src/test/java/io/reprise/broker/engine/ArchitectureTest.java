@@ -61,7 +61,7 @@ class ArchitectureTest {
         "io.reprise.broker.engine.live..",
         "io.reprise.broker.engine.commit..",
         "io.reprise.broker.engine.change..",
-        "io.reprise.broker.engine.duty..",
+        "io.reprise.broker.engine.maintenance..",
         "io.reprise.broker.engine.vpn..",
         "io.reprise.broker.engine.metrics.."
     };
@@ -192,8 +192,8 @@ class ArchitectureTest {
             .definedBy("io.reprise.broker.engine.live..")
             .layer("commit")
             .definedBy("io.reprise.broker.engine.commit..")
-            .layer("duty")
-            .definedBy("io.reprise.broker.engine.duty..")
+            .layer("maintenance")
+            .definedBy("io.reprise.broker.engine.maintenance..")
             .layer("vpn")
             .definedBy("io.reprise.broker.engine.vpn..")
             .layer("lifecycle")
@@ -202,16 +202,16 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("vpn")
             .mayOnlyBeAccessedByLayers("lifecycle")
-            .whereLayer("duty")
+            .whereLayer("maintenance")
             .mayOnlyBeAccessedByLayers("vpn")
             .whereLayer("commit")
-            .mayOnlyBeAccessedByLayers("duty", "vpn")
+            .mayOnlyBeAccessedByLayers("maintenance", "vpn")
             .whereLayer("deliver")
-            .mayOnlyBeAccessedByLayers("live", "commit", "duty", "vpn")
+            .mayOnlyBeAccessedByLayers("live", "commit", "maintenance", "vpn")
             .whereLayer("live")
-            .mayOnlyBeAccessedByLayers("commit", "duty", "vpn")
+            .mayOnlyBeAccessedByLayers("commit", "maintenance", "vpn")
             .whereLayer("state")
-            .mayOnlyBeAccessedByLayers("deliver", "live", "commit", "duty", "vpn");
+            .mayOnlyBeAccessedByLayers("deliver", "live", "commit", "maintenance", "vpn");
 
     @ArchTest
     static final ArchRule theEnginesPackagesHaveNoCycles =

@@ -61,13 +61,18 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
                 producer.send(message);
             }
 
-            assertThat(consumer.receive(TIMEOUT_MILLIS).getStringProperty("region")).isEqualTo("north");
-            assertThat(((TextMessage) consumer.receive(TIMEOUT_MILLIS)).getText()).isEqualTo("é");
-            assertThat(((BytesMessage) consumer.receive(TIMEOUT_MILLIS)).readInt()).isEqualTo(7);
+            assertThat(consumer.receive(TIMEOUT_MILLIS).getStringProperty("region"))
+                    .isEqualTo("north");
+            assertThat(((TextMessage) consumer.receive(TIMEOUT_MILLIS)).getText())
+                    .isEqualTo("é");
+            assertThat(((BytesMessage) consumer.receive(TIMEOUT_MILLIS)).readInt())
+                    .isEqualTo(7);
             assertThat(((MapMessage) consumer.receive(TIMEOUT_MILLIS)).getDouble("magnitude"))
                     .isEqualTo(5.5);
-            assertThat(((StreamMessage) consumer.receive(TIMEOUT_MILLIS)).readString()).isEqualTo("a");
-            assertThat(((ObjectMessage) consumer.receive(TIMEOUT_MILLIS)).getObject()).isEqualTo(List.of("x"));
+            assertThat(((StreamMessage) consumer.receive(TIMEOUT_MILLIS)).readString())
+                    .isEqualTo("a");
+            assertThat(((ObjectMessage) consumer.receive(TIMEOUT_MILLIS)).getObject())
+                    .isEqualTo(List.of("x"));
         }
         assertThat(statistics().spooledMsgCount()).isZero();
     }
@@ -442,7 +447,8 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
             MessageConsumer secondConsumer =
                     second.createSession(Session.AUTO_ACKNOWLEDGE).createConsumer(queue);
 
-            assertThat(List.of(receive(firstConsumer), receive(secondConsumer))).containsExactlyInAnyOrder("a:1", "b:1");
+            assertThat(List.of(receive(firstConsumer), receive(secondConsumer)))
+                    .containsExactlyInAnyOrder("a:1", "b:1");
         }
     }
 

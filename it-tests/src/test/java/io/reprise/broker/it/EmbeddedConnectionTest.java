@@ -52,7 +52,8 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
 
         restart();
 
-        assertThat(heard.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).getErrorCode()).isEqualTo(ErrorCode.VPN_DOWN.slug());
+        assertThat(heard.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).getErrorCode())
+                .isEqualTo(ErrorCode.VPN_DOWN.slug());
     }
 
     @Test
@@ -79,7 +80,8 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
 
             put("a");
 
-            assertThat(refusal.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)).isInstanceOf(IllegalStateRuntimeException.class);
+            assertThat(refusal.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
+                    .isInstanceOf(IllegalStateRuntimeException.class);
         }
         assertThat(broker.administration().endpoint(EndpointKind.QUEUE, temporary))
                 .isEmpty();

@@ -118,12 +118,14 @@ class EmbeddedTopicTest extends EmbeddedFixture {
     @Test
     void sharedNonDurableConsumersGetEachMessageOnce() throws JMSException {
         MessageConsumer firstConsumer = session.createSharedConsumer(session.createTopic(topic), "s");
-        MessageConsumer secondConsumer = session(Session.AUTO_ACKNOWLEDGE).createSharedConsumer(session.createTopic(topic), "s");
+        MessageConsumer secondConsumer =
+                session(Session.AUTO_ACKNOWLEDGE).createSharedConsumer(session.createTopic(topic), "s");
 
         publish("a", false, false);
         publish("b", false, false);
 
-        assertThat(List.of(text(next(firstConsumer)), text(next(secondConsumer)))).containsExactlyInAnyOrder("a", "b");
+        assertThat(List.of(text(next(firstConsumer)), text(next(secondConsumer))))
+                .containsExactlyInAnyOrder("a", "b");
     }
 
     @Test

@@ -43,7 +43,8 @@ record AccessRules(
         AttributeValues profileSettings = settingsOf(objects, ObjectName.of(ObjectKind.ACL_PROFILE, profile));
         return new AccessRules(
                 user.get(ClientUsernameAttributes.ENABLED),
-                mayConnect(profileSettings, objects.list(ObjectKind.CLIENT_CONNECT_EXCEPTION, profile), client.address()),
+                mayConnect(
+                        profileSettings, objects.list(ObjectKind.CLIENT_CONNECT_EXCEPTION, profile), client.address()),
                 user.get(ClientUsernameAttributes.PERMISSION_OVERRIDE),
                 topicRule(
                         profileSettings.get(AclProfileAttributes.PUBLISH),
@@ -81,7 +82,8 @@ record AccessRules(
                         .orElseGet(() -> name.kind().attributes().defaults());
     }
 
-    private static boolean mayConnect(AttributeValues profileSettings, Collection<ObjectView> exceptions, String address) {
+    private static boolean mayConnect(
+            AttributeValues profileSettings, Collection<ObjectView> exceptions, String address) {
         boolean allowed = profileSettings.get(AclProfileAttributes.CONNECT) == DefaultAction.ALLOW;
         return allowed
                 != exceptions.stream()

@@ -42,7 +42,8 @@ public final class ClientAccess {
         }
         CachedRules cached = cachedRules;
         if (cached == null || cached.objects != objects || cached.generation != objects.generation()) {
-            cached = objects.readConsistently(() -> new CachedRules(objects, objects.generation(), AccessRules.of(objects, client)));
+            cached = objects.readConsistently(
+                    () -> new CachedRules(objects, objects.generation(), AccessRules.of(objects, client)));
             cachedRules = cached;
         }
         return cached.rules;
@@ -64,7 +65,9 @@ public final class ClientAccess {
 
             @Override
             public @Nullable BrokerException recheck(EndpointDirectory currentDirectory, TopicName topic) {
-                boolean unchanged = currentDirectory.objects() == objects && objects.generation() == generation && currentDirectory.vpn() == config;
+                boolean unchanged = currentDirectory.objects() == objects
+                        && objects.generation() == generation
+                        && currentDirectory.vpn() == config;
                 return unchanged ? null : ClientAccess.this.checkSend(currentDirectory, topic);
             }
         };
@@ -188,7 +191,8 @@ public final class ClientAccess {
      *     permission to other clients
      */
     public void requirePermission(EndpointDirectory directory, EndpointConfig endpoint, Permission required) {
-        if (!hasOwnerRights(directory, endpoint) && !endpoint.settings().permission().includes(required)) {
+        if (!hasOwnerRights(directory, endpoint)
+                && !endpoint.settings().permission().includes(required)) {
             throw denied(
                     "using " + endpoint.label(),
                     "permission " + endpoint.settings().permission().sempName(),

@@ -151,7 +151,8 @@ public final class ConfigurationDraft {
 
     void put(EndpointConfig after) {
         EndpointKey key = new EndpointKey(after.kind(), after.name());
-        endpoints.merge(key, new Difference<>(directory.byId(after.id()), after), (old, changed) -> old.withAfter(after));
+        endpoints.merge(
+                key, new Difference<>(directory.byId(after.id()), after), (old, changed) -> old.withAfter(after));
     }
 
     /**

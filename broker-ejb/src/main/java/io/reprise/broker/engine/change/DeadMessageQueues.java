@@ -67,7 +67,10 @@ public final class DeadMessageQueues {
         String targetName = target.get().text();
         if (next == null && !visited.contains(targetName)) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, label, "'" + targetName + "', which does not exist", "a queue, or empty");
+                    ErrorCode.INVALID_PARAMETER,
+                    label,
+                    "'" + targetName + "', which does not exist",
+                    "a queue, or empty");
         }
         while (true) {
             String currentName = next == null ? targetName : next.name();

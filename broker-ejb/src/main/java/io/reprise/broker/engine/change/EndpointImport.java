@@ -28,7 +28,8 @@ final class EndpointImport {
     private final ImportPlanBuilder planBuilder;
     private final EndpointSteps steps;
 
-    EndpointImport(ConfigurationDraft draft, VpnDefinition definition, ImportOptions options, ImportPlanBuilder planBuilder) {
+    EndpointImport(
+            ConfigurationDraft draft, VpnDefinition definition, ImportOptions options, ImportPlanBuilder planBuilder) {
         this.draft = draft;
         this.definition = definition;
         this.options = options;
@@ -71,7 +72,8 @@ final class EndpointImport {
         if (messages > 0 && !options.pruneMessages()) {
             planBuilder.addProblem(
                     ErrorCode.NOT_ALLOWED,
-                    "deleting " + removed.label() + ": " + messages + " messages on it; allowed: none, or pruneMessages");
+                    "deleting " + removed.label() + ": " + messages
+                            + " messages on it; allowed: none, or pruneMessages");
         }
         planBuilder.tryStep(() -> steps.delete(removed.kind(), removed.name(), -1));
     }
@@ -82,11 +84,13 @@ final class EndpointImport {
         ChangeTarget target = changeTarget(kind, endpoint.name());
         if (existing == null) {
             planBuilder.addChange(target, PlannedAction.CREATE);
-            planBuilder.tryStep(() -> steps.create(kind, endpoint.name(), endpoint.settings(), endpoint.subscriptions()));
+            planBuilder.tryStep(
+                    () -> steps.create(kind, endpoint.name(), endpoint.settings(), endpoint.subscriptions()));
             planSubscriptions(endpoint, new TreeSet<>(), false);
             return;
         }
-        boolean hasInitialSettings = isDeadMessageQueue(existing) && existing.settings().equals(DeadMessageQueues.defaultSettings());
+        boolean hasInitialSettings =
+                isDeadMessageQueue(existing) && existing.settings().equals(DeadMessageQueues.defaultSettings());
         boolean topicChanged = isTopicChanged(endpoint, existing);
         planBuilder.reconcile(target, hasInitialSettings, differences(endpoint, existing, topicChanged), () -> {
             steps.change(kind, endpoint.name(), endpoint.settings(), -1);

@@ -127,7 +127,8 @@ public final class EndpointSteps {
      */
     private static void rejectLastValueQueueWithBacklog(
             EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
-        boolean becomesLastValueQueue = after.isLastValueQueue() && !before.settings().isLastValueQueue();
+        boolean becomesLastValueQueue =
+                after.isLastValueQueue() && !before.settings().isLastValueQueue();
         if (becomesLastValueQueue && state != null && state.messages() > 1) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,

@@ -29,7 +29,8 @@ final class FilterImport {
         if (prune) {
             TreeSet<TopicFilter> removed = new TreeSet<>(before);
             imported.forEach(removed::remove);
-            removed.forEach(filter -> planBuilder.addChange(changeTarget(collection, ownerLabel, owner, filter), PlannedAction.DELETE));
+            removed.forEach(filter ->
+                    planBuilder.addChange(changeTarget(collection, ownerLabel, owner, filter), PlannedAction.DELETE));
             after.removeAll(removed);
         }
         return after;

@@ -27,7 +27,8 @@ final class ObjectImport {
     private final ImportPlanBuilder planBuilder;
     private final ObjectSteps steps;
 
-    ObjectImport(ConfigurationDraft draft, VpnDefinition imported, ImportOptions options, ImportPlanBuilder planBuilder) {
+    ObjectImport(
+            ConfigurationDraft draft, VpnDefinition imported, ImportOptions options, ImportPlanBuilder planBuilder) {
         this.draft = draft;
         this.imported = imported;
         this.options = options;

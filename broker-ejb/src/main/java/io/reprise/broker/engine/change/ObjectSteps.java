@@ -51,7 +51,8 @@ public final class ObjectSteps {
     }
 
     private ObjectView put(ObjectView object) {
-        draft.deferCheck(() -> ObjectReferences.requireReferencesExist(draft.objects(), object.name(), object.values()));
+        draft.deferCheck(
+                () -> ObjectReferences.requireReferencesExist(draft.objects(), object.name(), object.values()));
         draft.objects().put(object.name(), object);
         return object;
     }

@@ -20,7 +20,8 @@ final class ReplayLogImport {
     private final ImportPlanBuilder planBuilder;
     private final ReplayLogSteps steps;
 
-    ReplayLogImport(ConfigurationDraft draft, VpnDefinition definition, ImportOptions options, ImportPlanBuilder planBuilder) {
+    ReplayLogImport(
+            ConfigurationDraft draft, VpnDefinition definition, ImportOptions options, ImportPlanBuilder planBuilder) {
         this.draft = draft;
         this.definition = definition;
         this.options = options;
@@ -49,7 +50,8 @@ final class ReplayLogImport {
         if (messages > 0 && !options.pruneMessages()) {
             planBuilder.addProblem(
                     ErrorCode.NOT_ALLOWED,
-                    "deleting " + removed.label() + ": " + messages + " messages in it; allowed: none, or pruneMessages");
+                    "deleting " + removed.label() + ": " + messages
+                            + " messages in it; allowed: none, or pruneMessages");
         }
         planBuilder.tryStep(() -> steps.delete(removed.name(), -1));
     }

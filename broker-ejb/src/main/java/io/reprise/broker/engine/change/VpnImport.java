@@ -48,12 +48,14 @@ public final class VpnImport {
     public static List<DefinitionProblem> validate(VpnDefinition definition) {
         List<DefinitionProblem> problems = new ArrayList<>();
         String vpn = "VPN '" + definition.name() + "', ";
-        definition.endpoints()
+        definition
+                .endpoints()
                 .forEach(each -> collectProblem(
                         problems,
                         vpn + EndpointConfig.label(each.kind(), each.name()),
                         () -> EndpointSteps.requireValid(each.kind(), each.name(), each.settings())));
-        definition.replayLogs()
+        definition
+                .replayLogs()
                 .forEach(each -> collectProblem(
                         problems,
                         vpn + ReplayLogConfig.label(each.name()),
@@ -90,8 +92,8 @@ public final class VpnImport {
         expected.stream()
                 .filter(vpn -> vpn.name().equals(definition.name()))
                 .filter(vpn -> !vpn.equals(VpnExport.of(definition.name(), draft.directory())))
-                .forEach(vpn ->
-                        planBuilder.addProblem(ErrorCode.VERSION_CONFLICT, "its definitions were changed since they were read"));
+                .forEach(vpn -> planBuilder.addProblem(
+                        ErrorCode.VERSION_CONFLICT, "its definitions were changed since they were read"));
     }
 
     private void importVpnSettings() {
@@ -99,7 +101,8 @@ public final class VpnImport {
         planBuilder.reconcile(
                 new ChangeTarget(DefinitionNames.VPNS, "", definition.name(), "VPN '" + definition.name() + "'"),
                 before.equals(VpnSettings.DEFAULTS),
-                ImportPlanBuilder.differences(before.values(), definition.settings().values()),
+                ImportPlanBuilder.differences(
+                        before.values(), definition.settings().values()),
                 () -> new VpnSteps(draft).change(definition.settings(), -1));
     }
 }

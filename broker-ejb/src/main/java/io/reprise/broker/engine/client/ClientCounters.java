@@ -57,7 +57,6 @@ public final class ClientCounters {
         return username;
     }
 
-
     /**
      * Counts messages that were stored, or only admitted if their publisher does not wait for storage.
      *
@@ -91,7 +90,6 @@ public final class ClientCounters {
         promotionDiscards.increment();
     }
 
-
     public void bound() {
         flows.incrementAndGet();
         touch();
@@ -112,7 +110,6 @@ public final class ClientCounters {
     public void acknowledged() {
         acknowledged.increment();
     }
-
 
     public void subscribed() {
         subscriptions.incrementAndGet();

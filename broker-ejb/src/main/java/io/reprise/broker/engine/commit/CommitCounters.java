@@ -2,8 +2,8 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.Effect;
-import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;

@@ -6,8 +6,8 @@ import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.live.LiveFeed;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
-import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
@@ -71,7 +71,12 @@ final class Committer implements Runnable {
      */
     private volatile long busySinceNanos = IDLE;
 
-    Committer(Dependencies dependencies, Intake intake, DeliveryMarkQueue marks, ReplayLogQuota logQuota, ParkedPublishes parked) {
+    Committer(
+            Dependencies dependencies,
+            Intake intake,
+            DeliveryMarkQueue marks,
+            ReplayLogQuota logQuota,
+            ParkedPublishes parked) {
         this.store = dependencies.store();
         this.state = dependencies.state();
         this.dispatch = dependencies.dispatch();
@@ -307,7 +312,8 @@ final class Committer implements Runnable {
     /**
      * @param afterApply further in-memory updates to run once the entry is stored and applied
      */
-    private boolean handleAppendResult(AppendResult result, LogEntry entry, EntryHead head, Draft draft, Runnable afterApply) {
+    private boolean handleAppendResult(
+            AppendResult result, LogEntry entry, EntryHead head, Draft draft, Runnable afterApply) {
         return switch (result.kind()) {
             case COMMITTED -> applyAndSettle(entry, head, draft, afterApply);
             case REFUSED -> {

@@ -58,7 +58,11 @@ public final class CopyOperation extends Operation {
         }
         long addedBytes = draft.added(endpoint.id()).bytes;
         Rejection rejection = AdmissionCheck.checkMove(
-                endpoint, endpointState, addedBytes, overflow.limitBytes(endpoint, endpointState, addedBytes), original.sizeBytes());
+                endpoint,
+                endpointState,
+                addedBytes,
+                overflow.limitBytes(endpoint, endpointState, addedBytes),
+                original.sizeBytes());
         if (rejection != null) {
             settle(rejection.rejected());
             return true;

@@ -5,10 +5,10 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Delayed;
-import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -365,7 +365,8 @@ public final class Draft {
         if (endpoint != null && endpoint.isSetAside(ref.generation(), ref.msgId())) {
             return;
         }
-        boolean isCopy = endpoint != null && ref.generation() == endpoint.replay().generation();
+        boolean isCopy =
+                endpoint != null && ref.generation() == endpoint.replay().generation();
         int original = endpoint == null || !isCopy || reason == Removal.REPLACED ? 0 : endpoint.setAsideIn(ref.msgId());
         AckRef setAside = new AckRef(ref.endpointId(), original, ref.msgId(), ref.sizeBytes());
         if (original != 0 && !isRemoved(setAside)) {

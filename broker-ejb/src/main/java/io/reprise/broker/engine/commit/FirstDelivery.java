@@ -23,8 +23,8 @@ public final class FirstDelivery {
             EndpointConfig endpoint = directory.byId(placement.endpointId());
             EndpointState endpointState = state.endpoint(placement.endpointId());
             if (endpoint != null && endpointState != null) {
-                long untilMillis =
-                        untilMillis(endpoint.settings(), deadLettered ? 0 : placed.deliveryTimeMillis(), draft.nowMillis());
+                long untilMillis = untilMillis(
+                        endpoint.settings(), deadLettered ? 0 : placed.deliveryTimeMillis(), draft.nowMillis());
                 if (untilMillis != 0) {
                     draft.delay(endpointState, placed.msgId(), untilMillis);
                 }

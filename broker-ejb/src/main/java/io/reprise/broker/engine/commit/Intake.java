@@ -56,7 +56,8 @@ public final class Intake {
         if (!capacity.acquire(operation, waitMillis)) {
             operation.withdraw(new CommitOutcome.Rejected(
                     ErrorCode.BACK_PRESSURE,
-                    "not stored: no room in the intake of " + capacity.totalKib() + " KiB within " + waitMillis + " ms"));
+                    "not stored: no room in the intake of " + capacity.totalKib() + " KiB within " + waitMillis
+                            + " ms"));
             return;
         }
         queued.incrementAndGet();

@@ -51,7 +51,8 @@ final class IntakeCapacity {
         if (kib == 0) {
             return true;
         }
-        boolean acquired = (!isOverBudget() && availableKib.tryAcquire(kib)) || (waitMillis > 0 && await(kib, waitMillis));
+        boolean acquired =
+                (!isOverBudget() && availableKib.tryAcquire(kib)) || (waitMillis > 0 && await(kib, waitMillis));
         if (acquired) {
             account.add(kib * 1024L);
         }

@@ -170,7 +170,8 @@ public final class ParkedPublishes {
     private void remove(Parked item, Iterator<Parked> iterator) {
         iterator.remove();
         bytes -= item.bytes();
-        item.blocks().forEach(key -> parkedByKey.computeIfPresent(key, (unused, count) -> count == 1 ? null : count - 1));
+        item.blocks()
+                .forEach(key -> parkedByKey.computeIfPresent(key, (unused, count) -> count == 1 ? null : count - 1));
     }
 
     /**

@@ -46,8 +46,8 @@ public final class ReplayLogQuota {
      */
     public Verdict check(long unitBytes, Draft draft) {
         boolean isFirstInDraft = draft.loggedBytes() == 0 && draft.reservedLogBytes() <= 0;
-        Verdict verdict =
-                check(unitBytes, state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes(), isFirstInDraft);
+        Verdict verdict = check(
+                unitBytes, state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes(), isFirstInDraft);
         return verdict == Verdict.NOT_NOW && !isFirstInDraft ? Verdict.IN_THE_NEXT_ENTRY : verdict;
     }
 
@@ -81,7 +81,8 @@ public final class ReplayLogQuota {
         if (draft.loggedBytes() == 0 && draft.reservedLogBytes() <= 0) {
             return;
         }
-        long usedBytes = state.log().sizeBytes() + state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes();
+        long usedBytes =
+                state.log().sizeBytes() + state.reservedLogBytes() + draft.loggedBytes() + draft.reservedLogBytes();
         long excessBytes = usedBytes - ReplayLogTrim.thresholdBytes(quotaBytes());
         if (excessBytes > 0) {
             draft.trim(state.entries().logged().oldest(excessBytes));

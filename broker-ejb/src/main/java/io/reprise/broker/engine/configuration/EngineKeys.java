@@ -65,7 +65,7 @@ public final class EngineKeys {
             200,
             "Interval between checkpoints. Recovery applies the log entries after the last one.");
     public static final Attribute<Long> BACKGROUND_TASK_INTERVAL = number(
-            "reprise.engine.dutyInterval",
+            "reprise.engine.maintenanceInterval",
             "ms",
             100,
             60_000,

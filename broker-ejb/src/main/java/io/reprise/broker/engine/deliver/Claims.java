@@ -69,7 +69,9 @@ final class Claims {
         if (claim.delivery != null && claim.delivery.wasSent()) {
             return DeliveryState.SENT;
         }
-        return claim.delivery != null && claim.delivery.wasPresented() ? DeliveryState.PRESENTED : DeliveryState.CLAIMED;
+        return claim.delivery != null && claim.delivery.wasPresented()
+                ? DeliveryState.PRESENTED
+                : DeliveryState.CLAIMED;
     }
 
     boolean isClaimedBy(EngineSession session, long msgId) {

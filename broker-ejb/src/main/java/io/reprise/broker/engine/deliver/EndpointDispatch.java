@@ -213,7 +213,9 @@ public final class EndpointDispatch {
             }
             int priority = config().settings().respectMsgPriorityEnabled() ? slot.priority() : Message.DEFAULT_PRIORITY;
             return new Placement(
-                    config().id(), Lanes.backlog(priority, 0), monitor.messages().expirationMillis(slot.msgId()));
+                    config().id(),
+                    Lanes.backlog(priority, 0),
+                    monitor.messages().expirationMillis(slot.msgId()));
         }
     }
 

@@ -260,7 +260,9 @@ final class EngineSession implements ConsumerSession {
             }
             return null;
         }
-        return dispatcher.keyGate().admits(this, slot.msgId(), message) ? take(slot, placement, claimInfo, message) : null;
+        return dispatcher.keyGate().admits(this, slot.msgId(), message)
+                ? take(slot, placement, claimInfo, message)
+                : null;
     }
 
     /** Returns why the message must be dead-lettered, or null if it may be presented. */
@@ -300,12 +302,8 @@ final class EngineSession implements ConsumerSession {
      *     to be withdrawn
      */
     private static void storeMark(PendingDeliveryMark mark, EngineDelivery delivery) {
-        CommitOutcome outcome = delivery.session()
-                .dispatch
-                .context()
-                .sink()
-                .storeMark(mark)
-                .await();
+        CommitOutcome outcome =
+                delivery.session().dispatch.context().sink().storeMark(mark).await();
         if (outcome instanceof CommitOutcome.Rejected) {
             delivery.clearMarked();
         }

@@ -321,7 +321,8 @@ final class MessageStateTable {
 
     boolean reserve(long msgId) {
         long dueMillis = delays.dueMillis(msgId);
-        boolean reserved = (takeUnpresented(msgId) || undeliverable.takeDead(msgId)) && undeliverable.reserve(msgId, dueMillis);
+        boolean reserved =
+                (takeUnpresented(msgId) || undeliverable.takeDead(msgId)) && undeliverable.reserve(msgId, dueMillis);
         assert transitions.check(msgId, deliveryState(msgId));
         return reserved;
     }
@@ -374,14 +375,16 @@ final class MessageStateTable {
 
     /** Adds a message to the {@link IdIndex}, unless it has left the endpoint. Returns false if the index is full. */
     boolean index(int lane, long msgId, Message message) {
-        boolean present =
-                free.contains(effectiveLane(lane), msgId) || free.isParked(msgId) || deliveryState(msgId) != DeliveryState.FREE;
+        boolean present = free.contains(effectiveLane(lane), msgId)
+                || free.isParked(msgId)
+                || deliveryState(msgId) != DeliveryState.FREE;
         return !present || free.index().add(Lanes.priority(lane), msgId, message);
     }
 
     MessageStatus status(long msgId) {
         long dueMillis = delays.dueMillis(msgId);
-        return new MessageStatus(toMessageState(deliveryState(msgId)), attempts(msgId), dueMillis, undeliverable.isDead(msgId));
+        return new MessageStatus(
+                toMessageState(deliveryState(msgId)), attempts(msgId), dueMillis, undeliverable.isDead(msgId));
     }
 
     private static MessageState toMessageState(DeliveryState deliveryState) {

@@ -50,7 +50,8 @@ final class PrefetchBuffers {
      * steals from the fullest buffer.
      */
     private void fill(EngineSession session, int maxMessages, int idleSessions) {
-        long share = idleSessions == 0 ? maxMessages : Math.min(maxMessages, 1 + (free.size() - 1) / (idleSessions + 1));
+        long share =
+                idleSessions == 0 ? maxMessages : Math.min(maxMessages, 1 + (free.size() - 1) / (idleSessions + 1));
         for (long i = 0; i < share; i++) {
             long msgId = free.takeNext();
             if (msgId == FreeMessages.NONE) {

@@ -78,13 +78,15 @@ public final class RemovalReservations {
     /** Cancels the reservations of messages that were not removed. They become free, or delayed as before. */
     public void restore(List<Long> msgIds) {
         long nowMillis = monitor.context().clock().millis();
-        monitor.changeAndWakeAll(() -> msgIds.forEach(msgId -> monitor.messages().restore(msgId, nowMillis)));
+        monitor.changeAndWakeAll(
+                () -> msgIds.forEach(msgId -> monitor.messages().restore(msgId, nowMillis)));
         timer.schedule();
     }
 
     /** Holds reserved messages that could not be dead-lettered, until {@link #releaseHeld}. */
     void hold(List<MessageSlot> messages, DeathReason reason) {
-        monitor.changeAndWakeAll(() -> messages.forEach(slot -> monitor.messages().holdReserved(slot, reason)));
+        monitor.changeAndWakeAll(
+                () -> messages.forEach(slot -> monitor.messages().holdReserved(slot, reason)));
     }
 
     /**

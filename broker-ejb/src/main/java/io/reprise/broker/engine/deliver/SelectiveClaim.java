@@ -41,7 +41,9 @@ final class SelectiveClaim {
      * and the next one continues from there.
      */
     long claim(BooleanSupplier timedOut) {
-        for (long readCount = 0; !session.isEnded() && (readCount < MIN_MESSAGES || !timedOut.getAsBoolean()); readCount++) {
+        for (long readCount = 0;
+                !session.isEnded() && (readCount < MIN_MESSAGES || !timedOut.getAsBoolean());
+                readCount++) {
             Step step = dispatch.sessionDispatcher().peek(session, scan);
             if (step == null) {
                 break;

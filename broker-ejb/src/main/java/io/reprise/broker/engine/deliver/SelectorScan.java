@@ -81,7 +81,10 @@ final class SelectorScan {
 
     /** Adds a routed match, and returns how many the scan holds. */
     int match(FreeMessages free, int priority, long msgId) {
-        free.firstFreeOf(matches, priority); // prunes stale matches, so that an idle consumer does not accumulate messages that others have consumed
+        free.firstFreeOf(
+                matches,
+                priority); // prunes stale matches, so that an idle consumer does not accumulate messages that others
+        // have consumed
         matches.put(priority, msgId);
         exhausted = false;
         return matches.size();

@@ -130,7 +130,8 @@ final class SessionDispatcher {
      */
     boolean registerWaiting(EngineSession session) {
         synchronized (monitor) {
-            if (session.isEnded() || monitor.mayTake(session) && monitor.messages().hasAnyFor(session)) {
+            if (session.isEnded()
+                    || monitor.mayTake(session) && monitor.messages().hasAnyFor(session)) {
                 return false;
             }
             monitor.waiting().add(session);
@@ -249,7 +250,8 @@ final class SessionDispatcher {
                 return false;
             }
             monitor.messages().present(delivery, transition);
-            isFirstDelivery = delivery.deliveryCount() == 1 && !monitor.backlogs().isCopy(delivery.msgId());
+            isFirstDelivery =
+                    delivery.deliveryCount() == 1 && !monitor.backlogs().isCopy(delivery.msgId());
             boolean isRedelivery = delivery.deliveryCount() > 1;
             monitor.counters().redelivered += isRedelivery ? 1 : 0;
             session.flow().countPresented(isRedelivery);

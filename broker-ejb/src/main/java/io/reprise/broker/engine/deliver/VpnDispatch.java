@@ -3,22 +3,22 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
-import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.AttemptsCounted;
+import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.Delayed;
-import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.Horizon;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.BranchState;
-import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.traffic.Meter;
 import io.reprise.broker.engine.traffic.Traffic;
@@ -125,7 +125,10 @@ public final class VpnDispatch {
 
     /** Holds reserved messages that could not be dead-lettered, until {@link #releaseHeld} finds space for them. */
     public void hold(
-            EndpointDispatch dispatch, List<MessageSlot> messages, DeathReason reason, Supplier<DeadLetterCapacity> capacity) {
+            EndpointDispatch dispatch,
+            List<MessageSlot> messages,
+            DeathReason reason,
+            Supplier<DeadLetterCapacity> capacity) {
         if (!messages.isEmpty()) {
             dispatch.reservations().hold(messages, reason);
             endpointsWithHeld.put(dispatch.config().id(), capacity);
@@ -140,7 +143,8 @@ public final class VpnDispatch {
                 dispatch.reservations().releaseHeld(capacity.get());
             }
             endpointsWithHeld.computeIfPresent(
-                    endpointId, (id, latest) -> dispatch != null && dispatch.reservations().holdsDead() ? latest : null);
+                    endpointId,
+                    (id, latest) -> dispatch != null && dispatch.reservations().holdsDead() ? latest : null);
         });
     }
 
@@ -288,8 +292,8 @@ public final class VpnDispatch {
                 if (dispatch != null) {
                     dispatch.traffic().received().add(nowMillis, slot.sizeBytes());
                     dispatch.traffic().raise(Statistic.LAST_SPOOLED_MSG_ID, slot.msgId());
-                    boolean isDelayed =
-                            !delays.isEmpty() && delays.contains(new InitialDelay(placement.endpointId(), slot.msgId()));
+                    boolean isDelayed = !delays.isEmpty()
+                            && delays.contains(new InitialDelay(placement.endpointId(), slot.msgId()));
                     dispatch.feed().placed(placement.lane(), slot.msgId(), isDelayed);
                 }
             }

@@ -45,7 +45,8 @@ public final class EndpointEntities {
         for (Object entity : entities) {
             if (entity instanceof EndpointEntity endpoint) {
                 List<TopicFilter> subscriptions = filters.getOrDefault(endpoint.endpointId(), List.of());
-                EndpointConfig config = toConfig(endpoint, subscriptions.stream().sorted().toList());
+                EndpointConfig config =
+                        toConfig(endpoint, subscriptions.stream().sorted().toList());
                 directory.put(config);
                 addRoutes(config, routing);
             } else if (entity instanceof ReplayLogEntity log) {

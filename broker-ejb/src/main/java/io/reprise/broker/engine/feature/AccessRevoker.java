@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.feature;
 
 import io.reprise.broker.engine.access.Revocable;
-import io.reprise.broker.engine.duty.BackgroundTask;
+import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import java.util.ArrayList;

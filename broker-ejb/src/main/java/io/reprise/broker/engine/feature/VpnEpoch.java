@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.feature;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.duty.BackgroundTask;
 import io.reprise.broker.engine.live.LiveEngine;
+import io.reprise.broker.engine.maintenance.BackgroundTask;
 import java.util.concurrent.Executor;
 
 /** One ownership epoch of a VPN. Thread-safe. */

@@ -161,8 +161,9 @@ final class Content {
 
     LiveMessage toLiveMessage(Message decoded, SubjectPosition head) {
         // The time to live runs from the arrival, which is earlier than receivedMillis after a delay or an XA prepare.
-        long arrivalMillis =
-                expirationMillis == 0 ? receivedMillis : Math.min(receivedMillis, expirationMillis - decoded.ttlMillis());
+        long arrivalMillis = expirationMillis == 0
+                ? receivedMillis
+                : Math.min(receivedMillis, expirationMillis - decoded.ttlMillis());
         return new LiveMessage(decoded, guaranteed, position, head, arrivalMillis);
     }
 

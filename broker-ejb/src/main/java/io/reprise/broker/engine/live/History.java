@@ -87,7 +87,8 @@ final class History {
     void evictExpired(LiveLimits limits, long nowMillis) {
         Subject oldest = oldest();
         while (oldest != null
-                && (limits.isHistoryDisabled() || limits.isTooOldToKeep(bufferOf(oldest).receivedMillis(0), nowMillis))) {
+                && (limits.isHistoryDisabled()
+                        || limits.isTooOldToKeep(bufferOf(oldest).receivedMillis(0), nowMillis))) {
             removeFirst(oldest);
             oldest = oldest();
         }

@@ -31,7 +31,8 @@ final class InitialMessageSelector {
      *
      * @param lastMsgId the id of the last committed message
      */
-    InitialMessages select(List<TopicFilter> filters, LiveStart start, long lastMsgId, LiveLimits limits, long nowMillis) {
+    InitialMessages select(
+            List<TopicFilter> filters, LiveStart start, long lastMsgId, LiveLimits limits, long nowMillis) {
         if (start instanceof LiveStart.Nothing) {
             return new InitialMessages(List.of(), null, lastMsgId);
         }
@@ -53,7 +54,12 @@ final class InitialMessageSelector {
         List<InitialMessage> selected = new ArrayList<>();
         for (Subject subject : matching) {
             int before = selected.size();
-            addHistory(selected, subject, startOfNewest(subject, newest, nowMillis), LiveMessageType.HISTORICAL, nowMillis);
+            addHistory(
+                    selected,
+                    subject,
+                    startOfNewest(subject, newest, nowMillis),
+                    LiveMessageType.HISTORICAL,
+                    nowMillis);
             if (selected.size() == before) {
                 addSnapshot(selected, subject, matching.size() == 1, limits, nowMillis);
             }
@@ -76,7 +82,8 @@ final class InitialMessageSelector {
     }
 
     /** Returns a single subject's messages after a position, or null if any of them is or may be unavailable. */
-    private static @Nullable List<InitialMessage> findMissed(Collection<Subject> matching, SubjectPosition after, long nowMillis) {
+    private static @Nullable List<InitialMessage> findMissed(
+            Collection<Subject> matching, SubjectPosition after, long nowMillis) {
         List<InitialMessage> selected = new ArrayList<>();
         for (Subject subject : matching) {
             SubjectPosition head = subject.head;
@@ -105,7 +112,8 @@ final class InitialMessageSelector {
             HistoryBuffer history = subject.history;
             for (int i = subject.historySize() - 1; history != null && i >= 0 && history.msgId(i) > afterMsgId; i--) {
                 if (!history.isExpired(i, nowMillis)) {
-                    selected.add(new InitialMessages.HistoryMessage(LiveMessageType.RECOVERED, history.msgId(i), subject.head));
+                    selected.add(new InitialMessages.HistoryMessage(
+                            LiveMessageType.RECOVERED, history.msgId(i), subject.head));
                 }
             }
         }
@@ -125,7 +133,8 @@ final class InitialMessageSelector {
         return from;
     }
 
-    private static void addHistory(List<InitialMessage> selected, Subject subject, int from, LiveMessageType type, long nowMillis) {
+    private static void addHistory(
+            List<InitialMessage> selected, Subject subject, int from, LiveMessageType type, long nowMillis) {
         HistoryBuffer history = subject.history;
         for (int i = from; history != null && i < history.size(); i++) {
             if (!history.isExpired(i, nowMillis)) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param recoveryComplete whether the requested recovery found every missed message; null if no recovery was requested
  * @param throughMsgId the message id up to which the stream is complete once these messages are delivered
  */
-record InitialMessages(List<InitialMessage> messages, @Nullable Boolean recoveryComplete, long throughMsgId) {
+record InitialMessages(
+        List<InitialMessage> messages, @Nullable Boolean recoveryComplete, long throughMsgId) {
     /** A reference to one selected message. */
     sealed interface InitialMessage {
         /** Returns the position of the subject's newest guaranteed message at the time of subscribing. */

@@ -70,7 +70,12 @@ public final class LiveEngine implements LiveFeed {
         this.eventReader = new LiveEventReader(context, counters, limits);
         this.state = new LiveState(counters, limits, context.clock(), this::signal);
         this.loop = new LiveLoop(
-                inbox, context.executor(), state::handle, this::updateGauges, context.memory()::relieve, this::onLoopError);
+                inbox,
+                context.executor(),
+                state::handle,
+                this::updateGauges,
+                context.memory()::relieve,
+                this::onLoopError);
         this.delayed = new DelayedMessages(context, this::enqueueDelayed);
         this.charge = new LiveCharge(context.memory(), state, () -> inbox.sizeBytes() + delayed.directBytes(), loop);
     }
@@ -228,7 +233,9 @@ public final class LiveEngine implements LiveFeed {
         counters.direct.add(context.clock().millis(), direct.sizeBytes());
         client.directPublished();
         if (!direct.topic().isQueueTopic()
-                && !context.store().deferBehindGuaranteed(direct, () -> enqueueDirect(direct), counters.intakeDiscards::increment)) {
+                && !context.store()
+                        .deferBehindGuaranteed(
+                                direct, () -> enqueueDirect(direct), counters.intakeDiscards::increment)) {
             enqueueDirect(direct);
         }
         context.store().promote(direct, client);
@@ -294,7 +301,8 @@ public final class LiveEngine implements LiveFeed {
     public Optional<LiveMessage> snapshot(TopicName subject) {
         requireServed();
         for (int attempt = 0; attempt < SNAPSHOT_ATTEMPTS; attempt++) {
-            Optional<InitialMessages.Snapshot> found = loop.call(() -> Optional.ofNullable(state.snapshot(subject.text())));
+            Optional<InitialMessages.Snapshot> found =
+                    loop.call(() -> Optional.ofNullable(state.snapshot(subject.text())));
             LiveMessage message = found.isEmpty() ? null : eventReader.readSnapshot(found.get());
             if (message != null && !eventReader.isDeliverable(message)) {
                 return Optional.empty();
@@ -379,7 +387,12 @@ public final class LiveEngine implements LiveFeed {
             Map<String, Long> expired = loop.call(
                     () -> state.subjects().snapshots().expired(context.clock().millis(), EXPIRY_BATCH));
             more = !expired.isEmpty()
-                    && context.store().expireSnapshots(expired).await().orThrow().messages() > 0;
+                    && context.store()
+                                    .expireSnapshots(expired)
+                                    .await()
+                                    .orThrow()
+                                    .messages()
+                            > 0;
         }
     }
 

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.deliver.MessageReader;
-import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
 import io.reprise.broker.engine.live.InitialMessages.HistoryMessage;
+import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
 import io.reprise.broker.engine.live.InitialMessages.Snapshot;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.Expiry;
@@ -109,7 +109,8 @@ final class LiveEventReader {
             Message decoded = content == null ? null : content.message(context.reader());
             message = content == null || decoded == null ? null : content.toLiveMessage(decoded, historyMessage.head());
         } catch (RuntimeException e) {
-            throw new BrokenStreamException("message " + historyMessage.msgId() + " can't be read: " + e.getMessage(), e);
+            throw new BrokenStreamException(
+                    "message " + historyMessage.msgId() + " can't be read: " + e.getMessage(), e);
         }
         if (message == null) {
             throw new BrokenStreamException(
@@ -120,7 +121,11 @@ final class LiveEventReader {
         }
         counters.historyHits.increment();
         boolean isRecovered = historyMessage.type() == LiveMessageType.RECOVERED;
-        return toEvent(historyMessage.type(), message, 0, isRecovered ? OptionalLong.of(historyMessage.msgId()) : OptionalLong.empty());
+        return toEvent(
+                historyMessage.type(),
+                message,
+                0,
+                isRecovered ? OptionalLong.of(historyMessage.msgId()) : OptionalLong.empty());
     }
 
     Received read(Update update, long discardedBefore) {
@@ -142,7 +147,8 @@ final class LiveEventReader {
                 OptionalLong.of(update.throughMsgId()));
     }
 
-    private Received toEvent(LiveMessageType type, LiveMessage message, long discardedBefore, OptionalLong throughMsgId) {
+    private Received toEvent(
+            LiveMessageType type, LiveMessage message, long discardedBefore, OptionalLong throughMsgId) {
         counters.delivered.add(context.clock().millis(), message.message().sizeBytes());
         return new Received(type, message, discardedBefore, throughMsgId);
     }

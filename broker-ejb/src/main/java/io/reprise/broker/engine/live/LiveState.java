@@ -42,7 +42,11 @@ final class LiveState {
     private long lastOrder;
     private @Nullable String endReason;
 
-    LiveState(LiveCounters counters, Supplier<LiveLimits> currentLimits, InstantSource clock, Consumer<Subscriber> signals) {
+    LiveState(
+            LiveCounters counters,
+            Supplier<LiveLimits> currentLimits,
+            InstantSource clock,
+            Consumer<Subscriber> signals) {
         this.counters = counters;
         this.currentLimits = currentLimits;
         this.clock = clock;
@@ -171,7 +175,8 @@ final class LiveState {
     void onDirect(Message message, long receivedMillis, long arrivalMillis) {
         String topic = message.topic().text();
         Subject existingSubject = subjects.find(topic);
-        SubjectPosition head = existingSubject != null && existingSubject.isHeadKnown ? existingSubject.head : SubjectPosition.NONE;
+        SubjectPosition head =
+                existingSubject != null && existingSubject.isHeadKnown ? existingSubject.head : SubjectPosition.NONE;
         Content content = Content.direct(message, head, receivedMillis, Expiry.of(arrivalMillis, message.ttlMillis()));
         EndpointIds receivers = receivers(topic, existingSubject);
         if (message.becomesSnapshot()) {
@@ -248,7 +253,8 @@ final class LiveState {
         if (endReason != null) {
             end(tap, endReason);
         }
-        return initialSelector.select(snapshotFilters, new LiveStart.Snapshot(), lastMsgId, currentLimits.get(), clock.millis());
+        return initialSelector.select(
+                snapshotFilters, new LiveStart.Snapshot(), lastMsgId, currentLimits.get(), clock.millis());
     }
 
     void unsubscribe(Subscriber stream) {

@@ -80,7 +80,8 @@ final class StreamBuffer {
     Update poll() {
         Update oldestGuaranteed = guaranteed.peek();
         Update oldestDirect = direct.peek();
-        boolean takesDirect = oldestGuaranteed == null || (oldestDirect != null && oldestDirect.order() < oldestGuaranteed.order());
+        boolean takesDirect =
+                oldestGuaranteed == null || (oldestDirect != null && oldestDirect.order() < oldestGuaranteed.order());
         Update taken = takesDirect ? direct.poll() : guaranteed.poll();
         if (taken != null) {
             onRemoved(taken, true);

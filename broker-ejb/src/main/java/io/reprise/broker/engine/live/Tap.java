@@ -90,7 +90,8 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         both.forEach(check);
         snapshots.forEach(check);
         FilterSet selection = directOnly.isEmpty() ? null : new FilterSet(all);
-        InitialMessages initial = loop.call(() -> state.changeFilters(this, () -> setFilters(both, selection), snapshots));
+        InitialMessages initial =
+                loop.call(() -> state.changeFilters(this, () -> setFilters(both, selection), snapshots));
         Cursor cursor = new Cursor(initial, orderAtChange);
         if (!cursor.isFinished()) {
             unread.add(cursor);
@@ -131,9 +132,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     @Override
     synchronized OfferResult offer(Update update) {
         if (hasEnded()
-                || (update.isGuaranteed()
-                        && guaranteed != null
-                        && !guaranteed.matches(TopicName.of(update.topic())))) {
+                || (update.isGuaranteed() && guaranteed != null && !guaranteed.matches(TopicName.of(update.topic())))) {
             return OfferResult.QUIETLY;
         }
         boolean wasEmpty = buffer.isEmpty();

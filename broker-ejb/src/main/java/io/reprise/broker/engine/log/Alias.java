@@ -52,7 +52,11 @@ public record Alias(
     /** Returns the dead-letter details that consumers see, or null once the message is back on its original source. */
     public @Nullable DeadLetter deadLetter() {
         return firstDeath != null && (dead || hasEarlierSource())
-                ? new DeadLetter(firstDeath.reason(), firstDeath.endpointName(), firstDeath.timeMillis(), firstDeath.deliveries())
+                ? new DeadLetter(
+                        firstDeath.reason(),
+                        firstDeath.endpointName(),
+                        firstDeath.timeMillis(),
+                        firstDeath.deliveries())
                 : null;
     }
 }

@@ -1,24 +1,24 @@
 package io.reprise.broker.engine.log;
 
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.BranchDecided;
 import io.reprise.broker.engine.log.Effect.BranchForgotten;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.BranchResolved;
-import io.reprise.broker.engine.log.Effect.AttemptsCounted;
+import io.reprise.broker.engine.log.Effect.BytesCorrected;
 import io.reprise.broker.engine.log.Effect.Delayed;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
-import io.reprise.broker.engine.log.Effect.ReplayFed;
-import io.reprise.broker.engine.log.Effect.Horizon;
 import io.reprise.broker.engine.log.Effect.EpochOpened;
+import io.reprise.broker.engine.log.Effect.Horizon;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Quiesced;
-import io.reprise.broker.engine.log.Effect.BytesCorrected;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
@@ -229,7 +229,8 @@ public final class EntryCodec {
             case REMOVED -> readRemoved(in);
             case COUNTED -> new AttemptsCounted(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt());
             case COUNTED_AND_DELAYED ->
-                new AttemptsCounted(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt(), in.readVarLong());
+                new AttemptsCounted(
+                        in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt(), in.readVarLong());
             case PRESENTED -> new Presented(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt());
             case HORIZON -> readHorizon(in);
             case DELAYED -> new Delayed(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarLong());

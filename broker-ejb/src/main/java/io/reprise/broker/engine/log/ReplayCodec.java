@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.log;
 
-import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
@@ -109,7 +109,8 @@ final class ReplayCodec {
         for (int i = 0; (flags & EXPIRING) != 0 && i < lanes.length; i++) {
             expirationMillis[i] = in.readVarLong();
         }
-        return new ReplayFed(endpointId, generation, cursorMsgId, msgIds, lanes, expirationMillis, sizeBytes, timeMillis);
+        return new ReplayFed(
+                endpointId, generation, cursorMsgId, msgIds, lanes, expirationMillis, sizeBytes, timeMillis);
     }
 
     static void write(WireWriter out, ReplayJoined joined) {

@@ -175,11 +175,18 @@ final class SlotCodec {
         if (reason >= reasons.length) {
             throw new MalformedWireException("death reason " + reason + ", allowed 0-" + (reasons.length - 1));
         }
-        DeadLetterEvent firstDeath = new DeadLetterEvent(reasons[reason], in.readString(), in.readVarLong(), in.readVarInt());
+        DeadLetterEvent firstDeath =
+                new DeadLetterEvent(reasons[reason], in.readString(), in.readVarLong(), in.readVarInt());
         DeliveryFailure failure =
                 kind == DEAD_WITH_FAILURE ? new DeliveryFailure(in.readString(), in.readString()) : null;
         return new Alias(
-                rootMsgId, kind == DEAD || failure != null, sourceId, sourceName, firstDeath, failure, List.copyOf(earlierSourceIds));
+                rootMsgId,
+                kind == DEAD || failure != null,
+                sourceId,
+                sourceName,
+                firstDeath,
+                failure,
+                List.copyOf(earlierSourceIds));
     }
 
     private static void writeBody(WireWriter out, BodyLocation body, @Nullable UploadRef upload) {

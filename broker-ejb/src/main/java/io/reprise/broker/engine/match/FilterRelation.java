@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.match;
 
 import io.reprise.broker.engine.match.FilterLevel.Any;
-import io.reprise.broker.engine.match.FilterLevel.MultiLevel;
 import io.reprise.broker.engine.match.FilterLevel.Literal;
+import io.reprise.broker.engine.match.FilterLevel.MultiLevel;
 import io.reprise.broker.engine.match.FilterLevel.Prefix;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;

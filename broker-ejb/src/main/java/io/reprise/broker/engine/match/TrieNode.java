@@ -81,8 +81,7 @@ final class TrieNode extends TextMap.Entry {
         return new TrieNode(key, children, prefixes, any, exactIds, multiLevelIds);
     }
 
-    private TrieNode updatePrefix(
-            String text, List<FilterLevel> levels, int depth, UnaryOperator<EndpointIds> change) {
+    private TrieNode updatePrefix(String text, List<FilterLevel> levels, int depth, UnaryOperator<EndpointIds> change) {
         TrieNode child = orEmpty(prefixes.get(text), text);
         TrieNode changed = child.update(levels, depth + 1, change);
         if (changed == child) {

@@ -220,8 +220,7 @@ public final class EngineMetrics {
                 .name(name)
                 .help(help)
                 .labelNames("vpn")
-                .callback(
-                        callback -> source.forEach((vpn, stats) -> callback.call(value.applyAsDouble(stats), vpn)))
+                .callback(callback -> source.forEach((vpn, stats) -> callback.call(value.applyAsDouble(stats), vpn)))
                 .register(registry);
     }
 
@@ -230,8 +229,7 @@ public final class EngineMetrics {
                 .name(name)
                 .help(help)
                 .labelNames("vpn")
-                .callback(
-                        callback -> source.forEach((vpn, stats) -> callback.call(value.applyAsDouble(stats), vpn)))
+                .callback(callback -> source.forEach((vpn, stats) -> callback.call(value.applyAsDouble(stats), vpn)))
                 .register(registry);
     }
 

@@ -88,7 +88,9 @@ public final class OwnerElection {
         Set<String> members = membership.members();
         // Without a cluster view, only missing heartbeats show that an owner has failed.
         return observations.dueForTakeover(
-                membership.address(), members, owner -> membership instanceof StandaloneMembership || members.contains(owner));
+                membership.address(),
+                members,
+                owner -> membership instanceof StandaloneMembership || members.contains(owner));
     }
 
     /**
@@ -141,7 +143,9 @@ public final class OwnerElection {
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.LIVE_OWNER_EXISTS, "The owner of VPN '" + vpn + "' is not known yet"));
         boolean handedOver = directory.successor(row).isPresent();
-        if ((isOwn(row) && !handedOver) || observations.isLocked(vpn) || dueForTakeover().contains(vpn)) {
+        if ((isOwn(row) && !handedOver)
+                || observations.isLocked(vpn)
+                || dueForTakeover().contains(vpn)) {
             return row;
         }
         throw row.refusal();

@@ -35,9 +35,8 @@ final class DeadLetterOperation extends Operation {
         this.source = source;
         this.messages = messages;
         this.reason = reason;
-        this.failureBytes = messages.stream()
-                .mapToInt(source.failures()::maxStoredBytes)
-                .sum();
+        this.failureBytes =
+                messages.stream().mapToInt(source.failures()::maxStoredBytes).sum();
     }
 
     @Override
@@ -53,7 +52,8 @@ final class DeadLetterOperation extends Operation {
         if (reason == DeathReason.REDELIVERY || (reason == DeathReason.TTL && !isExpirySuspended())) {
             deadLetters.hold(source, unmoved, reason);
         } else {
-            source.reservations().restore(unmoved.stream().map(MessageSlot::msgId).toList());
+            source.reservations()
+                    .restore(unmoved.stream().map(MessageSlot::msgId).toList());
         }
     }
 
@@ -65,8 +65,7 @@ final class DeadLetterOperation extends Operation {
     @Override
     protected void onSettled(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Rejected) {
-            source
-                    .reservations()
+            source.reservations()
                     .restore(messages.stream().map(MessageSlot::msgId).toList());
         } else if (outcome instanceof CommitOutcome.Stored) {
             holdOrRestoreUnmoved();
@@ -82,7 +81,8 @@ final class DeadLetterOperation extends Operation {
                 continue;
             }
             int deliveries = source.attempts(slot.msgId());
-            if (!isExpirySuspended() && deadLetters.deadLetter(ref, slot, reason, deliveries, source.failures(), draft)) {
+            if (!isExpirySuspended()
+                    && deadLetters.deadLetter(ref, slot, reason, deliveries, source.failures(), draft)) {
                 removed++;
             } else {
                 unmoved.add(slot);

@@ -76,8 +76,11 @@ final class DeadLetters {
             return false;
         }
         recordDisposal(source, reason, Traffic.Disposal.MOVED);
-        DeadLetterEvent earlierDeath = slot.alias() == null ? null : slot.alias().firstDeath();
-        DeadLetterEvent firstDeath = earlierDeath == null ? new DeadLetterEvent(reason, source.name(), draft.nowMillis(), deliveries) : earlierDeath;
+        DeadLetterEvent earlierDeath =
+                slot.alias() == null ? null : slot.alias().firstDeath();
+        DeadLetterEvent firstDeath = earlierDeath == null
+                ? new DeadLetterEvent(reason, source.name(), draft.nowMillis(), deliveries)
+                : earlierDeath;
         Alias alias = new Alias(
                 slot.rootMsgId(),
                 true,
@@ -118,7 +121,8 @@ final class DeadLetters {
             return new RetryBlocker(RetryObstacle.ORIGIN_DELETED, "'" + deadLetter.endpointName() + "' was deleted");
         }
         if (destination.id() == ref.endpointId()) {
-            return new RetryBlocker(RetryObstacle.NO_ROOM, destination.label() + " is both its source and its current queue");
+            return new RetryBlocker(
+                    RetryObstacle.NO_ROOM, destination.label() + " is both its source and its current queue");
         }
         String refusal = tryAdmit(destination, slot, draft);
         if (refusal != null) {
@@ -129,7 +133,8 @@ final class DeadLetters {
                     RetryObstacle.REPLACED, destination.label() + " is a last-value queue with a newer message");
         }
         List<Long> remainingPath = path.before(destination);
-        long expirationMillis = remainingPath.isEmpty() ? AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis()) : 0;
+        long expirationMillis =
+                remainingPath.isEmpty() ? AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis()) : 0;
         place(
                 slot.movedTo(
                         AdmissionCheck.placement(
@@ -139,7 +144,14 @@ final class DeadLetters {
                                 expirationMillis,
                                 draft.nowMillis()),
                         remainingPath.isEmpty() ? expirationMillis : slot.senderExpirationMillis(),
-                        new Alias(alias.rootMsgId(), false, destination.id(), destination.name(), alias.firstDeath(), null, remainingPath)),
+                        new Alias(
+                                alias.rootMsgId(),
+                                false,
+                                destination.id(),
+                                destination.name(),
+                                alias.firstDeath(),
+                                null,
+                                remainingPath)),
                 draft);
         draft.remove(ref, Removal.RETRIED);
         return null;
@@ -168,11 +180,13 @@ final class DeadLetters {
         if (targetDispatch == null || !settings.ingressEnabled()) {
             return -1;
         }
-        if (settings.isLastValueQueue() || targetDispatch.storedSummary().replay().state().holdsBack()) {
+        if (settings.isLastValueQueue()
+                || targetDispatch.storedSummary().replay().state().holdsBack()) {
             return Long.MAX_VALUE;
         }
         boolean discardsOldest = settings.overflowPolicy() == OverflowPolicy.DISCARD_OLD && targetDispatch.canDiscard();
-        return settings.maxSpoolBytes() - (discardsOldest ? 0 : targetDispatch.storedSummary().usedBytes());
+        return settings.maxSpoolBytes()
+                - (discardsOldest ? 0 : targetDispatch.storedSummary().usedBytes());
     }
 
     private void place(MessageSlot moved, Draft draft) {
@@ -203,7 +217,8 @@ final class DeadLetters {
         }
         long addedBytes = draft.added(target.id()).bytes;
         long limitBytes = overflow.limitBytes(target, targetState, addedBytes);
-        AdmissionCheck.Rejection refusal = AdmissionCheck.checkMove(target, targetState, addedBytes, limitBytes, slot.sizeBytes());
+        AdmissionCheck.Rejection refusal =
+                AdmissionCheck.checkMove(target, targetState, addedBytes, limitBytes, slot.sizeBytes());
         if (refusal != null) {
             return refusal.text();
         }

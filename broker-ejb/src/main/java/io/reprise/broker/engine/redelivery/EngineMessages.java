@@ -155,7 +155,8 @@ final class EngineMessages implements MessagesSpi {
         VpnEpoch epoch = scope.epoch();
         EndpointConfig endpoint = scope.require(kind, name, Permission.READ_ONLY);
         EndpointDispatch dispatch = epoch.core().dispatchOf(endpoint);
-        return translatingReadFailures(() -> work.apply(new MessageListing(epoch.core(), epoch.originBits(), endpoint, dispatch)));
+        return translatingReadFailures(
+                () -> work.apply(new MessageListing(epoch.core(), epoch.originBits(), endpoint, dispatch)));
     }
 
     private <T> T withActions(Function<MessageActions, T> work) {

@@ -2,9 +2,9 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.duty.BackgroundTask;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.Lanes;
+import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import java.time.InstantSource;

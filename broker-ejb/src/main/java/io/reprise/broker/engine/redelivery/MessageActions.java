@@ -275,9 +275,10 @@ final class MessageActions {
         long from = 0;
         while (true) {
             long after = from;
-            List<Long> ids = core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), after, BATCH_SIZE)).stream()
-                    .filter(msgId -> msgId <= lastMsgId)
-                    .toList();
+            List<Long> ids =
+                    core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), after, BATCH_SIZE)).stream()
+                            .filter(msgId -> msgId <= lastMsgId)
+                            .toList();
             if (ids.isEmpty()) {
                 return;
             }
@@ -339,6 +340,7 @@ final class MessageActions {
     }
 
     private BrokerException notAllowed(long msgId, String reason) {
-        return new BrokerException(ErrorCode.NOT_ALLOWED, "message " + msgId + " on " + endpoint.label() + " " + reason);
+        return new BrokerException(
+                ErrorCode.NOT_ALLOWED, "message " + msgId + " on " + endpoint.label() + " " + reason);
     }
 }

@@ -46,7 +46,8 @@ final class MessageListing {
         while (views.size() < limit) {
             long afterMsgId = from;
             int remaining = limit - views.size();
-            List<Long> ids = core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), afterMsgId, remaining));
+            List<Long> ids =
+                    core.callOnCommitter(state -> MessagePages.after(state, endpoint.id(), afterMsgId, remaining));
             ids.forEach(id -> Optional.ofNullable(core.reader().slot(id))
                     .map(this::view)
                     .or(() -> damagedView(id))

@@ -45,9 +45,10 @@ final class RetryOperation extends Operation {
     @Override
     protected void onSettled(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Rejected) {
-            source
-                    .reservations()
-                    .restore(messages.stream().map(message -> message.slot().msgId()).toList());
+            source.reservations()
+                    .restore(messages.stream()
+                            .map(message -> message.slot().msgId())
+                            .toList());
         } else if (outcome instanceof CommitOutcome.Stored) {
             source.reservations().restore(List.copyOf(blocked.keySet()));
         }

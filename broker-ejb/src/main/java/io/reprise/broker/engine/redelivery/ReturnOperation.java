@@ -55,8 +55,8 @@ final class ReturnOperation extends Operation {
         int died = 0;
         if (current && draft.isAcknowledgeable(ref)) {
             delivery.strikesAfterLoss()
-                    .ifPresent(strikes ->
-                            draft.addEffect(new Effect.Doubted(ref.endpointId(), ref.generation(), ref.msgId(), strikes)));
+                    .ifPresent(strikes -> draft.addEffect(
+                            new Effect.Doubted(ref.endpointId(), ref.generation(), ref.msgId(), strikes)));
         }
         if (current && draft.isRemovable(ref)) {
             if (!counts) {
@@ -70,7 +70,8 @@ final class ReturnOperation extends Operation {
             // A replay has set the message aside. Record the attempt anyway, because the message may be restored.
             draft.addEffect(
                     counts
-                            ? new AttemptsCounted(ref.endpointId(), ref.generation(), ref.msgId(), delivery.deliveryCount())
+                            ? new AttemptsCounted(
+                                    ref.endpointId(), ref.generation(), ref.msgId(), delivery.deliveryCount())
                             : new Presented(ref.endpointId(), ref.generation(), ref.msgId(), 0));
         }
         draft.include(this, new Stored(0, died));
@@ -81,7 +82,8 @@ final class ReturnOperation extends Operation {
         int deliveries = delivery.deliveryCount();
         DeathReason reason = delivery.deathReason();
         return (delivery.isRejected() || delivery.policy().isExhausted(deliveries))
-                && deadLetters.deadLetter(delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);
+                && deadLetters.deadLetter(
+                        delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);
     }
 
     private void count(Draft draft) {

@@ -8,9 +8,9 @@ import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.replay.LogReader.Page;
-import io.reprise.broker.engine.state.ReplayLogSummary;
 import io.reprise.broker.engine.state.LoggedIndex;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
+import io.reprise.broker.engine.state.ReplayLogSummary;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -182,7 +182,8 @@ final class EngineReplayLog implements ReplayLogSpi {
     /** Removes the oldest messages, and returns their number. The committer runs {@code selectCut} to choose them. */
     private static long trim(VpnCore core, Function<LoggedIndex, Cut> selectCut) {
         AtomicLong trimmed = new AtomicLong();
-        core.write(draft -> trimmed.set(draft.trim(selectCut.apply(core.entries().logged()))))
+        core.write(draft ->
+                        trimmed.set(draft.trim(selectCut.apply(core.entries().logged()))))
                 .await()
                 .orThrow();
         return trimmed.get();

@@ -186,7 +186,8 @@ public final class LogReader {
     }
 
     /** Adds an entry's logged messages to {@code slots}. Returns false if they are lost. */
-    private boolean collect(LoggedEntry entry, @Nullable LogEntry head, long trimmedThroughMsgId, List<MessageSlot> slots) {
+    private boolean collect(
+            LoggedEntry entry, @Nullable LogEntry head, long trimmedThroughMsgId, List<MessageSlot> slots) {
         if (entry.lastMsgId() <= trimmedThroughMsgId) {
             return true;
         }

@@ -9,9 +9,9 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Delayed;
-import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
@@ -175,7 +175,11 @@ final class ReplayDecider {
             feed.lost().stream()
                     .filter(entry -> Math.min(entry.lastMsgId(), replay.throughMsgId()) <= cursorMsgId)
                     .forEach(entry -> draft.addEffect(new ReplaySkipped(
-                            endpointState.id(), feed.generation(), entry.firstMsgId(), entry.lastMsgId(), entry.messages())));
+                            endpointState.id(),
+                            feed.generation(),
+                            entry.firstMsgId(),
+                            entry.lastMsgId(),
+                            entry.messages())));
             addCopies(endpointState, cursorMsgId, copies, draft);
         }
         draft.include(operation, new Stored(0, copies.count()));
@@ -197,7 +201,8 @@ final class ReplayDecider {
         if (isDone) {
             draft.addEffect(new ReplayJoined(endpointState.id(), replay.generation()));
             if (copies.count() == 0 && remainingCopies(endpointState, draft) == 0) {
-                draft.addEffect(new ReplayEnded(endpointState.id(), replay.generation(), ReplayFailure.NONE, draft.timeMillis()));
+                draft.addEffect(new ReplayEnded(
+                        endpointState.id(), replay.generation(), ReplayFailure.NONE, draft.timeMillis()));
             }
         }
     }
@@ -211,7 +216,9 @@ final class ReplayDecider {
         copies.keepLast(hasNewerHeldBack ? 0 : 1);
         if (hasNewerHeldBack || copies.count() > 0) {
             endpointState.forEach(endpointState.replay().generation(), (lane, msgId) -> {
-                AckRef ref = new AckRef(endpointState.id(), endpointState.replay().generation(), msgId, (int) endpointState.sizeBytes());
+                AckRef ref =
+                        new AckRef(endpointState.id(), endpointState.replay().generation(), msgId, (int)
+                                endpointState.sizeBytes());
                 if (!draft.isRemoved(ref)) {
                     draft.remove(ref, Removal.REPLACED);
                 }
@@ -228,7 +235,8 @@ final class ReplayDecider {
         for (int generation : endpointState.publishedGenerations()) {
             endpointState.forEach(
                     generation,
-                    (lane, msgId) -> refs.add(new AckRef(endpointState.id(), generation, msgId, (int) endpointState.bytesOfRole(generation))));
+                    (lane, msgId) -> refs.add(new AckRef(
+                            endpointState.id(), generation, msgId, (int) endpointState.bytesOfRole(generation))));
         }
         refs.sort(Comparator.comparingLong(AckRef::msgId));
         refs.subList(0, Math.max(0, refs.size() - 1)).forEach(ref -> {
@@ -244,7 +252,8 @@ final class ReplayDecider {
         long[] count = {0};
         endpointState.forEach(
                 generation,
-                (lane, msgId) -> count[0] += draft.isRemoved(new AckRef(endpointState.id(), generation, msgId, 0)) ? 0 : 1);
+                (lane, msgId) ->
+                        count[0] += draft.isRemoved(new AckRef(endpointState.id(), generation, msgId, 0)) ? 0 : 1);
         return count[0];
     }
 
@@ -275,7 +284,9 @@ final class ReplayDecider {
         boolean add(MessageSlot message) {
             long quota = settings.isLastValueQueue() ? Long.MAX_VALUE : settings.maxSpoolBytes();
             rejected = message.sizeBytes() > settings.maxMsgSizeBytes() || message.sizeBytes() > quota;
-            complete = !rejected && endpointState.sizeBytes() + draft.added(endpointState.id()).bytes + bytes + message.sizeBytes() <= quota;
+            complete = !rejected
+                    && endpointState.sizeBytes() + draft.added(endpointState.id()).bytes + bytes + message.sizeBytes()
+                            <= quota;
             if (complete) {
                 copies.add(new Copy(
                         message.msgId(), placement(message), message.sizeBytes(), message.deliveryTimeMillis()));
@@ -312,7 +323,8 @@ final class ReplayDecider {
         void delay(int generation) {
             for (Copy copy : copies) {
                 if (copy.deliveryTimeMillis() > draft.nowMillis()) {
-                    draft.addEffect(new Delayed(endpointState.id(), generation, copy.msgId(), copy.deliveryTimeMillis()));
+                    draft.addEffect(
+                            new Delayed(endpointState.id(), generation, copy.msgId(), copy.deliveryTimeMillis()));
                 }
             }
         }
@@ -350,7 +362,10 @@ final class ReplayDecider {
         boolean stateAllows = complete
                 ? replay.state() == ReplayState.PENDING_COMPLETE
                 : replay.state().isRunning();
-        if (endpointState == null || !sameReplay || !stateAllows || complete && remainingCopies(endpointState, draft) > 0) {
+        if (endpointState == null
+                || !sameReplay
+                || !stateAllows
+                || complete && remainingCopies(endpointState, draft) > 0) {
             end.settle(new Rejected(ErrorCode.REPLAY_NOT_RUNNING, "no matching replay is running"));
             return true;
         }
@@ -369,7 +384,8 @@ final class ReplayDecider {
                 && endpoint.settings().isLastValueQueue()) {
             keepNewestOfAll(endpointState, draft);
         }
-        draft.addEffect(new ReplayEnded(endpointState.id(), endpointState.replay().generation(), failure, draft.timeMillis()));
+        draft.addEffect(
+                new ReplayEnded(endpointState.id(), endpointState.replay().generation(), failure, draft.timeMillis()));
         draft.markReplayTouched(endpointState.id());
     }
 }

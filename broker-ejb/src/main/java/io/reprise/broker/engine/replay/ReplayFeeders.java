@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.duty.BackgroundTask;
-import io.reprise.broker.engine.duty.FaultTolerantTask;
+import io.reprise.broker.engine.maintenance.BackgroundTask;
+import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.Map;

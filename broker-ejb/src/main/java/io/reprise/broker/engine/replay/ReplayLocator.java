@@ -74,7 +74,8 @@ public final class ReplayLocator {
             }
             return toPlan(endpoint, replayId, msgId, OptionalLong.of(msgId), throughMsgId, request);
         }
-        long fromMsgId = request.from() instanceof ReplayStart.FromTime from ? msgIdBefore(description, config, from.time()) : 0;
+        long fromMsgId =
+                request.from() instanceof ReplayStart.FromTime from ? msgIdBefore(description, config, from.time()) : 0;
         return toPlan(endpoint, replayId, fromMsgId, OptionalLong.empty(), throughMsgId, request);
     }
 
@@ -121,14 +122,20 @@ public final class ReplayLocator {
                 && request.to() instanceof ReplayEnd.AtTime to
                 && to.time().isBefore(from.time())) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, "end of " + description, to.time(), "not before its start, " + from.time());
+                    ErrorCode.INVALID_PARAMETER,
+                    "end of " + description,
+                    to.time(),
+                    "not before its start, " + from.time());
         }
     }
 
     private long requireOwnId(String description, ReplicationGroupMsgId id) {
         if (id.origin() != originBits) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, "message id of a " + description, id.format(), "one of this VPN's ids");
+                    ErrorCode.INVALID_PARAMETER,
+                    "message id of a " + description,
+                    id.format(),
+                    "one of this VPN's ids");
         }
         return id.msgId();
     }

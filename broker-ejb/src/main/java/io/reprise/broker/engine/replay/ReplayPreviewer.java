@@ -64,7 +64,9 @@ public final class ReplayPreviewer {
             EndpointState endpointState = state.endpoint(endpoint.id());
             return endpointState == null
                     ? 0L
-                    : slots.stream().filter(slot -> endpointState.contains(slot.msgId())).count();
+                    : slots.stream()
+                            .filter(slot -> endpointState.contains(slot.msgId()))
+                            .count();
         });
     }
 }

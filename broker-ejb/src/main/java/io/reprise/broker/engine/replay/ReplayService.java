@@ -10,8 +10,8 @@ import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.Feature;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.EndpointReplay;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
@@ -73,10 +73,12 @@ public class ReplayService extends Feature<Replay> implements Replay {
     @Override
     public ReplayRange start(Caller caller, EndpointKind kind, String endpointName, ReplayRequest request) {
         ReplayAccess replayAccess = replayAccess(caller);
-        return start(replayAccess, requireReplayable(caller, kind, endpointName), "", request).orElseThrow();
+        return start(replayAccess, requireReplayable(caller, kind, endpointName), "", request)
+                .orElseThrow();
     }
 
-    private Optional<ReplayRange> start(ReplayAccess replayAccess, EndpointConfig endpoint, String replayId, ReplayRequest request) {
+    private Optional<ReplayRange> start(
+            ReplayAccess replayAccess, EndpointConfig endpoint, String replayId, ReplayRequest request) {
         VpnCore core = replayAccess.core();
 
         try {
@@ -160,7 +162,8 @@ public class ReplayService extends Feature<Replay> implements Replay {
         EndpointConfig endpoint = host().scope(caller).require(kind, endpointName, Permission.READ_ONLY);
         EndpointSummary committed = committedState(replayAccess.core(), endpoint);
         EndpointReplay replay = committed.replay();
-        long remaining = replay.state().holdsBack() ? replayAccess.log().count(replay.cursorMsgId(), replay.throughMsgId()) : 0;
+        long remaining =
+                replay.state().holdsBack() ? replayAccess.log().count(replay.cursorMsgId(), replay.throughMsgId()) : 0;
         return new ReplayStatus(
                 replay.state(),
                 replay.starts(),
@@ -185,8 +188,9 @@ public class ReplayService extends Feature<Replay> implements Replay {
 
     /** Estimates the end from the average time per message so far. */
     private long estimatedEndMillis(ReplayAccess replayAccess, EndpointReplay replay, long remaining) {
-        long done =
-                replay.state() == ReplayState.ACTIVE ? replayAccess.log().count(replay.fromMsgId(), replay.cursorMsgId()) : 0;
+        long done = replay.state() == ReplayState.ACTIVE
+                ? replayAccess.log().count(replay.fromMsgId(), replay.cursorMsgId())
+                : 0;
         long nowMillis = replayAccess.core().clock().millis();
         return done == 0 ? 0 : nowMillis + Math.max(0, nowMillis - replay.startedMillis()) * remaining / done;
     }
@@ -203,7 +207,8 @@ public class ReplayService extends Feature<Replay> implements Replay {
         EndpointConfig endpoint =
                 requireAdministrator(caller, "copying a logged message").core().endpoint(kind, endpointName);
         MessageSlot logged = replayAccess.locator().requireLogged(id);
-        CopyOperation copy = new CopyOperation(replayAccess.core(), logged, CopyOperation.FROM_REPLAY_LOG, endpoint.id());
+        CopyOperation copy =
+                new CopyOperation(replayAccess.core(), logged, CopyOperation.FROM_REPLAY_LOG, endpoint.id());
         long msgId = replayAccess.core().offer(copy).await().orThrow().firstMsgId();
         return new ReplicationGroupMsgId(id.origin(), msgId);
     }

@@ -1,19 +1,19 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.Draft;
-import io.reprise.broker.engine.commit.ReplayLogQuota;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
+import io.reprise.broker.engine.commit.ReplayLogQuota;
 import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.commit.SubjectHeads;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.BranchDecided;
 import io.reprise.broker.engine.log.Effect.BranchForgotten;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.BranchResolved;
-import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Doubted;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
@@ -42,7 +42,12 @@ final class BranchDecider {
     private final RecentBranches recent;
     private final RollbackDelays delays;
 
-    BranchDecider(VpnState state, PublishAcceptor acceptor, ReplayLogQuota log, RecentBranches recent, RollbackDelays delays) {
+    BranchDecider(
+            VpnState state,
+            PublishAcceptor acceptor,
+            ReplayLogQuota log,
+            RecentBranches recent,
+            RollbackDelays delays) {
         this.state = state;
         this.acceptor = acceptor;
         this.log = log;
@@ -110,7 +115,8 @@ final class BranchDecider {
         // A commit without the bodies was requested before the branch was prepared.
         if (branch == null
                 || (completion.isCommit()
-                        && completion.bodies().size() != branch.work().messages().size())) {
+                        && completion.bodies().size()
+                                != branch.work().messages().size())) {
             operation.settle(notInDoubt(completion.branch()));
             return true;
         }
@@ -220,8 +226,10 @@ final class BranchDecider {
                 int attempts = Math.max(
                         endpointState.attempts(ack.generation(), ack.msgId()) + (batch ? 0 : 1),
                         endpointState.presented(ack.generation(), ack.msgId()));
-                long dueMillis = batch || !draft.isOnEndpoint(ack) ? 0 : delays.dueMillis(id, ack, attempts, draft.nowMillis());
-                draft.addEffect(new AttemptsCounted(ack.endpointId(), ack.generation(), ack.msgId(), attempts, dueMillis));
+                long dueMillis =
+                        batch || !draft.isOnEndpoint(ack) ? 0 : delays.dueMillis(id, ack, attempts, draft.nowMillis());
+                draft.addEffect(
+                        new AttemptsCounted(ack.endpointId(), ack.generation(), ack.msgId(), attempts, dueMillis));
             }
         }
         return Outcomes.DONE;

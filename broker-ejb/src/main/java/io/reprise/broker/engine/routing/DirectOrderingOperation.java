@@ -22,7 +22,8 @@ final class DirectOrderingOperation extends Operation {
      * @param onReady runs when the earlier publishes have been decided
      * @param onLost runs instead if there is no room to wait, or the VPN stops first
      */
-    DirectOrderingOperation(Message direct, Runnable onReady, Runnable onLost, PublishAcceptor acceptor, long timeoutMillis) {
+    DirectOrderingOperation(
+            Message direct, Runnable onReady, Runnable onLost, PublishAcceptor acceptor, long timeoutMillis) {
         super(timeoutMillis);
         this.acceptor = acceptor;
         this.direct = direct;

@@ -8,7 +8,10 @@ import java.util.List;
 
 /** The authorized, encoded messages of a unit of work, and its deliveries, which have begun settling. */
 record EncodedUnit(
-        List<EncodedMessage> messages, List<EngineDelivery> acknowledgements, PublishRight right, PublishRecorder recorder) {
+        List<EncodedMessage> messages,
+        List<EngineDelivery> acknowledgements,
+        PublishRight right,
+        PublishRecorder recorder) {
     /** Counts the outcome, and returns the deliveries of a rejected unit to their consumers. */
     void settled(CommitOutcome outcome) {
         recorder.settled(outcome);

@@ -78,7 +78,8 @@ final class EngineEndpoints implements EndpointsSpi {
      */
     private static boolean differsOnlyBySelector(EndpointSettings current, EndpointSettings requested) {
         return current.kind() == EndpointKind.TOPIC_ENDPOINT
-                ? current.with(EndpointAttributes.SELECTOR, requested.selector()).equals(requested)
+                ? current.with(EndpointAttributes.SELECTOR, requested.selector())
+                        .equals(requested)
                 : current.equals(requested);
     }
 

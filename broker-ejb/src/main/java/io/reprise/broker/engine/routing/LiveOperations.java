@@ -100,7 +100,11 @@ final class LiveOperations implements LiveStore {
         }
         undecided.add(subject);
         DirectOrderingOperation ordering = new DirectOrderingOperation(
-                direct, () -> runInOrder(subject, onReady), () -> runInOrder(subject, onLost), acceptor, core.timeoutMillis());
+                direct,
+                () -> runInOrder(subject, onReady),
+                () -> runInOrder(subject, onLost),
+                acceptor,
+                core.timeoutMillis());
         core.intake().offer(ordering, 0);
         return true;
     }

@@ -36,11 +36,14 @@ record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
         List<byte[]> contents = new ArrayList<>(messages.size());
         long totalBytes = 0;
         for (MessageSlot slot : messages) {
-            byte[] content = slot.body().equals(BodyLocation.NOT_STORED) ? new byte[0] : reader.content(entryBody, slot);
+            byte[] content =
+                    slot.body().equals(BodyLocation.NOT_STORED) ? new byte[0] : reader.content(entryBody, slot);
             contents.add(content);
             totalBytes += content.length;
         }
-        return totalBytes > MessageEncoding.UPLOAD_THRESHOLD_BYTES ? uploaded(messages, contents, store) : inline(contents);
+        return totalBytes > MessageEncoding.UPLOAD_THRESHOLD_BYTES
+                ? uploaded(messages, contents, store)
+                : inline(contents);
     }
 
     /** Compaction moves the bodies, so the entry's head locates them. After a log repair only the state has the branch. */

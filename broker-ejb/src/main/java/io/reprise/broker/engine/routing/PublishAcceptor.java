@@ -7,10 +7,10 @@ import io.reprise.broker.engine.commit.DraftSubjects;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.FirstDelivery;
 import io.reprise.broker.engine.commit.MessagePlacer;
-import io.reprise.broker.engine.commit.ReplayLogQuota;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.ParkedPublishes;
+import io.reprise.broker.engine.commit.ReplayLogQuota;
 import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EngineDelivery;
@@ -47,8 +47,8 @@ final class PublishAcceptor {
     PublishAcceptor(VpnCore core, VpnState state) {
         this.state = state;
         this.directory = core.directory();
-        this.planner =
-                new PublishPlanner(state, directory, core.dispatch(), core.routing(), core.overflow(), core.replayLogQuota());
+        this.planner = new PublishPlanner(
+                state, directory, core.dispatch(), core.routing(), core.overflow(), core.replayLogQuota());
         this.counters = core.counters();
         this.parked = core.parked();
         this.maxOperationBytes = core.store().maxRowBytes() / 2;
@@ -108,7 +108,8 @@ final class PublishAcceptor {
      * Plans the promotion of a direct message. Endpoints without room are skipped, and the publisher is not notified.
      */
     Plan planPromotion(PromoteOperation promote, Draft draft) {
-        List<RoutingDecision> planned = planner.plan(PublishRight.UNRESTRICTED.username(), promote.message(), List.of(), draft);
+        List<RoutingDecision> planned =
+                planner.plan(PublishRight.UNRESTRICTED.username(), promote.message(), List.of(), draft);
         RoutingDecision decision = planned.get(0);
         if (decision instanceof RoutingDecision.ReplayLogFull noRoom) {
             if (noRoom.verdict() == ReplayLogQuota.Verdict.IN_THE_NEXT_ENTRY) {
@@ -126,7 +127,8 @@ final class PublishAcceptor {
         return new Plan(true, planned);
     }
 
-    private Plan handleFullLog(RoutingDecision.ReplayLogFull noRoom, Operation operation, List<EncodedMessage> messages) {
+    private Plan handleFullLog(
+            RoutingDecision.ReplayLogFull noRoom, Operation operation, List<EncodedMessage> messages) {
         return switch (noRoom.verdict()) {
             case IN_THE_NEXT_ENTRY -> Plan.DEFERRED;
             case NEVER -> {

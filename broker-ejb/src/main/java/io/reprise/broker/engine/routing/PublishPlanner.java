@@ -4,10 +4,10 @@ import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.AdmissionCheck.Rejection;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.EncodedMessage;
-import io.reprise.broker.engine.commit.ReplayLogQuota;
-import io.reprise.broker.engine.commit.ReplayLogQuota.Verdict;
 import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.commit.PartitionKey;
+import io.reprise.broker.engine.commit.ReplayLogQuota;
+import io.reprise.broker.engine.commit.ReplayLogQuota.Verdict;
 import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.VpnDispatch;
@@ -147,7 +147,8 @@ final class PublishPlanner {
         long[] targets = targets(message);
         if (targets == null) {
             String queue = message.topic().queueName();
-            return new RoutingDecision.Refused(new Rejected(ErrorCode.NO_SUCH_QUEUE, "queue '" + queue + "' does not exist"));
+            return new RoutingDecision.Refused(
+                    new Rejected(ErrorCode.NO_SUCH_QUEUE, "queue '" + queue + "' does not exist"));
         }
         boolean isGuaranteed = message.deliveryMode().isGuaranteed();
         if (targets.length == 0 && isGuaranteed && directory.vpn().settings().rejectsUnmatched()) {
@@ -185,7 +186,8 @@ final class PublishPlanner {
                             + "' is in a prepared branch whose outcome is pending"));
         }
         PublisherWindow window = state.publisher(publisher.publisherId());
-        PublisherWindow.SequenceStatus status = window == null ? PublisherWindow.SequenceStatus.NEW : window.statusOf(publisher.sequence());
+        PublisherWindow.SequenceStatus status =
+                window == null ? PublisherWindow.SequenceStatus.NEW : window.statusOf(publisher.sequence());
         long highest = Math.max(
                 draft.highestSequence(publisher.publisherId()),
                 totals.highestSequences.getOrDefault(publisher.publisherId(), -1L));

@@ -26,8 +26,8 @@ public final class Publishing {
     public Publishing(VpnCore core, VpnState state) {
         this.core = core;
         this.acceptor = new PublishAcceptor(core, state);
-        this.branches =
-                new BranchDecider(state, acceptor, core.replayLogQuota(), new RecentBranches(core), new RollbackDelays(core));
+        this.branches = new BranchDecider(
+                state, acceptor, core.replayLogQuota(), new RecentBranches(core), new RollbackDelays(core));
     }
 
     /** Returns the operations that store direct messages and snapshots. */

@@ -4,9 +4,9 @@ import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.EndpointSteps;
 import io.reprise.broker.engine.commit.ConfigurationPlan;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.duty.BackgroundTask;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
+import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
@@ -131,7 +131,10 @@ public final class TemporaryEndpoints implements BackgroundTask {
         if (request instanceof Queue || request instanceof TemporaryRequest.Topic) {
             return List.of();
         }
-        return List.of(request instanceof Subscription subscription ? subscription.topic() : ((SharedSubscription) request).topic());
+        return List.of(
+                request instanceof Subscription subscription
+                        ? subscription.topic()
+                        : ((SharedSubscription) request).topic());
     }
 
     private ConfigurationPlan planAcquire(

@@ -31,7 +31,11 @@ final class UnitOperation extends Operation {
 
     /** @param unit the unit from which the work was encoded */
     UnitOperation(
-            EncodedUnit work, WorkUnit unit, UndecidedSubjects undecided, PublishAcceptor acceptor, long timeoutMillis) {
+            EncodedUnit work,
+            WorkUnit unit,
+            UndecidedSubjects undecided,
+            PublishAcceptor acceptor,
+            long timeoutMillis) {
 
         super(timeoutMillis);
         this.acceptor = acceptor;

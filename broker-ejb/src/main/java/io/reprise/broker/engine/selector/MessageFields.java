@@ -16,7 +16,9 @@ record MessageFields(
         Message message, int deliveryCount, @Nullable DeadLetter deadLetter) implements Expression.Fields {
     @Override
     public @Nullable Object value(String name) {
-        return name.startsWith("JMS") ? reservedField(name) : message.properties().get(name);
+        return name.startsWith("JMS")
+                ? reservedField(name)
+                : message.properties().get(name);
     }
 
     private @Nullable Object reservedField(String name) {
@@ -35,7 +37,8 @@ record MessageFields(
             case "JMS_Reprise_Origin" -> message.origin();
             case "JMS_Reprise_Closure" -> message.closure();
             case "JMS_Reprise_ContentType" -> message.contentType();
-            case "JMS_Reprise_DeathReason" -> deadLetterField(letter -> letter.reason().text());
+            case "JMS_Reprise_DeathReason" ->
+                deadLetterField(letter -> letter.reason().text());
             case "JMS_Reprise_DeathQueue" -> deadLetterField(DeadLetter::endpointName);
             case "JMS_Reprise_DeathTime" -> deadLetterField(DeadLetter::timeMillis);
             case "JMS_Reprise_DeathCount" -> deadLetterField(DeadLetter::deliveryCount);

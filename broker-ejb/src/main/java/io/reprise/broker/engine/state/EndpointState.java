@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.state;
 
-import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.state.BacklogRoles.Role;
 import io.reprise.broker.engine.state.CheckpointKey.TotalKey;
@@ -251,8 +251,8 @@ public final class EndpointState {
         return isReplayed(generation)
                 ? List.of(generation)
                 : publishedGenerations().stream()
-                        .filter(other ->
-                                backlogs.roles().roleOf(other) == backlogs.roles().roleOf(generation))
+                        .filter(other -> backlogs.roles().roleOf(other)
+                                == backlogs.roles().roleOf(generation))
                         .toList();
     }
 

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.Effect;
-import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
@@ -57,7 +57,8 @@ final class ReplayEffectApplier {
     }
 
     /** Returns the endpoint if this generation is its latest replay, otherwise null. */
-    private static @Nullable EndpointState findReplaying(Map<Long, EndpointState> endpoints, long endpointId, int generation) {
+    private static @Nullable EndpointState findReplaying(
+            Map<Long, EndpointState> endpoints, long endpointId, int generation) {
         EndpointState endpoint = endpoints.get(endpointId);
         return endpoint != null && endpoint.replay().generation() == generation ? endpoint : null;
     }

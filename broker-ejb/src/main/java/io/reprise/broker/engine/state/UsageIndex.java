@@ -62,7 +62,8 @@ final class UsageIndex {
         long messages = block.neededMessages(slot);
         return block.isAlive(slot)
                 && block.usage.releases.get(slot) > 0
-                && (block.has(slot, IndexBlock.PER_REFERENCE) || (messages > 1 && logged.loggedMessages(block, slot) < messages));
+                && (block.has(slot, IndexBlock.PER_REFERENCE)
+                        || (messages > 1 && logged.loggedMessages(block, slot) < messages));
     }
 
     List<Long> dueForCompaction(long from, long before, int max) {

@@ -134,7 +134,8 @@ final class CommitterConnection {
                 currentSession.close();
             }
         } catch (RuntimeException failure) {
-            SafeLogger.of(CommitterConnection.class).log(System.Logger.Level.DEBUG, "A session could not be closed", failure);
+            SafeLogger.of(CommitterConnection.class)
+                    .log(System.Logger.Level.DEBUG, "A session could not be closed", failure);
         }
     }
 }

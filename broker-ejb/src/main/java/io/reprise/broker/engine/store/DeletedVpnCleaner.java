@@ -64,7 +64,9 @@ final class DeletedVpnCleaner {
     /** Returns the opening entry, or empty if there is nothing to clean up or the VPN exists. */
     private Optional<LogEntry> takeOver(StatelessSession session) {
         boolean nothingToClean = session.get(VpnOwner.class, vpn) == null || session.get(Vpn.class, vpn) != null;
-        return nothingToClean ? Optional.empty() : Optional.of(new Takeover(session, vpn, "deleted").runWithoutExistenceCheck());
+        return nothingToClean
+                ? Optional.empty()
+                : Optional.of(new Takeover(session, vpn, "deleted").runWithoutExistenceCheck());
     }
 
     private void clear(long epoch, String table, String condition) {

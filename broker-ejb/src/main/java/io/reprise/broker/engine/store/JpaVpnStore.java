@@ -24,7 +24,12 @@ class JpaVpnStore implements VpnStore {
     private final EntryCleaner cleaner;
     private final CheckpointStore checkpoints;
 
-    JpaVpnStore(OwnerWrites writes, Set<Long> openingCommitNos, SessionRunner sessions, CommitterConnection connection, Liveness liveness) {
+    JpaVpnStore(
+            OwnerWrites writes,
+            Set<Long> openingCommitNos,
+            SessionRunner sessions,
+            CommitterConnection connection,
+            Liveness liveness) {
         this.vpn = writes.vpn();
         this.openingEntry = writes.opening();
         this.status = writes.status();

@@ -49,7 +49,9 @@ final class OwnerLock implements AutoCloseable {
 
     /** Hashes names that could collide, because lock names are case-insensitive and limited in length. */
     private static String encodeVpnName(String vpn) {
-        return SAFE_NAME.matcher(vpn).matches() ? vpn : "#" + UUID.nameUUIDFromBytes(vpn.getBytes(StandardCharsets.UTF_8));
+        return SAFE_NAME.matcher(vpn).matches()
+                ? vpn
+                : "#" + UUID.nameUUIDFromBytes(vpn.getBytes(StandardCharsets.UTF_8));
     }
 
     /**

@@ -13,6 +13,7 @@ public final class StoreUnavailableException extends RuntimeException {
 
     /** Returns the error for a caller that failed to read the named resource. */
     public BrokerException readFailure(String resource) {
-        return new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, resource + " could not be read: " + getMessage(), this);
+        return new BrokerException(
+                ErrorCode.DATABASE_UNAVAILABLE, resource + " could not be read: " + getMessage(), this);
     }
 }

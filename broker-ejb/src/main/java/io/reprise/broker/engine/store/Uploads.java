@@ -89,7 +89,8 @@ final class Uploads {
             int bytesRead = 0;
             while (bytesRead < length) {
                 int position = offset + bytesRead;
-                byte[] piece = readChunkRange(session, upload, position / CHUNK_BYTES, position % CHUNK_BYTES, length - bytesRead);
+                byte[] piece = readChunkRange(
+                        session, upload, position / CHUNK_BYTES, position % CHUNK_BYTES, length - bytesRead);
                 if (piece == null || piece.length == 0) {
                     return bytesRead == 0 ? null : Arrays.copyOf(result, bytesRead);
                 }
@@ -100,7 +101,8 @@ final class Uploads {
         });
     }
 
-    private byte @Nullable [] readChunkRange(StatelessSession session, UploadRef upload, int chunkNo, int offset, int maxBytes) {
+    private byte @Nullable [] readChunkRange(
+            StatelessSession session, UploadRef upload, int chunkNo, int offset, int maxBytes) {
         return session.createNativeQuery(
                         "SELECT SUBSTRING(data, :start, :most) FROM body_chunk"
                                 + " WHERE vpn = :vpn AND epoch = :epoch AND upload = :upload AND chunk_no = :chunkNo",

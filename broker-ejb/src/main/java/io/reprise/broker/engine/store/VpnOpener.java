@@ -98,12 +98,15 @@ final class VpnOpener {
         });
         rows.require(Broker.DEFAULT_VPN);
         OwnerWrites writes = new OwnerWrites(sessions, vpn, opening, StoreStatus.UNMONITORED);
-        return new WarmUpStore(writes, openingCommitNos(vpn), sessions, new CommitterConnection(dataSource, factory, vpn));
+        return new WarmUpStore(
+                writes, openingCommitNos(vpn), sessions, new CommitterConnection(dataSource, factory, vpn));
     }
 
-    private VpnStore createStore(OwnerWrites writes, CommitterConnection committerConnection, Liveness liveness) throws SQLException {
+    private VpnStore createStore(OwnerWrites writes, CommitterConnection committerConnection, Liveness liveness)
+            throws SQLException {
         committerConnection.open();
-        VpnStore store = new JpaVpnStore(writes, openingCommitNos(writes.vpn()), sessions, committerConnection, liveness);
+        VpnStore store =
+                new JpaVpnStore(writes, openingCommitNos(writes.vpn()), sessions, committerConnection, liveness);
         // The committer's connection is newer than the takeover, and may lead to another server.
         if (!store.verifyOwnership()) {
             throw new BrokerException(

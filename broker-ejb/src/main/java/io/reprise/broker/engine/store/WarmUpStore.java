@@ -23,7 +23,8 @@ final class WarmUpStore extends JpaVpnStore {
     /** Reads real rows, and discards them, because the code that maps a row runs only if there is one. */
     private final CheckpointStore defaultVpnCheckpoints;
 
-    WarmUpStore(OwnerWrites writes, Set<Long> openingCommitNos, SessionRunner sessions, CommitterConnection connection) {
+    WarmUpStore(
+            OwnerWrites writes, Set<Long> openingCommitNos, SessionRunner sessions, CommitterConnection connection) {
         super(writes, openingCommitNos, sessions, connection, new Liveness() {
             @Override
             public boolean renew() {

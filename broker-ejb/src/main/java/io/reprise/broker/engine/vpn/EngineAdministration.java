@@ -15,8 +15,8 @@ import io.reprise.broker.engine.metrics.ReplayLogMetrics;
 import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.routing.EngineTransactions;
 import io.reprise.broker.engine.state.EndpointState;
-import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -149,8 +149,9 @@ final class EngineAdministration implements AdministrationSpi {
         OwnedVpn ownedVpn = supervisor.epochOrNull();
         CommitCounters counters = supervisor.counters();
 
-        VpnSummary summary =
-                ownedVpn == null ? VpnSummary.of(new VpnState()) : ownedVpn.core().summary();
+        VpnSummary summary = ownedVpn == null
+                ? VpnSummary.of(new VpnState())
+                : ownedVpn.core().summary();
         DispatchTotals totals = ownedVpn == null
                 ? new DispatchTotals(0, 0, 0, 0, 0, new DispatchCounters())
                 : ownedVpn.core().dispatch().totals();
@@ -162,7 +163,9 @@ final class EngineAdministration implements AdministrationSpi {
                 ownedVpn == null ? 0 : ownedVpn.durableTailFrom(),
                 summary.spooledMessages(),
                 summary.spooledBytes(),
-                ownedVpn == null ? 0 : ownedVpn.core().directory().vpn().settings().maxSpoolBytes(),
+                ownedVpn == null
+                        ? 0
+                        : ownedVpn.core().directory().vpn().settings().maxSpoolBytes(),
                 summary.logEntries(),
                 summary.preparedBranches(),
                 counters.published(),

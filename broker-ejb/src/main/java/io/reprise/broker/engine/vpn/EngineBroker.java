@@ -8,9 +8,9 @@ import io.reprise.broker.engine.cluster.management.SingleNode;
 import io.reprise.broker.engine.cluster.route.ClusterRoutes;
 import io.reprise.broker.engine.cluster.route.RoutedBroker;
 import io.reprise.broker.engine.configuration.EngineSettings;
-import io.reprise.broker.engine.duty.FaultTolerantTask;
 import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.metrics.EndpointSeries;
 import io.reprise.broker.engine.metrics.EngineMetrics;
 import io.reprise.broker.engine.owner.OwnerDirectory;
@@ -112,7 +112,8 @@ public final class EngineBroker implements BrokerSpi {
         this.connector = connector;
         this.context = new OwnedVpn.EngineContext(threads, settings, clock, features);
         this.vpns = new VpnRegistry(this::requireCatalog, this::databaseFault, context, metrics, alarms, events);
-        this.historyMonitor = new HistoryListMonitor(() -> requireCatalog().historyListLength(), vpns::names, alarms, clock);
+        this.historyMonitor =
+                new HistoryListMonitor(() -> requireCatalog().historyListLength(), vpns::names, alarms, clock);
         this.definitions = new EngineDefinitions(new KnownVpns(), context.clock());
         shared.put(FeatureHost.class, features);
         shared.put(MemoryBudget.class, context.memory());
@@ -124,27 +125,32 @@ public final class EngineBroker implements BrokerSpi {
                 name -> LocalDefinitions.of(name, vpns.find(name)));
         shared.put(OwnerDirectory.class, vpns.ownership().directory());
         metrics.registerPushes(sink -> vpns.names()
-                .forEach(vpn ->
-                        sink.accept(vpn, shared(PushCountersRegistry.class, PushCountersRegistry::new).deliveryPointStatistics(vpn))));
+                .forEach(vpn -> sink.accept(
+                        vpn,
+                        shared(PushCountersRegistry.class, PushCountersRegistry::new)
+                                .deliveryPointStatistics(vpn))));
         metrics.registerVpnStatistics(sink -> vpns.supervisors()
-                .forEach(supervisor -> sink.accept(supervisor.vpn(), administration(supervisor).statistics())));
+                .forEach(supervisor ->
+                        sink.accept(supervisor.vpn(), administration(supervisor).statistics())));
         metrics.registerRejections(sink -> vpns.supervisors()
-                .forEach(supervisor -> sink.accept(supervisor.vpn(), supervisor.counters().rejections())));
+                .forEach(supervisor ->
+                        sink.accept(supervisor.vpn(), supervisor.counters().rejections())));
         metrics.registerListeners(shared(WireRegistry.class, WireRegistry::new));
         metrics.registerEndpoints(sink -> vpns.supervisors()
                 .forEach(supervisor -> Optional.ofNullable(supervisor.epochOrNull())
                         .ifPresent(epoch -> sink.accept(supervisor.vpn(), EndpointSeries.of(epoch)))));
         metrics.registerStorage(sink -> vpns.supervisors()
                 .forEach(supervisor -> Optional.ofNullable(supervisor.epochOrNull())
-                        .ifPresent(epoch ->
-                                sink.accept(supervisor.vpn(), epoch.core().entries().storage()))));
+                        .ifPresent(epoch -> sink.accept(
+                                supervisor.vpn(), epoch.core().entries().storage()))));
         metrics.registerDatabaseHistory(historyMonitor::length);
         metrics.registerCluster(() -> forClients().cluster().nodes());
         metrics.registerReplayLogs(sink -> vpns.supervisors()
                 .forEach(supervisor -> administration(supervisor)
                         .replayLogMetrics()
                         .ifPresent(logMetrics -> sink.accept(supervisor.vpn(), logMetrics))));
-        metrics.registerLive(sink -> vpns.supervisors().forEach(supervisor -> sink.accept(supervisor.vpn(), supervisor.liveStatistics())));
+        metrics.registerLive(sink ->
+                vpns.supervisors().forEach(supervisor -> sink.accept(supervisor.vpn(), supervisor.liveStatistics())));
         vpns.register(Broker.DEFAULT_VPN);
     }
 
@@ -270,11 +276,15 @@ public final class EngineBroker implements BrokerSpi {
         long millis = context.settings().backgroundTaskInterval().toMillis();
         try {
             vpns.watchOwners();
-            vpnDiscoveryTask = context.threads().background().scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
+            vpnDiscoveryTask =
+                    context.threads().background().scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
             historyCheckTask = context.threads()
                     .background()
                     .scheduleWithFixedDelay(
-                            new FaultTolerantTask("InnoDB history check", historyMonitor), 0, HISTORY_CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
+                            new FaultTolerantTask("InnoDB history check", historyMonitor),
+                            0,
+                            HISTORY_CHECK_INTERVAL_SECONDS,
+                            TimeUnit.SECONDS);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "VPN discovery was skipped: the server is stopping", e);
         }
@@ -322,7 +332,8 @@ public final class EngineBroker implements BrokerSpi {
         try {
             context.threads()
                     .background()
-                    .schedule(() -> context.failures().require("The start-up", step), delayMillis, TimeUnit.MILLISECONDS);
+                    .schedule(
+                            () -> context.failures().require("The start-up", step), delayMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "not connecting: the server is stopping", e);
         }
@@ -458,7 +469,11 @@ public final class EngineBroker implements BrokerSpi {
 
     /** Reads a VPN from the database, whichever broker owns it. */
     private VpnView storedVpn(String name) {
-        return requireCatalog().vpn(name).map(VpnConfig::of).map(VpnConfig::view).orElseThrow(() -> VpnSupervisor.notFound(name));
+        return requireCatalog()
+                .vpn(name)
+                .map(VpnConfig::of)
+                .map(VpnConfig::view)
+                .orElseThrow(() -> VpnSupervisor.notFound(name));
     }
 
     @Override
@@ -492,7 +507,8 @@ public final class EngineBroker implements BrokerSpi {
 
     @Override
     public ClusterSpi cluster() {
-        return new SingleNode(context.settings().node(), this::serves, shared(PushCountersRegistry.class, PushCountersRegistry::new));
+        return new SingleNode(
+                context.settings().node(), this::serves, shared(PushCountersRegistry.class, PushCountersRegistry::new));
     }
 
     private boolean serves(String vpnName) {

@@ -59,6 +59,7 @@ final class EngineObjects implements VpnObjects {
 
     @Override
     public void delete(ObjectName name, long expectedVersion) {
-        ConfigurationDraft.commit(supervisor.epoch().core(), draft -> new ObjectSteps(draft).delete(name, expectedVersion));
+        ConfigurationDraft.commit(
+                supervisor.epoch().core(), draft -> new ObjectSteps(draft).delete(name, expectedVersion));
     }
 }

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.engine.duty.BackgroundTask;
+import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.management.Alarms;
 import java.time.InstantSource;
@@ -27,7 +27,10 @@ final class HistoryListMonitor implements BackgroundTask {
      * @param vpns the VPNs for which the alarm is raised, which are all VPNs in this database
      */
     HistoryListMonitor(
-            LongSupplier historyListLength, Supplier<? extends Collection<String>> vpns, Alarms alarms, InstantSource clock) {
+            LongSupplier historyListLength,
+            Supplier<? extends Collection<String>> vpns,
+            Alarms alarms,
+            InstantSource clock) {
         this.historyListLength = historyListLength;
         this.vpns = vpns;
         this.alarms = alarms;
@@ -38,7 +41,8 @@ final class HistoryListMonitor implements BackgroundTask {
     public void runOnce() {
         long current = historyListLength.getAsLong();
         length = current;
-        Map<String, String> details = current > ALARM_THRESHOLD ? Map.of("", current + " undo log records wait to be purged") : Map.of();
+        Map<String, String> details =
+                current > ALARM_THRESHOLD ? Map.of("", current + " undo log records wait to be purged") : Map.of();
         vpns.get().forEach(vpn -> alarms.set(AlarmCode.DATABASE_HISTORY_GROWS, vpn, details, clock.instant()));
     }
 

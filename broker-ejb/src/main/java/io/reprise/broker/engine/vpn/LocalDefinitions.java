@@ -63,7 +63,8 @@ record LocalDefinitions(VpnSupervisor supervisor) implements VpnDefinitions {
         }
         if (!comparable(planned, isNew).equals(comparable(now, isNew))) {
             throw new BrokerException(
-                    ErrorCode.VERSION_CONFLICT, "VPN '" + supervisor.vpn() + "' was changed while the import was planned");
+                    ErrorCode.VERSION_CONFLICT,
+                    "VPN '" + supervisor.vpn() + "' was changed while the import was planned");
         }
     }
 

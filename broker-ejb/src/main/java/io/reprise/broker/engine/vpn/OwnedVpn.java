@@ -6,15 +6,6 @@ import io.reprise.broker.engine.commit.CommitterStopReason;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.deliver.DispatchTimer;
-import io.reprise.broker.engine.duty.Checkpointer;
-import io.reprise.broker.engine.duty.Compactor;
-import io.reprise.broker.engine.duty.BackgroundTask;
-import io.reprise.broker.engine.duty.OwnershipWatch;
-import io.reprise.broker.engine.duty.PublisherEvictor;
-import io.reprise.broker.engine.duty.Reclaimer;
-import io.reprise.broker.engine.duty.SnapshotSweeper;
-import io.reprise.broker.engine.duty.FaultTolerantTask;
-import io.reprise.broker.engine.duty.UploadSweeper;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.EndpointEntities;
@@ -23,6 +14,15 @@ import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.live.LiveContext;
 import io.reprise.broker.engine.live.LiveEngine;
+import io.reprise.broker.engine.maintenance.BackgroundTask;
+import io.reprise.broker.engine.maintenance.Checkpointer;
+import io.reprise.broker.engine.maintenance.Compactor;
+import io.reprise.broker.engine.maintenance.FaultTolerantTask;
+import io.reprise.broker.engine.maintenance.OwnershipWatch;
+import io.reprise.broker.engine.maintenance.PublisherEvictor;
+import io.reprise.broker.engine.maintenance.Reclaimer;
+import io.reprise.broker.engine.maintenance.SnapshotSweeper;
+import io.reprise.broker.engine.maintenance.UploadSweeper;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.redelivery.Settlements;
 import io.reprise.broker.engine.routing.Publishing;
@@ -127,8 +127,8 @@ final class OwnedVpn implements VpnEpoch {
                 () -> directory.vpn().settings(),
                 context.memory(),
                 this::recoverFrom));
-        this.ownershipWatch =
-                faultTolerant("ownership watch", new OwnershipWatch(store, this::ownershipLost, core.dispatch()::resume));
+        this.ownershipWatch = faultTolerant(
+                "ownership watch", new OwnershipWatch(store, this::ownershipLost, core.dispatch()::resume));
         this.features = context.features();
         this.featureState = Map.of(
                 Publishing.class,
@@ -262,12 +262,14 @@ final class OwnedVpn implements VpnEpoch {
     /** Keeps the owner's lock during recovery. Otherwise two brokers could keep taking a large VPN from each other. */
     private static RepeatingTask startHeartbeat(VpnStore store, EngineThreads threads, EngineSettings settings) {
         long millis = checkInterval(store, settings).toMillis();
-        FaultTolerantTask check = new FaultTolerantTask("heartbeat of VPN '" + store.vpn() + "'", store::verifyOwnership);
+        FaultTolerantTask check =
+                new FaultTolerantTask("heartbeat of VPN '" + store.vpn() + "'", store::verifyOwnership);
         return threads.ownership().start(millis, check);
     }
 
     private static Duration checkInterval(VpnStore store, EngineSettings settings) {
-        return Collections.min(List.of(settings.backgroundTaskInterval(), store.status().checkInterval()));
+        return Collections.min(
+                List.of(settings.backgroundTaskInterval(), store.status().checkInterval()));
     }
 
     private FaultTolerantTask faultTolerant(String name, BackgroundTask task) {

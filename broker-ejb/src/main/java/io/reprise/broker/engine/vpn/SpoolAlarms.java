@@ -65,7 +65,12 @@ final class SpoolAlarms {
                             "Message " + msgId + " has failed " + dispatch.attempts(msgId)
                                     + " times; set maxRedelivery to dead-letter it"));
             if (deadMessageQueues.contains(endpoint.id())) {
-                check(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, DEAD_MESSAGE_QUEUE, endpoint, dispatch, fillingDeadMessageQueues);
+                check(
+                        AlarmCode.DEAD_MESSAGE_QUEUE_FILLING,
+                        DEAD_MESSAGE_QUEUE,
+                        endpoint,
+                        dispatch,
+                        fillingDeadMessageQueues);
             } else {
                 check(AlarmCode.ENDPOINT_FILLING, SPOOL, endpoint, dispatch, filling);
             }

@@ -94,7 +94,8 @@ final class TakeoverWarmUp {
         try (ConsumerFlow flow =
                         singletons.redelivery().bindFlow(caller, new BindRequest(EndpointKind.QUEUE, NAME, NAME));
                 ConsumerSession session = flow.openSession()) {
-            Delivery delivery = Objects.requireNonNull(new SynchronousReceiver(session).receive(TIMEOUT), "no delivery");
+            Delivery delivery =
+                    Objects.requireNonNull(new SynchronousReceiver(session).receive(TIMEOUT), "no delivery");
             BranchId branch = new BranchId(1, new byte[1], new byte[1]);
             vpn.prepare(branch, WorkUnit.acknowledging(delivery).publish(message))
                     .orThrow();

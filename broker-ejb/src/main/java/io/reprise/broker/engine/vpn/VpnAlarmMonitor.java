@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.engine.duty.BackgroundTask;
+import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -83,8 +83,8 @@ final class VpnAlarmMonitor implements BackgroundTask {
         OwnedVpn ownedVpn = supervisor.epochOrNull();
         checkDatabase(ownedVpn);
         committer(ownedVpn);
-        String excess =
-                storage.check(ownedVpn == null ? null : ownedVpn.core().entries().storage(), clock.instant());
+        String excess = storage.check(
+                ownedVpn == null ? null : ownedVpn.core().entries().storage(), clock.instant());
         setAlarm(AlarmCode.STORAGE_NOT_RECLAIMED, !excess.isEmpty(), excess);
         checkPreparedBranches(ownedVpn == null ? null : ownedVpn.core().summary());
         if (ownedVpn != null) {

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.engine.duty.FaultTolerantTask;
+import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.owner.OwnerElection;
 import io.reprise.broker.engine.store.OwnerTable;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.commit.CommitCounters;
-import io.reprise.broker.engine.duty.FaultTolerantTask;
+import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.metrics.EngineMetrics;
 import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.store.VpnCatalog;
@@ -71,11 +71,14 @@ final class VpnRegistry {
         this.alarms = alarms;
         this.events = events;
         metrics.registerAlarmsAndEvents(this::names, alarms, events);
-        metrics.registerClockRefused(each -> supervisors().forEach(supervisor -> each.accept(supervisor.vpn(), supervisor.isClockRefused())));
-        metrics.registerWaitingOperations(each -> supervisors().forEach(supervisor -> each.accept(supervisor.vpn(), supervisor.waitingOperations())));
+        metrics.registerClockRefused(each ->
+                supervisors().forEach(supervisor -> each.accept(supervisor.vpn(), supervisor.isClockRefused())));
+        metrics.registerWaitingOperations(each ->
+                supervisors().forEach(supervisor -> each.accept(supervisor.vpn(), supervisor.waitingOperations())));
     }
 
-    private record RegisteredVpn(VpnSupervisor supervisor, @Nullable ScheduledFuture<?> alarmTask) {
+    private record RegisteredVpn(
+            VpnSupervisor supervisor, @Nullable ScheduledFuture<?> alarmTask) {
         void cancelAlarmTask() {
             if (alarmTask != null) {
                 alarmTask.cancel(false);
@@ -124,7 +127,8 @@ final class VpnRegistry {
         followDefaultVpn();
         // List the known VPNs before reading the database. Otherwise a VPN created meanwhile would appear deleted, or
         // one deleted meanwhile would appear new.
-        List<VpnSupervisor> known = vpns.values().stream().map(RegisteredVpn::supervisor).toList();
+        List<VpnSupervisor> known =
+                vpns.values().stream().map(RegisteredVpn::supervisor).toList();
         List<String> storedNames = database.get().vpnNames();
         Set<String> knownNames = known.stream().map(VpnSupervisor::vpn).collect(Collectors.toSet());
         List<String> newNames =
@@ -240,7 +244,9 @@ final class VpnRegistry {
         List<OwnedVpn> owned = ownedVpns().toList();
         if (isStandby()) {
             owned.forEach(ownedVpn -> ownedVpn.stepDown("another broker owns VPN 'default'"));
-            supervisors().stream().flatMap(supervisor -> Stream.ofNullable(supervisor.damaged())).forEach(DamagedVpn::release);
+            supervisors().stream()
+                    .flatMap(supervisor -> Stream.ofNullable(supervisor.damaged()))
+                    .forEach(DamagedVpn::release);
         }
     }
 
@@ -256,7 +262,12 @@ final class VpnRegistry {
     private @Nullable ScheduledFuture<?> scheduleAlarmChecks(VpnSupervisor supervisor) {
 
         VpnAlarmMonitor monitor = new VpnAlarmMonitor(
-                supervisor, alarms, databaseFaultSource, context.clock(), VpnAlarmMonitor.Thresholds.DEFAULTS, ownership.directory());
+                supervisor,
+                alarms,
+                databaseFaultSource,
+                context.clock(),
+                VpnAlarmMonitor.Thresholds.DEFAULTS,
+                ownership.directory());
         FaultTolerantTask task = new FaultTolerantTask("alarm watch of VPN '" + supervisor.vpn() + "'", () -> {
             // On this thread, because an exhausted pool blocks the background tasks.
             capacity.recheck(supervisor);
@@ -276,7 +287,9 @@ final class VpnRegistry {
     void remove(VpnSupervisor supervisor, Duration timeout) {
         supervisor.markDeleted();
         RegisteredVpn registration = vpns.get(supervisor.vpn());
-        if (registration == null || registration.supervisor() != supervisor || !vpns.remove(supervisor.vpn(), registration)) {
+        if (registration == null
+                || registration.supervisor() != supervisor
+                || !vpns.remove(supervisor.vpn(), registration)) {
             supervisor.stop(timeout);
             return;
         }
@@ -332,7 +345,8 @@ final class VpnRegistry {
      * Runs an action for each VPN under a shared deadline. Each call gets the remaining time, but not less than the
      * minimum.
      */
-    private static void forEachWithDeadline(Duration timeout, Duration minimum, List<VpnSupervisor> all, BiConsumer<VpnSupervisor, Duration> action) {
+    private static void forEachWithDeadline(
+            Duration timeout, Duration minimum, List<VpnSupervisor> all, BiConsumer<VpnSupervisor, Duration> action) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         for (VpnSupervisor supervisor : all) {
             Duration remaining = Duration.ofNanos(deadlineNanos - System.nanoTime());

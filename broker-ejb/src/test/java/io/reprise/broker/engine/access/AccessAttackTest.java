@@ -2,8 +2,8 @@ package io.reprise.broker.engine.access;
 
 import static io.reprise.broker.engine.fixture.Acl.assertDenied;
 import static io.reprise.broker.engine.fixture.Acl.bind;
-import static io.reprise.broker.engine.fixture.Acl.queueOwnedBy;
 import static io.reprise.broker.engine.fixture.Acl.publish;
+import static io.reprise.broker.engine.fixture.Acl.queueOwnedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -109,7 +109,8 @@ class AccessAttackTest {
     void usernameTooLongForSubstitutionMatchesNoTopic() {
         String longest = "n".repeat(189);
         acl.change("default", DefaultAction.DISALLOW, DefaultAction.ALLOW);
-        acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "users/" + "p".repeat(60) + "/$client-username/>");
+        acl.addException(
+                ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "users/" + "p".repeat(60) + "/$client-username/>");
 
         assertRejected(publish(acl.as(longest), "a"), ErrorCode.ACCESS_DENIED);
         acl.as(longest).createTemporary(new TemporaryRequest.Queue());
@@ -422,7 +423,8 @@ class AccessAttackTest {
     void consumerAccessIsStillRevokedAfterTheVpnRecovers() {
         broker.createQueue("q", queueOwnedBy("alice", Permission.CONSUME));
         MessageVpn bob = acl.as("bob");
-        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+        broker.script.interceptNextAppend(
+                (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         publish(broker.vpn, "#P2P/QUE/q");
         broker.awaitServing();
         Flow flow = bind(bob, "q");

@@ -77,7 +77,9 @@ class AccessRaceTest {
 
         broker.backgroundTasks.runAll();
         DeliverySession drainSession = broker.consume("q");
-        for (Delivery next = drainSession.receive(TestVpn.NOW); next != null; next = drainSession.receive(TestVpn.NOW)) {
+        for (Delivery next = drainSession.receive(TestVpn.NOW);
+                next != null;
+                next = drainSession.receive(TestVpn.NOW)) {
             settle(next);
         }
         assertThat(received).isEqualTo(stored);

@@ -2,8 +2,8 @@ package io.reprise.broker.engine.access;
 
 import static io.reprise.broker.engine.fixture.Acl.assertDenied;
 import static io.reprise.broker.engine.fixture.Acl.bind;
-import static io.reprise.broker.engine.fixture.Acl.queueOwnedBy;
 import static io.reprise.broker.engine.fixture.Acl.publish;
+import static io.reprise.broker.engine.fixture.Acl.queueOwnedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

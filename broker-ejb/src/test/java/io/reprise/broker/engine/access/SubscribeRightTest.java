@@ -148,7 +148,8 @@ public class SubscribeRightTest {
 
     @Test
     void deadLettersCannotBeSentToAQueueThatTheClientMayNotUse() {
-        engine.administration().createEndpoint(QUEUE, "private", Acl.queueOwnedBy("alice", Permission.NO_ACCESS), List.of());
+        engine.administration()
+                .createEndpoint(QUEUE, "private", Acl.queueOwnedBy("alice", Permission.NO_ACCESS), List.of());
         denyAllTopics();
         EndpointSettings plain = bob.endpoints()
                 .createEndpoint(QUEUE, "own", TestVpn.queue(), List.of())

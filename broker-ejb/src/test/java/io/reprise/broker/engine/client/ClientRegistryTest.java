@@ -38,7 +38,9 @@ class ClientRegistryTest {
         clients.client("x".repeat(1_000), "");
         clients.client(" ", "somebody");
 
-        assertThat(clients.list()).extracting(ClientView::name).containsExactly("x".repeat(ClientRegistry.MAX_NAME_LENGTH));
+        assertThat(clients.list())
+                .extracting(ClientView::name)
+                .containsExactly("x".repeat(ClientRegistry.MAX_NAME_LENGTH));
     }
 
     @Test

@@ -100,10 +100,12 @@ class HandoverTest {
         DeliverySession session = flow.openSession();
         Delivery first = Objects.requireNonNull(session.receive(Duration.ofSeconds(30)));
 
-        CompletableFuture<ClusterSpi.Move> move = inBackground(() -> handoversAt(1).handOver(VPN, "node1"));
+        CompletableFuture<ClusterSpi.Move> move =
+                inBackground(() -> handoversAt(1).handOver(VPN, "node1"));
         soon().until(() -> flow.end().isPresent());
         CompletableFuture<Flow> next = inBackground(() -> vpn.bind(request));
-        assertRefused(() -> handoversAt(0).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "another handover is in progress");
+        assertRefused(
+                () -> handoversAt(0).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "another handover is in progress");
         vpn.commit(WorkUnit.acknowledging(first)).orThrow();
         move.join();
 
@@ -117,14 +119,20 @@ class HandoverTest {
         long epoch = cluster.catalog().store(VPN).epoch();
 
         assertThat(handoversAt(1).handOver(VPN, "node0")).isEqualTo(new ClusterSpi.Move(VPN, "node0", "node0"));
-        assertRefused(() -> handoversAt(1).handOver("missing", "node1"), ErrorCode.NOT_FOUND, "VPN 'missing' does not exist");
-        assertRefused(() -> handoversAt(1).handOver(VPN, "node9"), ErrorCode.NOT_FOUND, "The members are node0, node1, node2");
+        assertRefused(
+                () -> handoversAt(1).handOver("missing", "node1"), ErrorCode.NOT_FOUND, "VPN 'missing' does not exist");
+        assertRefused(
+                () -> handoversAt(1).handOver(VPN, "node9"),
+                ErrorCode.NOT_FOUND,
+                "The members are node0, node1, node2");
         cluster.node(2).loseDatabase();
         soon().until(() -> !alarms(cluster.node(2), AlarmCode.DATABASE_AWAY).isEmpty());
-        assertRefused(() -> handoversAt(1).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "its database is unavailable");
+        assertRefused(
+                () -> handoversAt(1).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "its database is unavailable");
         cluster.node(0).cut();
         soon().until(() -> cluster.node(1).peers().members().size() == 2);
-        assertRefused(() -> handoversAt(1).handOver(VPN, "node0"), ErrorCode.NOT_ALLOWED, "Node 'node0' is unreachable");
+        assertRefused(
+                () -> handoversAt(1).handOver(VPN, "node0"), ErrorCode.NOT_ALLOWED, "Node 'node0' is unreachable");
 
         assertThat(cluster.catalog().store(VPN).epoch()).isEqualTo(epoch);
         cluster.node(0).vpn().commit(unit("still served")).orThrow();
@@ -135,7 +143,8 @@ class HandoverTest {
     void theVpnIsServedAgainIfTheSuccessorDoesNotTakeOver() {
         cluster.catalog().owners().silence("node1");
 
-        assertRefused(() -> handoversAt(0).handOver(VPN, "node1"), ErrorCode.NOT_ALLOWED, "it did not take over in time");
+        assertRefused(
+                () -> handoversAt(0).handOver(VPN, "node1"), ErrorCode.NOT_ALLOWED, "it did not take over in time");
 
         cluster.node(0).vpn().commit(unit("served")).orThrow();
     }

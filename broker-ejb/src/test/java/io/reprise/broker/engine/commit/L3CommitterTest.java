@@ -136,7 +136,8 @@ class L3CommitterTest {
 
     @Test
     void l3_abandonedAppendIsUnknownAndRecoveryFollowsTheDatabase() {
-        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+        broker.script.interceptNextAppend(
+                (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         assertThat(broker.publish("q", "never")).isInstanceOf(Unknown.class);
         broker.awaitServing();
         broker.script.interceptNextAppend((entry, realAppend) -> {
@@ -176,7 +177,8 @@ class L3CommitterTest {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
-        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+        broker.script.interceptNextAppend(
+                (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         broker.publish("q", "lost");
         broker.awaitServing();
 

@@ -155,7 +155,8 @@ class L5IntakeTest {
 
         PendingOutcome pending = broker.vpn.submit(WorkUnit.publishing(message("q", "m")));
         pending.whenSettled(
-                broker.backgroundTasks, outcome -> settledBy.complete(Thread.currentThread().getName()));
+                broker.backgroundTasks,
+                outcome -> settledBy.complete(Thread.currentThread().getName()));
         gate.open();
 
         assertThat(wokenBy.get(10, TimeUnit.SECONDS)).isEqualTo("background");

@@ -72,7 +72,8 @@ class L6ConfigurationCommandTest {
         broker.awaitServing();
         assertThat(broker.administration.endpoint(EndpointKind.QUEUE, "q")).isPresent();
 
-        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+        broker.script.interceptNextAppend(
+                (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         assertThatThrownBy(() -> broker.createQueue("r", "r")).satisfies(e -> assertCode(e, ErrorCode.OUTCOME_UNKNOWN));
         broker.awaitServing();
         assertThat(broker.administration.endpoint(EndpointKind.QUEUE, "r")).isEmpty();

@@ -73,7 +73,8 @@ class ParkedPublishesTest {
 
     private Operation park(int sizeBytes, @Nullable String publisher) {
         List<EncodedMessage> messages = message(sizeBytes, publisher, 1);
-        Operation operation = new FunctionOperation(64 + messages.get(0).entryBytes(), (decided, draft) -> true, 10_000);
+        Operation operation =
+                new FunctionOperation(64 + messages.get(0).entryBytes(), (decided, draft) -> true, 10_000);
         operation.take();
         parked.park(operation, messages);
         return operation;

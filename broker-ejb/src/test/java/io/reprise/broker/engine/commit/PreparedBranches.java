@@ -16,7 +16,8 @@ final class PreparedBranches {
 
     /** Prepares a branch that reserves replay log space for one message of the given size. */
     static void reserve(VpnState state, int sizeBytes) {
-        MessageSlot slot = TestSlots.published(0, "t", sizeBytes, 4, true, true, 0, 0, List.of(), BodyLocation.NOT_STORED);
+        MessageSlot slot =
+                TestSlots.published(0, "t", sizeBytes, 4, true, true, 0, 0, List.of(), BodyLocation.NOT_STORED);
         BranchId branch = new BranchId(1, new byte[] {(byte) state.lastCommitNo()}, new byte[0]);
         PreparedWork work = new PreparedWork(List.of(), List.of(slot), List.of());
         state.apply(

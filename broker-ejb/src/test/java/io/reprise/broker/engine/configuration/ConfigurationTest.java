@@ -36,7 +36,7 @@ class ConfigurationTest {
                 entry("reprise.engine.intakeSize", " 2048 "),
                 entry("reprise.engine.cacheSize", "3"),
                 entry("reprise.engine.checkpointInterval", "50"),
-                entry("reprise.engine.dutyInterval", "700"),
+                entry("reprise.engine.maintenanceInterval", "700"),
                 entry("reprise.engine.leastMarkAge", "2"),
                 entry("reprise.engine.forcedMarkAge", "9"),
                 entry("reprise.engine.promotionSize", "4096"),

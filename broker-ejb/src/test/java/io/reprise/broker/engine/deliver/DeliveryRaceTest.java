@@ -123,7 +123,8 @@ class DeliveryRaceTest {
             assertThat(holders.putIfAbsent(delivery.msgId(), this))
                     .as("message %d is in two hands", delivery.msgId())
                     .isNull();
-            assertThat(delivery.deliveryCount()).isEqualTo(1 + failureCount(delivery).get());
+            assertThat(delivery.deliveryCount())
+                    .isEqualTo(1 + failureCount(delivery).get());
             unsettled.add(delivery);
         }
 
@@ -239,7 +240,8 @@ class DeliveryRaceTest {
         EndpointDispatch dispatch =
                 Objects.requireNonNull(broker.core().dispatch().endpoint(broker.endpointId("q")));
         AtomicInteger maxPrefetched = new AtomicInteger();
-        broker.onCommit = () -> maxPrefetched.accumulateAndGet(dispatch.metrics().buffered(), Math::max);
+        broker.onCommit =
+                () -> maxPrefetched.accumulateAndGet(dispatch.metrics().buffered(), Math::max);
         return maxPrefetched;
     }
 

@@ -52,7 +52,8 @@ class L24PresentedMarkTest {
 
     /** Simulates {@code kill -9}: nothing more is written, and a new owner recovers. */
     private void crash() {
-        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "the broker dies"));
+        broker.script.interceptNextAppend(
+                (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "the broker dies"));
         broker.vpn.submit(WorkUnit.publishing(TestVpn.message("nobody's", "x"))).await();
         broker.awaitServing();
         broker.awaitCommitter();

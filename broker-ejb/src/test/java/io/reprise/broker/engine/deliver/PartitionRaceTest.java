@@ -111,7 +111,8 @@ class PartitionRaceTest {
 
         private void take(Delivery delivery) {
             int key = key(delivery);
-            int ahead = (int) unsettled.stream().filter(other -> key(other) == key).count();
+            int ahead =
+                    (int) unsettled.stream().filter(other -> key(other) == key).count();
             Consumer before = keyHolders.put(key, this);
             assertThat(before).as("key %d is in two hands", key).isIn(null, this);
             int number = Integer.parseInt(text(delivery).split(" ")[1]);

@@ -196,7 +196,9 @@ class PartitionedQueueTest {
         firstConsumer.release(first);
         gate.awaitReached();
 
-        assertThat(secondConsumer.receive(NOW)).as("while it is on its way back").isNull();
+        assertThat(secondConsumer.receive(NOW))
+                .as("while it is on its way back")
+                .isNull();
         assertThat(firstConsumer.receive(NOW)).isNull();
         gate.open();
         Delivery again = next(secondConsumer);
@@ -216,7 +218,8 @@ class PartitionedQueueTest {
         assertThat(countDeliveriesPerFlow(keys, firstFlow, secondFlow)).containsExactly(2, 2);
 
         Flow thirdFlow = broker.bind("q");
-        assertThat(countDeliveriesPerFlow(keys, firstFlow, secondFlow, thirdFlow)).containsExactlyInAnyOrder(2, 1, 1);
+        assertThat(countDeliveriesPerFlow(keys, firstFlow, secondFlow, thirdFlow))
+                .containsExactlyInAnyOrder(2, 1, 1);
         firstFlow.close();
 
         assertThat(countDeliveriesPerFlow(keys, secondFlow, thirdFlow)).containsExactly(2, 2);

@@ -298,7 +298,8 @@ class SelectorDeliveryTest {
         broker.createTopicEndpoint("some", topicEndpointWithSelector("colour = 'red'"), "q");
         publish("red", "r1");
 
-        broker.administration.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, "some", topicEndpointWithSelector("colour = 'blue'"), -1);
+        broker.administration.changeEndpoint(
+                EndpointKind.TOPIC_ENDPOINT, "some", topicEndpointWithSelector("colour = 'blue'"), -1);
         publish("red", "r2");
         publish("blue", "b1");
 
@@ -310,8 +311,8 @@ class SelectorDeliveryTest {
         broker.createTopicEndpoint("some", topicEndpointWithSelector("colour = 'red'"), "q");
 
         assertInvalid(() -> broker.createTopicEndpoint("bad", topicEndpointWithSelector("colour ="), "q"));
-        assertInvalid(() ->
-                broker.administration.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, "some", topicEndpointWithSelector("colour ="), -1));
+        assertInvalid(() -> broker.administration.changeEndpoint(
+                EndpointKind.TOPIC_ENDPOINT, "some", topicEndpointWithSelector("colour ="), -1));
 
         assertThat(broker.administration.endpoint(EndpointKind.TOPIC_ENDPOINT, "bad"))
                 .isEmpty();
@@ -392,7 +393,11 @@ class SelectorDeliveryTest {
     }
 
     private void settle(
-            DeliverySession session, Delivery delivery, Random random, Map<Long, Boolean> inFlight, AtomicInteger done) {
+            DeliverySession session,
+            Delivery delivery,
+            Random random,
+            Map<Long, Boolean> inFlight,
+            AtomicInteger done) {
         switch (random.nextInt(6)) {
             case 0 -> {
                 inFlight.remove(delivery.msgId());

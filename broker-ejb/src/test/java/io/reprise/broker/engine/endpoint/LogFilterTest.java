@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which topics a replay log records, depending on its settings. */
 class LogFilterTest {
-    private static final Map<String, Object> FILTERING_ENABLED = Map.of("ingressEnabled", true, "topicFilterEnabled", true);
+    private static final Map<String, Object> FILTERING_ENABLED =
+            Map.of("ingressEnabled", true, "topicFilterEnabled", true);
 
     private final LogFilter filter = new LogFilter();
 
@@ -41,7 +42,8 @@ class LogFilterTest {
     void filtersApplyOnlyWhileFilteringIsEnabled() {
         assertThat(isLogged(log(Map.of("ingressEnabled", true), "a/>"), "b")).isTrue();
         assertThat(isLogged(log(FILTERING_ENABLED, "a/>", "!a/secret"), "a/b")).isTrue();
-        assertThat(isLogged(log(FILTERING_ENABLED, "a/>", "!a/secret"), "a/secret")).isFalse();
+        assertThat(isLogged(log(FILTERING_ENABLED, "a/>", "!a/secret"), "a/secret"))
+                .isFalse();
         assertThat(isLogged(log(FILTERING_ENABLED, "a/>"), "b")).isFalse();
         assertThat(isLogged(log(FILTERING_ENABLED), "a")).isFalse();
         assertThat(isLogged(log(FILTERING_ENABLED, "!b"), "a")).isFalse();

@@ -22,7 +22,8 @@ class StoredSelectorTest {
         directory.put(stored);
 
         assertThat(directory.byName(kind, "old")).isEqualTo(stored);
-        assertThat(directory.matchesSelector(stored, Message.to(TopicName.of("t")).build()))
+        assertThat(directory.matchesSelector(
+                        stored, Message.to(TopicName.of("t")).build()))
                 .isTrue();
     }
 }

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.duty.Storage;
+import io.reprise.broker.engine.maintenance.Storage;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -57,7 +57,8 @@ class HistoryOnDiskTest {
         publish("quiet", "three");
 
         assertThat(receivedEvents(new LiveStart.History(5), "quiet")).containsExactly("1 one", "2 two", "3 three");
-        assertThat(receivedEvents(new LiveStart.AfterMessage(first), "quiet")).containsExactly("2 two", "3 three", "SYNC");
+        assertThat(receivedEvents(new LiveStart.AfterMessage(first), "quiet"))
+                .containsExactly("2 two", "3 three", "SYNC");
     }
 
     @Test
@@ -75,7 +76,8 @@ class HistoryOnDiskTest {
         broker = broker.restarted();
 
         assertThat(receivedEvents(new LiveStart.AfterMessage(first), ">")).containsExactly("RESYNC");
-        assertThat(receivedEvents(new LiveStart.AfterMessage(evicted), ">")).containsExactly("7 seven", "8 eight", "SYNC");
+        assertThat(receivedEvents(new LiveStart.AfterMessage(evicted), ">"))
+                .containsExactly("7 seven", "8 eight", "SYNC");
         assertThat(receivedEvents(new LiveStart.History(5), "quiet")).containsExactly("1 one");
     }
 

@@ -103,7 +103,8 @@ class LiveDeliveryTest {
 
     @Test
     void directPublishRejectsGuaranteedAndOversizedMessages() {
-        assertThatThrownBy(() -> fixture.engine.publish(LiveEngineFixture.message("a", "1", false, DeliveryMode.PERSISTENT)))
+        assertThatThrownBy(() ->
+                        fixture.engine.publish(LiveEngineFixture.message("a", "1", false, DeliveryMode.PERSISTENT)))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER));
         Message large = LiveEngineFixture.message("a", "x".repeat(30_000_000), false, DeliveryMode.DIRECT);
@@ -159,7 +160,8 @@ class LiveDeliveryTest {
     @Test
     void subscriberIsNotifiedWhenItsBufferBecomesNonEmpty() {
         AtomicInteger notifications = new AtomicInteger();
-        LiveSubscription subscription = fixture.subscribe(LiveEngineFixture.request(NOTHING, "a"), notifications::incrementAndGet);
+        LiveSubscription subscription =
+                fixture.subscribe(LiveEngineFixture.request(NOTHING, "a"), notifications::incrementAndGet);
         assertThat(notifications).hasValue(1);
         fixture.publish("a", "1", false);
         fixture.executor.runAll();
@@ -205,8 +207,8 @@ class LiveDeliveryTest {
 
     @Test
     void fullBufferDropsOldestDirectMessagesAndReportsTheLoss() {
-        LiveSubscription subscription =
-                fixture.subscribe(LiveEngineFixture.bounded(LiveEngineFixture.request(NOTHING, "a"), 3, 1_000), () -> {});
+        LiveSubscription subscription = fixture.subscribe(
+                LiveEngineFixture.bounded(LiveEngineFixture.request(NOTHING, "a"), 3, 1_000), () -> {});
         for (int i = 1; i <= 5; i++) {
             fixture.publishDirect("a", "d" + i, false);
         }
@@ -221,8 +223,8 @@ class LiveDeliveryTest {
 
     @Test
     void byteLimitAppliesButOneMessageAlwaysFits() {
-        LiveSubscription subscription =
-                fixture.subscribe(LiveEngineFixture.bounded(LiveEngineFixture.request(NOTHING, "a"), 100, 10), () -> {});
+        LiveSubscription subscription = fixture.subscribe(
+                LiveEngineFixture.bounded(LiveEngineFixture.request(NOTHING, "a"), 100, 10), () -> {});
         fixture.publishDirect("a", "12345", false);
         fixture.publishDirect("a", "123456", false);
         assertThat(fixture.eventTexts(subscription)).containsExactly("BEGUN", "UPDATE 123456");
@@ -233,8 +235,8 @@ class LiveDeliveryTest {
 
     @Test
     void guaranteedMessageDisplacesDirectOnesOrEndsTheSubscription() {
-        LiveSubscription subscription =
-                fixture.subscribe(LiveEngineFixture.bounded(LiveEngineFixture.request(NOTHING, "a"), 3, 1_000), () -> {});
+        LiveSubscription subscription = fixture.subscribe(
+                LiveEngineFixture.bounded(LiveEngineFixture.request(NOTHING, "a"), 3, 1_000), () -> {});
         fixture.publishDirect("a", "d1", false);
         fixture.publish("a", "g1", false);
         fixture.publishDirect("a", "d2", false);
@@ -258,7 +260,8 @@ class LiveDeliveryTest {
             fixture.publish("a", "h" + i, false);
         }
         LiveSubscription subscription = fixture.subscribe(
-                LiveEngineFixture.bounded(LiveEngineFixture.request(new LiveStart.History(10), "a"), 1, 1_000), () -> {});
+                LiveEngineFixture.bounded(LiveEngineFixture.request(new LiveStart.History(10), "a"), 1, 1_000),
+                () -> {});
         fixture.publish("a", "live", false);
 
         assertThat(fixture.eventTexts(subscription)).hasSize(12).endsWith("UPDATE live");

@@ -103,7 +103,8 @@ final class LiveEngineFixture implements LiveStore {
 
     LiveEngine newEngine(Executor taskExecutor, Inbox.Bounds bounds) {
         return new LiveEngine(
-                new LiveContext("v", reader, this, taskExecutor, clock, clock, () -> settings, memory, errors::add), bounds);
+                new LiveContext("v", reader, this, taskExecutor, clock, clock, () -> settings, memory, errors::add),
+                bounds);
     }
 
     <T> void set(Attribute<T> attribute, T value) {
@@ -142,7 +143,8 @@ final class LiveEngineFixture implements LiveStore {
     /**
      * @param positions the positions of direct messages; empty for guaranteed messages
      */
-    private void commit(List<Message> messages, boolean direct, List<SubjectPosition> positions, boolean passBodyToEngine) {
+    private void commit(
+            List<Message> messages, boolean direct, List<SubjectPosition> positions, boolean passBodyToEngine) {
         List<MessageSlot> directory = new ArrayList<>();
         List<Effect> effects = new ArrayList<>();
         ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -365,7 +367,8 @@ final class LiveEngineFixture implements LiveStore {
     private CommitOutcome writeSnapshots(List<DirectSnapshot> direct) {
         List<DirectSnapshot> newest = direct.stream()
                 .filter(candidate -> {
-                    MessageSlot current = snapshots.get(candidate.message().topic().text());
+                    MessageSlot current =
+                            snapshots.get(candidate.message().topic().text());
                     return current == null || current.direct() || current.msgId() <= candidate.afterMsgId();
                 })
                 .toList();

@@ -112,21 +112,23 @@ final class LiveModelRun {
         List<Integer> numbers = new ArrayList<>();
         for (int i = random.nextInt(3); i >= 0; i--) {
             numbers.add(++lastNumber);
-            messages.add(LiveEngineFixture.message(randomTopic(), "" + lastNumber, random.nextInt(3) == 0, DeliveryMode.PERSISTENT));
+            messages.add(LiveEngineFixture.message(
+                    randomTopic(), "" + lastNumber, random.nextInt(3) == 0, DeliveryMode.PERSISTENT));
         }
         fixture.publish(messages);
         long msgId = fixture.state.lastMsgId() - messages.size();
         for (int i = 0; i < messages.size(); i++) {
             MessageSlot slot = requireNonNull(fixture.slots.get(++msgId));
-            ModelMessage published =
-                    new ModelMessage(numbers.get(i), slot.topic(), true, slot.msgId(), slot.subject(), fixture.clock.millis());
+            ModelMessage published = new ModelMessage(
+                    numbers.get(i), slot.topic(), true, slot.msgId(), slot.subject(), fixture.clock.millis());
             guaranteed.add(published);
             recordPublish(published, messages.get(i).retained());
         }
     }
 
     private void publishDirect() {
-        Message message = LiveEngineFixture.message(randomTopic(), "" + ++lastNumber, random.nextInt(3) == 0, DeliveryMode.DIRECT);
+        Message message = LiveEngineFixture.message(
+                randomTopic(), "" + ++lastNumber, random.nextInt(3) == 0, DeliveryMode.DIRECT);
         fixture.engine.publish(message);
         String topic = message.topic().text();
         ModelMessage newest = newest(topic);
@@ -192,8 +194,9 @@ final class LiveModelRun {
         removeExpiredSnapshots();
         Stream<TopicFilter> filters = request.filters().stream();
         List<TopicFilter> all = filters.toList();
-        List<ModelMessage> before =
-                guaranteed.stream().filter(published -> matches(all, published.topic())).toList();
+        List<ModelMessage> before = guaranteed.stream()
+                .filter(published -> matches(all, published.topic()))
+                .toList();
         Map<String, ModelMessage> matchingSnapshots = new LinkedHashMap<>();
         snapshots.forEach((topic, published) -> {
             if (matches(all, topic)) {
@@ -229,7 +232,9 @@ final class LiveModelRun {
         if (!wasRestarted) {
             for (String topic : TOPICS) {
                 List<ModelMessage> unexpired = before.stream()
-                        .filter(published -> published.topic().equals(topic) && isWithinHistoryTime(published) && isOfTheNewestEpoch(published))
+                        .filter(published -> published.topic().equals(topic)
+                                && isWithinHistoryTime(published)
+                                && isOfTheNewestEpoch(published))
                         .toList();
                 result.put(topic, unexpired.subList(Math.max(0, unexpired.size() - atMost), unexpired.size()));
             }
@@ -239,7 +244,8 @@ final class LiveModelRun {
 
     private boolean isOfTheNewestEpoch(ModelMessage published) {
         ModelMessage newest = newest(published.topic());
-        return newest != null && newest.position().epoch() == published.position().epoch();
+        return newest != null
+                && newest.position().epoch() == published.position().epoch();
     }
 
     /** Returns true if history must cover every missed message, or null if the model cannot predict the outcome. */
@@ -253,7 +259,8 @@ final class LiveModelRun {
             List<ModelMessage> subjectHistory = requireNonNull(kept.get(newest.topic()));
             boolean isCovered = !subjectHistory.isEmpty()
                     && newest.position().epoch() == after.position().epoch()
-                    && subjectHistory.get(0).position().seq() <= after.position().seq() + 1;
+                    && subjectHistory.get(0).position().seq()
+                            <= after.position().seq() + 1;
             return isCovered ? true : null;
         }
         if (start instanceof LiveStart.AfterMessage after) {

@@ -66,9 +66,9 @@ class LiveRaceTest {
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> !failures.isEmpty()
                         || subscribers.stream()
-                                .allMatch(subscriber ->
-                                        subscriber.lastSeqBySubject().values().stream().allMatch(number -> number == last)
-                                                && !subscriber.lastSeqBySubject().isEmpty()));
+                                .allMatch(subscriber -> subscriber.lastSeqBySubject().values().stream()
+                                                .allMatch(number -> number == last)
+                                        && !subscriber.lastSeqBySubject().isEmpty()));
         assertThat(failures).isEmpty();
         assertThat(fixture.engine.statistics().recoveriesInSync()).isPositive();
         assertThat(fixture.engine.statistics().demotedMsgs()).isPositive();

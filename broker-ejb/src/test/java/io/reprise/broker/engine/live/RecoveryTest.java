@@ -94,7 +94,9 @@ class RecoveryTest {
 
         for (SubjectPosition position :
                 List.of(new SubjectPosition(epoch + 1, 1), new SubjectPosition(epoch, 4), SubjectPosition.NONE)) {
-            assertThat(recoverAfter(position)).as("%s", position).containsExactly("SNAPSHOT snapshot", "RESYNC", "BEGUN");
+            assertThat(recoverAfter(position))
+                    .as("%s", position)
+                    .containsExactly("SNAPSHOT snapshot", "RESYNC", "BEGUN");
         }
         assertThat(fixture.statistics().recoveriesResynced()).isEqualTo(3);
     }
@@ -141,7 +143,8 @@ class RecoveryTest {
         fixture.set(VpnAttributes.MAX_CACHED_MESSAGES, 3L);
         publishOnA(1, 5);
 
-        assertThat(recoverAfter(positionOnA(2))).containsExactly("RECOVERED a3", "RECOVERED a4", "RECOVERED a5", "SYNC", "BEGUN");
+        assertThat(recoverAfter(positionOnA(2)))
+                .containsExactly("RECOVERED a3", "RECOVERED a4", "RECOVERED a5", "SYNC", "BEGUN");
         assertThat(recoverAfter(positionOnA(1))).containsExactly("RESYNC", "BEGUN");
         assertThat(fixture.statistics().evictedMsgs()).isEqualTo(2);
         assertThat(fixture.statistics().cachedMsgs()).isEqualTo(3);
@@ -172,7 +175,8 @@ class RecoveryTest {
                 .containsExactly("HISTORICAL a9", "HISTORICAL a10", "BEGUN");
 
         fixture.set(VpnAttributes.CACHE_EXPIRE_TIME, 0L);
-        assertThat(fixture.eventTexts(fixture.subscribe(new LiveStart.History(5), "a"))).containsExactly("BEGUN");
+        assertThat(fixture.eventTexts(fixture.subscribe(new LiveStart.History(5), "a")))
+                .containsExactly("BEGUN");
         assertThat(fixture.statistics().cachedMsgs()).isZero();
     }
 
@@ -289,7 +293,8 @@ class RecoveryTest {
         fixture.restart();
         publishOnA(6, 6);
 
-        assertThat(recoverAfter(third)).containsExactly("RECOVERED a4", "RECOVERED a5", "RECOVERED a6", "SYNC", "BEGUN");
+        assertThat(recoverAfter(third))
+                .containsExactly("RECOVERED a4", "RECOVERED a5", "RECOVERED a6", "SYNC", "BEGUN");
         assertThat(recoverAfter(new SubjectPosition(third.epoch(), 1))).containsExactly("RESYNC", "BEGUN");
         assertThat(after(3, ">")).containsExactly("RECOVERED a4", "RECOVERED a5", "RECOVERED a6", "SYNC", "BEGUN");
         assertThat(after(1, ">")).containsExactly("RESYNC", "BEGUN");

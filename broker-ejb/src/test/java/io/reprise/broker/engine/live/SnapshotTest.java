@@ -225,9 +225,13 @@ class SnapshotTest {
         fixture.publishDirect("both", "4", true);
 
         for (String topic : new String[] {"disk", "memory", "both"}) {
-            assertThat(fixture.engine.deleteSnapshot(TopicName.of(topic))).as(topic).isTrue();
+            assertThat(fixture.engine.deleteSnapshot(TopicName.of(topic)))
+                    .as(topic)
+                    .isTrue();
             assertThat(fixture.snapshot(topic)).as(topic).isNull();
-            assertThat(fixture.engine.deleteSnapshot(TopicName.of(topic))).as(topic).isFalse();
+            assertThat(fixture.engine.deleteSnapshot(TopicName.of(topic)))
+                    .as(topic)
+                    .isFalse();
         }
 
         fixture.engine.flush();

@@ -225,7 +225,8 @@ final class StreamModel {
                 .isTrue();
         assertThat(received.message().guaranteed()).isEqualTo(published.guaranteed());
         SubjectPosition actualPosition = received.message().position();
-        assertThat(actualPosition.equals(published.position()) || (!published.guaranteed() && actualPosition.equals(SubjectPosition.NONE)))
+        assertThat(actualPosition.equals(published.position())
+                        || (!published.guaranteed() && actualPosition.equals(SubjectPosition.NONE)))
                 .as("place of %s: %s", published, actualPosition)
                 .isTrue();
         advancePosition(received);
@@ -246,7 +247,11 @@ final class StreamModel {
 
     /** Returns the guaranteed message that did not fit in the buffer. */
     private ModelMessage overflowingMessage() {
-        return publishedSince.stream().skip(nextIndex).filter(ModelMessage::guaranteed).findFirst().orElseThrow();
+        return publishedSince.stream()
+                .skip(nextIndex)
+                .filter(ModelMessage::guaranteed)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Records that a poll returned no event. */

@@ -1,20 +1,20 @@
 package io.reprise.broker.engine.log;
 
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.BranchDecided;
 import io.reprise.broker.engine.log.Effect.BranchForgotten;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.BranchResolved;
-import io.reprise.broker.engine.log.Effect.AttemptsCounted;
+import io.reprise.broker.engine.log.Effect.BytesCorrected;
 import io.reprise.broker.engine.log.Effect.Delayed;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
-import io.reprise.broker.engine.log.Effect.Horizon;
 import io.reprise.broker.engine.log.Effect.EpochOpened;
+import io.reprise.broker.engine.log.Effect.Horizon;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Quiesced;
-import io.reprise.broker.engine.log.Effect.BytesCorrected;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.ReplaySkipped;
@@ -96,7 +96,8 @@ final class EntryHeadArbitraries {
     }
 
     private static Arbitrary<Alias> aliases() {
-        Arbitrary<DeadLetterEvent> deaths = Combinators.combine(Arbitraries.of(DeathReason.class), names(), numbers(), counts())
+        Arbitrary<DeadLetterEvent> deaths = Combinators.combine(
+                        Arbitraries.of(DeathReason.class), names(), numbers(), counts())
                 .as(DeadLetterEvent::new);
         return Combinators.combine(
                         numbers(),

@@ -29,7 +29,8 @@ class StoredEffectsFormat1Test {
                                 resolved(TransactionState.HEURISTICALLY_COMMITTED),
                                 resolved(TransactionState.HEURISTICALLY_ROLLED_BACK))),
                 Arguments.of(22, List.of(new Effect.BranchForgotten(BRANCH))),
-                Arguments.of(23, List.of(new Effect.BytesCorrected(300, 2, -70_000), new Effect.BytesCorrected(1, 1, 5))),
+                Arguments.of(
+                        23, List.of(new Effect.BytesCorrected(300, 2, -70_000), new Effect.BytesCorrected(1, 1, 5))),
                 Arguments.of(24, List.of(new Effect.ReplaySkipped(300, 2, 900_000, 900_199, 150))),
                 Arguments.of(50, List.of(new Effect.PublisherForgotten("sensor-ü"))));
     }

@@ -2,9 +2,9 @@ package io.reprise.broker.engine.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.BranchDecided;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
-import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
 import io.reprise.broker.engine.log.Effect.EpochOpened;

@@ -48,8 +48,8 @@ class StoredMovesFormat1Test {
 
     @Test
     void writesTheExceptionAfterTheDeadLetterEvent() {
-        Alias alias =
-                new Alias(7, true, 2, "q", new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5), new DeliveryFailure("E", "m"));
+        Alias alias = new Alias(
+                7, true, 2, "q", new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5), new DeliveryFailure("E", "m"));
         byte[] head = EntryCodec.encode(new EntryHead(8, 1, 0, 0, List.of(moved(8, true, alias)), List.of()));
 
         assertThat(HexFormat.of().formatHex(head)).contains("0703020171" + "0001710105" + "0145016d");
@@ -57,7 +57,8 @@ class StoredMovesFormat1Test {
 
     @Test
     void writesEarlierSourcesAfterTheKind() {
-        Alias alias = new Alias(7, true, 2, "d", new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5), null, List.of(300L, 9L));
+        Alias alias = new Alias(
+                7, true, 2, "d", new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5), null, List.of(300L, 9L));
 
         byte[] head = EntryCodec.encode(new EntryHead(8, 1, 0, 0, List.of(moved(8, true, alias)), List.of()));
 
@@ -73,8 +74,10 @@ class StoredMovesFormat1Test {
                 new Alias(1_000_001, true, 300, "orders-ü", deadLetterEvent(DeathReason.REDELIVERY, "orders-ü", 5)));
         MessageSlot expired =
                 moved(2_000_002, false, new Alias(7, true, 2, "q", deadLetterEvent(DeathReason.TTL, "#topic", 0)));
-        MessageSlot retried =
-                moved(2_000_003, true, new Alias(1_000_002, false, 1, "q1", deadLetterEvent(DeathReason.OVERFLOW, "first", 256)));
+        MessageSlot retried = moved(
+                2_000_003,
+                true,
+                new Alias(1_000_002, false, 1, "q1", deadLetterEvent(DeathReason.OVERFLOW, "first", 256)));
         return new EntryHead(
                 2_000_003,
                 time + 5,

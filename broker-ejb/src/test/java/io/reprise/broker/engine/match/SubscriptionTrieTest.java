@@ -25,8 +25,7 @@ class SubscriptionTrieTest {
     record Change(boolean added, long endpointId, String filter) {}
 
     @Property(tries = 2000)
-    void agreesWithTheNaiveMatcher(
-            @ForAll("changes") List<Change> changes, @ForAll("topics") List<String> topics) {
+    void agreesWithTheNaiveMatcher(@ForAll("changes") List<Change> changes, @ForAll("topics") List<String> topics) {
         Map<Long, TreeSet<TopicFilter>> model = new TreeMap<>();
         SubscriptionTrie trie = SubscriptionTrie.EMPTY;
 
@@ -72,7 +71,9 @@ class SubscriptionTrieTest {
         }
 
         for (int i = 0; i < tries.size(); i++) {
-            assertThat(matchAll(tries.get(i), topics)).usingRecursiveComparison().isEqualTo(results.get(i));
+            assertThat(matchAll(tries.get(i), topics))
+                    .usingRecursiveComparison()
+                    .isEqualTo(results.get(i));
         }
     }
 

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class OwnerObservationsTest {
     private static final Set<String> SURVIVOR = Set.of("b");
-    private final OwnerObservations observations = new OwnerObservations(Duration.ofSeconds(6), row -> Optional.empty());
+    private final OwnerObservations observations =
+            new OwnerObservations(Duration.ofSeconds(6), row -> Optional.empty());
     private List<OwnerRow> rows = List.of(row("v", "a", 0, false));
     private long nowMillis;
 
@@ -45,7 +46,8 @@ class OwnerObservationsTest {
 
         observations.readFailed();
 
-        assertThat(observations.dueForTakeover("b", SURVIVOR, SURVIVOR::contains)).isEmpty();
+        assertThat(observations.dueForTakeover("b", SURVIVOR, SURVIVOR::contains))
+                .isEmpty();
         assertThat(millisUntilDue(SURVIVOR)).isEqualTo(3_000);
     }
 

@@ -71,7 +71,8 @@ class DeadLetterCrashTest {
             value = Fault.class,
             names = {"CUT_BEFORE", "CUT_AFTER", "CUT_WHILE", "CUT_DELIVER_LATE"})
     void messageIsMovedOnceIfTheConnectionIsCutDuringTheMove(Fault cut) {
-        try (TestBroker broker = TestBroker.onDatabase(server.url(schema, proxy.port()), server.user(), server.password())) {
+        try (TestBroker broker =
+                TestBroker.onDatabase(server.url(schema, proxy.port()), server.user(), server.password())) {
             DeliverySession session = broker.consume(QUEUE);
             Delivery first = next(session);
             proxy.arm(cut);

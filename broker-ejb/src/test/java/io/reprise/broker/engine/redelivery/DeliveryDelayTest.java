@@ -131,7 +131,8 @@ class DeliveryDelayTest {
     @Test
     void ttlCountsFromThePublishAndExpiresADelayedMessage() {
         broker.createQueue("q", delayed(0), "q");
-        broker.publish(messageDueIn(Duration.ofSeconds(10), "m").ttlMillis(4_000).build());
+        broker.publish(
+                messageDueIn(Duration.ofSeconds(10), "m").ttlMillis(4_000).build());
         broker.clock.advance(Duration.ofSeconds(4));
 
         broker.backgroundTasks.runAll();
@@ -150,7 +151,8 @@ class DeliveryDelayTest {
         broker.vpn
                 .prepare(
                         BRANCH,
-                        WorkUnit.publishing(messageDueIn(Duration.ofMillis(4_000), "m").build()))
+                        WorkUnit.publishing(
+                                messageDueIn(Duration.ofMillis(4_000), "m").build()))
                 .orThrow();
         broker.clock.advance(Duration.ofSeconds(3));
         broker.vpn.commitPrepared(BRANCH).orThrow();

@@ -6,8 +6,8 @@ import io.reprise.broker.engine.deliver.StoredContent;
 import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.DeadLetterEvent;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Copy;
-import io.reprise.broker.engine.redelivery.RedeliveryModel.State;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Queue;
+import io.reprise.broker.engine.redelivery.RedeliveryModel.State;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.DeathReason;
@@ -72,7 +72,9 @@ final class RedeliveryObserver {
         Map<Queue, TreeMap<Long, Stored>> unknown = new HashMap<>();
         stored.forEach((queue, messages) -> unknown.put(queue, new TreeMap<>(messages)));
         for (Copy copy : model.copies) {
-            if (copy.isAlive() && copy.msgId != 0 && messagesOf(unknown, copy.queue).remove(copy.msgId) == null) {
+            if (copy.isAlive()
+                    && copy.msgId != 0
+                    && messagesOf(unknown, copy.queue).remove(copy.msgId) == null) {
                 assertThat(dueForDeadLettering.test(copy) && removable.test(copy))
                         .as("gone, and had not died: %s", copy)
                         .isTrue();
@@ -110,7 +112,9 @@ final class RedeliveryObserver {
         Message message = MessageCodec.decode(content.content());
         String text = new String(message.body(), StandardCharsets.UTF_8);
         Alias alias = content.slot().alias();
-        Copy known = alias != null && alias.dead() ? findDeadLettered(queue, text, alias, departed) : findUnidentified(queue, text);
+        Copy known = alias != null && alias.dead()
+                ? findDeadLettered(queue, text, alias, departed)
+                : findUnidentified(queue, text);
         assertThat(known)
                 .as("message %d on %s, which the model does not have there", msgId, queue.name)
                 .isNotNull();

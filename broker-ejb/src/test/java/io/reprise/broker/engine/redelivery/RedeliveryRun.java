@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Copy;
-import io.reprise.broker.engine.redelivery.RedeliveryModel.State;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Queue;
+import io.reprise.broker.engine.redelivery.RedeliveryModel.State;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -91,7 +91,8 @@ final class RedeliveryRun extends RedeliveryRunFixture {
         boolean both = random.nextInt(5) == 0;
         boolean eligible = random.nextInt(8) > 0;
         long ttlMillis = random.nextInt(4) == 0 ? 1 + random.nextInt(8_000) : 0;
-        String text = "m" + nameCounter++ + "-" + (to.name.equals("w3") && !both ? "x".repeat(random.nextInt(400_000)) : "");
+        String text =
+                "m" + nameCounter++ + "-" + (to.name.equals("w3") && !both ? "x".repeat(random.nextInt(400_000)) : "");
         Message message = Message.to(TopicName.of(both ? BOTH : "#P2P/QUE/" + to.name))
                 .dmqEligible(eligible)
                 .ttlMillis(ttlMillis)
@@ -176,7 +177,8 @@ final class RedeliveryRun extends RedeliveryRunFixture {
         if (consumer.unsettledDeliveries.isEmpty()) {
             return;
         }
-        UnsettledDelivery unsettled = consumer.unsettledDeliveries.remove(random.nextInt(consumer.unsettledDeliveries.size()));
+        UnsettledDelivery unsettled =
+                consumer.unsettledDeliveries.remove(random.nextInt(consumer.unsettledDeliveries.size()));
         Copy copy = unsettled.copy();
         Queue before = copy.queue;
         trace((rejecting ? "to reject " : "to fail ") + copy);
@@ -358,8 +360,8 @@ final class RedeliveryRun extends RedeliveryRunFixture {
                 .map(copy ->
                         new DeadMessage(Objects.requireNonNull(core.reader().slot(copy.msgId)), copy.ttlMillis))
                 .toList();
-        CommitOutcome outcome =
-                runWithFault(() -> RedeliverySteps.retry(core, dispatch, messages).await());
+        CommitOutcome outcome = runWithFault(
+                () -> RedeliverySteps.retry(core, dispatch, messages).await());
         if (outcome instanceof CommitOutcome.Stored stored) {
             assertThat(copies.stream().filter(copy -> model.retry(copy, now())).count())
                     .as("retried")
@@ -476,7 +478,9 @@ final class RedeliveryRun extends RedeliveryRunFixture {
         }
         var statistics = broker.queueStatistics(queue.name);
         assertThat(statistics.heldMsgCount()).as("held on " + queue.name).isLessThanOrEqualTo(maxHeld);
-        assertThat(statistics.inFlightMsgCount()).as("in flight on " + queue.name).isZero();
+        assertThat(statistics.inFlightMsgCount())
+                .as("in flight on " + queue.name)
+                .isZero();
         assertThat(statistics.inDoubtMsgCount()).isEqualTo(model.count(queue, State.IN_DOUBT));
         List<Copy> delayed = model.copiesOn(queue).stream()
                 .filter(copy -> copy.state == State.FREE && copy.delayedUntilMillis > now())

@@ -4,8 +4,8 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Copy;
-import io.reprise.broker.engine.redelivery.RedeliveryModel.State;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Queue;
+import io.reprise.broker.engine.redelivery.RedeliveryModel.State;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -252,7 +252,9 @@ abstract class RedeliveryRunFixture implements AutoCloseable {
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, queue.name);
         queue.exists = false;
         model.copiesOn(queue).forEach(copy -> copy.state = State.DELETED);
-        consumers.stream().filter(consumer -> consumer.queue == queue).forEach(consumer -> consumer.unsettledDeliveries.clear());
+        consumers.stream()
+                .filter(consumer -> consumer.queue == queue)
+                .forEach(consumer -> consumer.unsettledDeliveries.clear());
     }
 
     CommitOutcome runWithFault(Supplier<CommitOutcome> step) {
@@ -264,7 +266,8 @@ abstract class RedeliveryRunFixture implements AutoCloseable {
                     return realAppend.get();
                 });
             case CUT_OFF_BEFORE ->
-                broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "cut off before"));
+                broker.script.interceptNextAppend(
+                        (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "cut off before"));
             case CUT_OFF_AFTER ->
                 broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(
                         AppendResult.Kind.ABANDONED,

@@ -281,7 +281,9 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     private boolean isAlarmed() {
-        return broker.broker().shared(Alarms.class, Alarms::new).activeCount(AlarmCode.CONSUMERS_LOST, Broker.DEFAULT_VPN)
+        return broker.broker()
+                        .shared(Alarms.class, Alarms::new)
+                        .activeCount(AlarmCode.CONSUMERS_LOST, Broker.DEFAULT_VPN)
                 > 0;
     }
 

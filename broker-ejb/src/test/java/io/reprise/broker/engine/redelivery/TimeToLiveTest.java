@@ -6,8 +6,8 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.reprise.broker.engine.duty.FaultTolerantTask;
 import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
@@ -66,7 +66,8 @@ class TimeToLiveTest {
         broker.publish(message("m", Duration.ofSeconds(senderTtl)));
         DeliverySession session = broker.consume("q");
 
-        broker.clock.advance(Duration.ofSeconds(expectedLifetime == 0 ? 1_000 : expectedLifetime).minusMillis(1));
+        broker.clock.advance(Duration.ofSeconds(expectedLifetime == 0 ? 1_000 : expectedLifetime)
+                .minusMillis(1));
         Delivery before = next(session);
         session.giveBack(before);
         assertThat(before.expirationMillis()).isEqualTo(expectedLifetime == 0 ? 0 : broker.clock.millis() + 1);

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.engine.duty.Checkpointer;
-import io.reprise.broker.engine.duty.Reclaimer;
-import io.reprise.broker.engine.duty.UploadSweeper;
 import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.maintenance.Checkpointer;
+import io.reprise.broker.engine.maintenance.Reclaimer;
+import io.reprise.broker.engine.maintenance.UploadSweeper;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointKind;

@@ -60,7 +60,9 @@ class L17LoadTest {
         }
         published.set(true);
 
-        assertThat(maxUsageBytes).as("the most that the log held").isBetween(ReplayLogFixture.MB / 2, ReplayLogFixture.MB);
+        assertThat(maxUsageBytes)
+                .as("the most that the log held")
+                .isBetween(ReplayLogFixture.MB / 2, ReplayLogFixture.MB);
         assertThat(consumer.get(100, TimeUnit.SECONDS)).isEqualTo(PUBLISHERS * MESSAGES + MESSAGES / 5);
         assertThat(backgroundTasks.get(100, TimeUnit.SECONDS)).isTrue();
         assertThat(broker.core().store().epoch()).isEqualTo(epoch);

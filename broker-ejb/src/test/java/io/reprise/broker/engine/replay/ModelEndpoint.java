@@ -116,7 +116,8 @@ final class ModelEndpoint {
 
         @Override
         public String toString() {
-            return message.text() + "#" + message.msgId() + (copy ? "copy" : "") + "(" + minAttempts + "-" + maxAttempts + "/"
+            return message.text() + "#" + message.msgId() + (copy ? "copy" : "") + "(" + minAttempts + "-" + maxAttempts
+                    + "/"
                     + presentedAttempt
                     + (claim == null ? "" : " in hand") + (branch == null ? "" : " in doubt")
                     + (expirationMillis == 0 ? "" : " until " + expirationMillis) + ")";

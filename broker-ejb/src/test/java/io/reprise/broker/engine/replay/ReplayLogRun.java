@@ -185,7 +185,8 @@ final class ReplayLogRun {
         }
         long msgId = expected.get(random.nextInt(expected.size())).msgId() + random.nextInt(2);
         trace("trim before %d", msgId);
-        long trimmed = broker.administration.replayLog().trimBefore(new ReplicationGroupMsgId(broker.originBits(), msgId));
+        long trimmed =
+                broker.administration.replayLog().trimBefore(new ReplicationGroupMsgId(broker.originBits(), msgId));
         int before = expected.size();
         expected.removeIf(each -> each.msgId() < msgId);
         assertThat(trimmed).as("trimmed").isEqualTo(before - expected.size());

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.fixture.ReplayLogs;
-import io.reprise.broker.engine.replay.ModelEndpoint.ModelDelivery;
 import io.reprise.broker.engine.replay.ModelEndpoint.Item;
 import io.reprise.broker.engine.replay.ModelEndpoint.Logged;
+import io.reprise.broker.engine.replay.ModelEndpoint.ModelDelivery;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.store.AppendResult;
@@ -100,7 +100,9 @@ abstract class ReplayModelFixture implements AutoCloseable {
             long inFlight = deliveries.stream()
                     .filter(delivered -> delivered.flow == flow && delivered.isCurrent())
                     .count();
-            return active && inFlight < endpoint.maxUnacked && !(endpoint.exclusive && endpoint.isRunningElsewhere(flow));
+            return active
+                    && inFlight < endpoint.maxUnacked
+                    && !(endpoint.exclusive && endpoint.isRunningElsewhere(flow));
         }
     }
 
@@ -111,9 +113,13 @@ abstract class ReplayModelFixture implements AutoCloseable {
         broker = TestVpn.start(settings -> settings.withCacheBytes(200_000).withMarkAges(age, age));
         createdMillis = now();
         ReplayLogs.enable(broker);
-        add(new ModelEndpoint(EndpointKind.QUEUE, "x", true, random.nextBoolean(), false, randomMaxUnacked(), false), "a/>");
         add(
-                new ModelEndpoint(EndpointKind.QUEUE, "n", false, false, false, randomMaxUnacked(), random.nextBoolean()),
+                new ModelEndpoint(
+                        EndpointKind.QUEUE, "x", true, random.nextBoolean(), false, randomMaxUnacked(), false),
+                "a/>");
+        add(
+                new ModelEndpoint(
+                        EndpointKind.QUEUE, "n", false, false, false, randomMaxUnacked(), random.nextBoolean()),
                 "*/1",
                 "b/>");
         add(new ModelEndpoint(EndpointKind.TOPIC_ENDPOINT, "t", true, false, false, randomMaxUnacked(), true), "a/>");
@@ -129,7 +135,9 @@ abstract class ReplayModelFixture implements AutoCloseable {
 
     private void add(ModelEndpoint endpoint, String... filters) {
         EndpointSettings settings = EndpointSettings.clientCreated(endpoint.kind)
-                .with(EndpointAttributes.ACCESS_TYPE, endpoint.exclusive ? AccessType.EXCLUSIVE : AccessType.NON_EXCLUSIVE)
+                .with(
+                        EndpointAttributes.ACCESS_TYPE,
+                        endpoint.exclusive ? AccessType.EXCLUSIVE : AccessType.NON_EXCLUSIVE)
                 .with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, endpoint.byPriority)
                 .with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, (long) endpoint.maxUnacked)
                 .with(EndpointAttributes.MAX_BIND_COUNT, 10L)
@@ -291,7 +299,8 @@ abstract class ReplayModelFixture implements AutoCloseable {
             if (endpoint.replay().state().holdsBack()) {
                 endpoint.forEach(endpoint.lastGeneration(), (lane, msgId) -> heldBack.add(msgId));
             }
-            return new EngineEndpointState(endpoint.replay(), live, setAside, heldBack, endpoint.sizeBytes(), endpoint.heldBackBytes());
+            return new EngineEndpointState(
+                    endpoint.replay(), live, setAside, heldBack, endpoint.sizeBytes(), endpoint.heldBackBytes());
         }
     }
 
@@ -323,7 +332,9 @@ abstract class ReplayModelFixture implements AutoCloseable {
         EndpointReplay replay = observed.replay();
         String before = endpoint.toString();
         if (endpoint.state.holdsBack()) {
-            assertThat(replay.cursorMsgId()).as("cursor of %s", endpoint).isBetween(endpoint.cursorMsgId, endpoint.throughMsgId);
+            assertThat(replay.cursorMsgId())
+                    .as("cursor of %s", endpoint)
+                    .isBetween(endpoint.cursorMsgId, endpoint.throughMsgId);
             endpoint.advanceCursor(replay.cursorMsgId(), log, now());
             if (replay.state() == ReplayState.ACTIVE) {
                 endpoint.state = ReplayState.ACTIVE;
@@ -347,7 +358,8 @@ abstract class ReplayModelFixture implements AutoCloseable {
         try {
             compare(endpoint, observed);
         } catch (AssertionError e) {
-            throw new AssertionError("%s%n%s,%n before %s,%n seen %s".formatted(e.getMessage(), endpoint, before, observed), e);
+            throw new AssertionError(
+                    "%s%n%s,%n before %s,%n seen %s".formatted(e.getMessage(), endpoint, before, observed), e);
         }
     }
 

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.replay.ModelEndpoint.ModelDelivery;
 import io.reprise.broker.engine.replay.ModelEndpoint.Item;
 import io.reprise.broker.engine.replay.ModelEndpoint.Logged;
+import io.reprise.broker.engine.replay.ModelEndpoint.ModelDelivery;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
@@ -75,7 +75,9 @@ final class ReplayModelRun extends ReplayModelFixture {
             case 32 -> occasionally(2, () -> start(pickRandom(endpoints)));
             case 33 -> cancel(pickRandom(endpoints));
             case 34 ->
-                occasionally(3, () -> subscribe(endpoints.get(random.nextInt(2)), pickRandom(FILTERS), random.nextBoolean()));
+                occasionally(
+                        3,
+                        () -> subscribe(endpoints.get(random.nextInt(2)), pickRandom(FILTERS), random.nextBoolean()));
             case 35 -> passTime();
             case 36 -> attemptInvalidStart(pickRandom(endpoints));
             case 37 -> occasionally(4, this::crash);
@@ -145,7 +147,9 @@ final class ReplayModelRun extends ReplayModelFixture {
         Delivery delivery = consumer.session.receive(NOW);
         observe();
         if (delivery == null) {
-            assertThat(mayReceive && !before.isEmpty()).as("nothing came of " + endpoint).isFalse();
+            assertThat(mayReceive && !before.isEmpty())
+                    .as("nothing came of " + endpoint)
+                    .isFalse();
             return;
         }
         if (!isInBacklog(delivery)) {
@@ -215,7 +219,10 @@ final class ReplayModelRun extends ReplayModelFixture {
         trace("acknowledged " + taken);
         awaitRecovery();
         if (fault.storesEntry()) {
-            taken.stream().filter(ReplayModelRun::settlementHasEffect).toList().forEach(inFlight -> inFlight.endpoint.remove(inFlight.item));
+            taken.stream()
+                    .filter(ReplayModelRun::settlementHasEffect)
+                    .toList()
+                    .forEach(inFlight -> inFlight.endpoint.remove(inFlight.item));
         }
         crashModelIfFaulted();
     }
@@ -297,20 +304,25 @@ final class ReplayModelRun extends ReplayModelFixture {
         awaitRecovery();
         if (fault.storesEntry()) {
             branches.remove(branch);
-            effective.forEach(inFlight -> inFlight.endpoint.prepared.removeIf(running -> running.item == inFlight.item));
-            effective.stream().filter(inFlight -> inFlight.endpoint.has(inFlight.item)).toList().forEach(inFlight -> {
-                Item item = inFlight.item;
-                item.branch = null;
-                if (commit) {
-                    inFlight.endpoint.remove(item);
-                } else {
-                    int minCount = Math.max(item.minAttempts + 1, marksEveryDelivery ? item.presentedAttempt : 0);
-                    int maxCount = Math.max(item.maxAttempts + 1, item.presentedAttempt);
-                    item.minAttempts = minCount;
-                    item.maxAttempts = maxCount;
-                    item.presentedAttempt = 0;
-                }
-            });
+            effective.forEach(
+                    inFlight -> inFlight.endpoint.prepared.removeIf(running -> running.item == inFlight.item));
+            effective.stream()
+                    .filter(inFlight -> inFlight.endpoint.has(inFlight.item))
+                    .toList()
+                    .forEach(inFlight -> {
+                        Item item = inFlight.item;
+                        item.branch = null;
+                        if (commit) {
+                            inFlight.endpoint.remove(item);
+                        } else {
+                            int minCount =
+                                    Math.max(item.minAttempts + 1, marksEveryDelivery ? item.presentedAttempt : 0);
+                            int maxCount = Math.max(item.maxAttempts + 1, item.presentedAttempt);
+                            item.minAttempts = minCount;
+                            item.maxAttempts = maxCount;
+                            item.presentedAttempt = 0;
+                        }
+                    });
         }
         crashModelIfFaulted();
     }
@@ -386,8 +398,8 @@ final class ReplayModelRun extends ReplayModelFixture {
         });
         awaitRecovery();
         var replay = broker.core()
-                .callOnCommitter(state ->
-                        Objects.requireNonNull(state.endpoint(endpoint.endpointId)).replay());
+                .callOnCommitter(state -> Objects.requireNonNull(state.endpoint(endpoint.endpointId))
+                        .replay());
         if (replay.starts() > endpoint.starts) {
             endpoint.start(replay.fromMsgId(), replay.throughMsgId());
             assertThat(endpoint.range(log, replay.fromMsgId(), replay.throughMsgId()))
@@ -511,7 +523,9 @@ final class ReplayModelRun extends ReplayModelFixture {
         }
         for (ModelEndpoint endpoint : endpoints) {
             assertThat(endpoint.live).as("left on %s", endpoint).isEmpty();
-            assertThat(endpoint.state.isRunning()).as("runs still: %s", endpoint).isFalse();
+            assertThat(endpoint.state.isRunning())
+                    .as("runs still: %s", endpoint)
+                    .isFalse();
         }
     }
 }

@@ -28,7 +28,6 @@ import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
-import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;

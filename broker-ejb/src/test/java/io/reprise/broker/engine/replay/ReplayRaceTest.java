@@ -110,7 +110,9 @@ class ReplayRaceTest {
         }
 
         boolean isDone() {
-            return publishersDone && broker.spooled(name) == 0 && !replay().state().isRunning();
+            return publishersDone
+                    && broker.spooled(name) == 0
+                    && !replay().state().isRunning();
         }
     }
 

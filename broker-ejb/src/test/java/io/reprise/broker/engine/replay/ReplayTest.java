@@ -344,7 +344,8 @@ class ReplayTest {
         assertRejected(
                 ErrorCode.INVALID_PARAMETER,
                 () -> start(new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), -1)));
-        assertRejected(ErrorCode.NOT_FOUND, () -> broker.administration.replays().start(EndpointKind.QUEUE, "nowhere", ALL));
+        assertRejected(
+                ErrorCode.NOT_FOUND, () -> broker.administration.replays().start(EndpointKind.QUEUE, "nowhere", ALL));
 
         assertThat(status().state()).isEqualTo(ReplayState.ACTIVE);
         assertThat(status().refusedCount()).isEqualTo(5);

@@ -243,7 +243,8 @@ class AdmissionTest {
         "ALWAYS,       true,  true",
         "ALWAYS,       false, true"
     })
-    void publisherIsNotifiedAccordingToTheRejectToSenderPolicy(RejectToSender policy, boolean ingress, boolean notified) {
+    void publisherIsNotifiedAccordingToTheRejectToSenderPolicy(
+            RejectToSender policy, boolean ingress, boolean notified) {
         for (EndpointKind kind : EndpointKind.values()) {
             EndpointSettings settings = EndpointSettings.clientCreated(kind)
                     .with(EndpointAttributes.REJECT_MSG_TO_SENDER, policy)

@@ -85,7 +85,8 @@ class L26PreparedBranchTest {
                 broker = broker.restarted();
             }
             case REBUILD -> {
-                broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+                broker.script.interceptNextAppend(
+                        (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
                 assertThat(broker.publish("elsewhere", "x")).isInstanceOf(Unknown.class);
                 broker.awaitServing();
             }

@@ -92,7 +92,8 @@ class NonPersistentTest {
 
     @Test
     void isCountedAsLostIfTheOutcomeOfItsEntryIsUnknown() {
-        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+        broker.script.interceptNextAppend(
+                (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
 
         assertThat(broker.vpn.commit(nonPersistentSend("perhaps"))).isEqualTo(new Admitted(1));
 

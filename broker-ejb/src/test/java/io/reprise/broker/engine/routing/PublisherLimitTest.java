@@ -2,8 +2,8 @@ package io.reprise.broker.engine.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.duty.PublisherEvictor;
 import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.engine.maintenance.PublisherEvictor;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;

@@ -210,7 +210,8 @@ class RoutingChangesTest {
                     whileSubscribed++;
                     assertThat(routed).contains(span.getKey());
                 }
-                if (i + 1 < subscribeSpans.size() && liesBetween(span.getValue(), unsubscribeSpans.get(i), subscribeSpans.get(i + 1))) {
+                if (i + 1 < subscribeSpans.size()
+                        && liesBetween(span.getValue(), unsubscribeSpans.get(i), subscribeSpans.get(i + 1))) {
                     whileUnsubscribed++;
                     assertThat(routed).doesNotContain(span.getKey());
                 }

@@ -202,7 +202,8 @@ class TemporaryEndpointTest {
                         TestVpn.topicEndpoint().with(EndpointAttributes.EGRESS_ENABLED, false),
                         -1));
         assertRejected(ErrorCode.NOT_ALLOWED, () -> broker.administration.deleteEndpoint(kind, endpoint.name()));
-        assertRejected(ErrorCode.NOT_ALLOWED, () -> broker.administration.addSubscription(kind, endpoint.name(), filter));
+        assertRejected(
+                ErrorCode.NOT_ALLOWED, () -> broker.administration.addSubscription(kind, endpoint.name(), filter));
         assertRejected(
                 ErrorCode.NOT_ALLOWED,
                 () -> broker.administration.removeSubscription(kind, endpoint.name(), TopicFilter.of("t")));

@@ -49,7 +49,10 @@ final class Conservation {
     private void followReplay(EndpointLedger endpoint, ReplayState state) {
         if (state == ReplayState.FAILED) {
             Violation.check(endpoint.replay.trimmed, "replay failed", "on %s", endpoint.name);
-            endpoint.copies.stream().filter(this::wasDeadLetteredBeforeFailure).toList().forEach(endpoint::deadLetter);
+            endpoint.copies.stream()
+                    .filter(this::wasDeadLetteredBeforeFailure)
+                    .toList()
+                    .forEach(endpoint::deadLetter);
             endpoint.copies.stream().filter(copy -> copy.replayed).forEach(endpoint.withdrawn::add);
             ReplayLedger.fail(endpoint);
         } else if (endpoint.replay != null) {

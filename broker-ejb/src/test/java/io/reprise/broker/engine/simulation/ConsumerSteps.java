@@ -124,7 +124,10 @@ final class ConsumerSteps {
                 if (client instanceof BatchingClient) {
                     settle(client, client.oldest(1), outcome);
                 } else if (!client.unsettledDeliveries.isEmpty()) {
-                    settle(client, List.of(client.unsettledDeliveries.get(index % client.unsettledDeliveries.size())), outcome);
+                    settle(
+                            client,
+                            List.of(client.unsettledDeliveries.get(index % client.unsettledDeliveries.size())),
+                            outcome);
                 }
             });
         }

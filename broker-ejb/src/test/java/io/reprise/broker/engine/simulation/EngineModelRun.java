@@ -389,8 +389,8 @@ final class EngineModelRun implements AutoCloseable {
                 });
             case CUT_OFF_BEFORE -> broker.script.interceptNextAppend((entry, realAppend) -> cutOff("before"));
             case CUT_OFF_AFTER ->
-                broker.script.interceptNextAppend(
-                        (entry, realAppend) -> cutOff("after " + realAppend.get().kind()));
+                broker.script.interceptNextAppend((entry, realAppend) ->
+                        cutOff("after " + realAppend.get().kind()));
         }
         CommitOutcome outcome = step.get();
         broker.script.stopIntercepting();

@@ -22,7 +22,9 @@ record Inject(Deployment.Fault fault, int node) implements Step {
         if (fault == Deployment.Fault.HANDOVER) {
             finishDeliveries(world, ended);
         }
-        List<OpenDelivery> lost = ended.stream().flatMap(client -> client.unsettledDeliveries.stream()).toList();
+        List<OpenDelivery> lost = ended.stream()
+                .flatMap(client -> client.unsettledDeliveries.stream())
+                .toList();
         List<OpenDelivery> running = lost.stream()
                 .filter(held -> !held.isVoid() && !held.client.isRemote())
                 .toList();
@@ -39,7 +41,8 @@ record Inject(Deployment.Fault fault, int node) implements Step {
         world.threads.runRetries();
         world.awaitEngine();
 
-        running.forEach(held -> SendSteps.commitExpectingRejection(world, held.client, List.of(held), "lost delivery committed"));
+        running.forEach(held ->
+                SendSteps.commitExpectingRejection(world, held.client, List.of(held), "lost delivery committed"));
         ended.forEach(client -> ConsumerSteps.close(world, client));
         world.awaitEngine();
         ended.forEach(client -> client.binding.request.apply(world));
@@ -50,7 +53,8 @@ record Inject(Deployment.Fault fault, int node) implements Step {
     private static void finishDeliveries(World world, List<Client> clients) {
         clients.forEach(Client::revokeCredit);
         world.awaitEngine();
-        clients.forEach(client -> ConsumerSteps.settle(client, List.copyOf(client.unsettledDeliveries), Outcome.RELEASE));
+        clients.forEach(
+                client -> ConsumerSteps.settle(client, List.copyOf(client.unsettledDeliveries), Outcome.RELEASE));
     }
 
     /** An attempt may go uncounted if it was delivered over a link or in a batch. */

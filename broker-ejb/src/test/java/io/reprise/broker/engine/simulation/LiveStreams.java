@@ -97,7 +97,8 @@ final class LiveStreams implements Invariant {
                 && received.message().position().equals(SubjectPosition.NONE);
     }
 
-    private static void checkMessage(Ledger ledger, Subscriber subscriber, ConfirmedMessage sent, LiveMessageType type) {
+    private static void checkMessage(
+            Ledger ledger, Subscriber subscriber, ConfirmedMessage sent, LiveMessageType type) {
         long nowMillis = ledger.nowMillis();
         Violation.check(nowMillis >= sent.deliveryTimeMillis(), "live message early", "%s got %s", subscriber, sent);
         Violation.check(!sent.isExpired(nowMillis), "live message expired", "%s got %s", subscriber, sent);

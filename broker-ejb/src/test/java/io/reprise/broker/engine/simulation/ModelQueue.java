@@ -155,7 +155,8 @@ final class ModelQueue {
     private List<QueuedMessage> inOrder() {
         List<QueuedMessage> all = new ArrayList<>(messages.values());
         if (priorities) {
-            all.sort(Comparator.<QueuedMessage>comparingInt(message -> -message.priority).thenComparingLong(message -> message.msgId));
+            all.sort(Comparator.<QueuedMessage>comparingInt(message -> -message.priority)
+                    .thenComparingLong(message -> message.msgId));
         }
         return all;
     }
@@ -196,7 +197,9 @@ final class ModelQueue {
     }
 
     long count(State state) {
-        return messages.values().stream().filter(message -> message.state == state).count();
+        return messages.values().stream()
+                .filter(message -> message.state == state)
+                .count();
     }
 
     /** Returns whether every sent message is queued, acknowledged, expired or purged. */

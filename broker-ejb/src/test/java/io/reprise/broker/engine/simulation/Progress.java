@@ -19,7 +19,8 @@ final class Progress implements Invariant {
 
     private static void check(Client client, ExpectedCopy copy) {
         if (copy.awaitsReplay()) {
-            Violation.check(copy.endpoint.replay.ratePerSecond > 0, stallCause(client), "%s waits for %s", client, copy);
+            Violation.check(
+                    copy.endpoint.replay.ratePerSecond > 0, stallCause(client), "%s waits for %s", client, copy);
         } else {
             Violation.check(
                     copy.endpoint.isPartitioned() && partitionMayWait(copy),
@@ -35,7 +36,9 @@ final class Progress implements Invariant {
         Binding binding = client.binding;
         EndpointLedger endpoint = binding.endpoint;
         boolean predecessorIsBusy = endpoint.isExclusive()
-                && endpoint.copies.stream().flatMap(ExpectedCopy::deliveringSessions).anyMatch(other -> other.binding != binding);
+                && endpoint.copies.stream()
+                        .flatMap(ExpectedCopy::deliveringSessions)
+                        .anyMatch(other -> other.binding != binding);
         return client.isWaiting()
                 && endpoint.activeBindings().contains(binding)
                 && binding.remainingCapacity() > 0
@@ -65,8 +68,8 @@ final class Progress implements Invariant {
                         .anyMatch(flow -> flow.clients.stream().noneMatch(Progress::mustBeServed))
                 || queue.copies.stream()
                         .filter(other -> partition(other) == partition(copy))
-                        .anyMatch(other ->
-                                blocksKey(other, copy) || !other.deliveringSessions().allMatch(Progress::keepsPartition));
+                        .anyMatch(other -> blocksKey(other, copy)
+                                || !other.deliveringSessions().allMatch(Progress::keepsPartition));
     }
 
     private static boolean blocksKey(ExpectedCopy other, ExpectedCopy copy) {

@@ -104,7 +104,8 @@ final class SendSteps {
     /** Like {@link Commit}, as the first phase of an XA transaction. Remote consumers have no XA. */
     record Prepare(int branch, int slot, int acks, List<Send> sends) implements Step {
         static Prepare draw(RandomChoices choices) {
-            return new Prepare(choices.below(BRANCHES), choices.slot(), choices.pick(0, 1, 1, 2), choices.sends(choices.below(3)));
+            return new Prepare(
+                    choices.below(BRANCHES), choices.slot(), choices.pick(0, 1, 1, 2), choices.sends(choices.below(3)));
         }
 
         @Override

@@ -19,7 +19,8 @@ class ShrinkerTest {
 
     @Test
     void keepsOnlyTheStepsThatBreakTheSameRule() {
-        Failure shrunk = new Shrinker(ShrinkerTest::run, 200).shrink(run(fullTrace).orElseThrow());
+        Failure shrunk =
+                new Shrinker(ShrinkerTest::run, 200).shrink(run(fullTrace).orElseThrow());
 
         assertThat(shrunk.trace().id()).isEqualTo("single:1:3,40,41");
     }

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.model.spi.ThreadPools;

@@ -39,7 +39,8 @@ final class Transaction {
                     ledger.endpoints().stream()
                             .filter(endpoint -> endpoint.matches(send))
                             .collect(Collectors.toMap(
-                                    endpoint -> endpoint, endpoint -> ExpectedCopy.expiry(endpoint, send.ttlMillis()))));
+                                    endpoint -> endpoint,
+                                    endpoint -> ExpectedCopy.expiry(endpoint, send.ttlMillis()))));
         }
         acknowledged.forEach(
                 held -> Optional.ofNullable(held.client.enlist(held.delivery)).ifPresent(unit::acknowledge));
@@ -88,7 +89,8 @@ final class Transaction {
                     "%s has no higher id than the messages before it",
                     sent);
             ledger.confirmed.add(sent);
-            routes.get(send).forEach((endpoint, expiry) -> endpoint.copies.add(ExpectedCopy.published(endpoint, sent, expiry)));
+            routes.get(send)
+                    .forEach((endpoint, expiry) -> endpoint.copies.add(ExpectedCopy.published(endpoint, sent, expiry)));
         }
         acknowledged.forEach(OpenDelivery::acknowledged);
     }

@@ -68,7 +68,8 @@ final class CrashSimulation {
             }
             crash();
         } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError("seed " + seed + ", profile " + profile.name() + ", lately:\n  " + recentEvents(), e);
+            throw new AssertionError(
+                    "seed " + seed + ", profile " + profile.name() + ", lately:\n  " + recentEvents(), e);
         }
     }
 
@@ -199,7 +200,8 @@ final class CrashSimulation {
 
     private void reclaim() {
         if (pendingDeletes.isEmpty()) {
-            pendingDeletes = state.entries().unreferenced(Math.min(durableTailFrom, state.lastCommitNo()), 1 + random.nextInt(300));
+            pendingDeletes = state.entries()
+                    .unreferenced(Math.min(durableTailFrom, state.lastCommitNo()), 1 + random.nextInt(300));
             deletedInStore = false;
         } else if (!deletedInStore) {
             deletePendingEntries();

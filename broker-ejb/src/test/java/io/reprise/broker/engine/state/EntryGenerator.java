@@ -39,7 +39,13 @@ final class EntryGenerator {
 
     /** The size and mix of the generated entries. */
     record Profile(
-            String name, int maxMessages, long maxIdGap, int endpoints, int lanes, double removeProbability, double logProbability) {
+            String name,
+            int maxMessages,
+            long maxIdGap,
+            int endpoints,
+            int lanes,
+            double removeProbability,
+            double logProbability) {
         /** Few messages, ids close together. */
         static final Profile SMALL = new Profile("small", 4, 3, 4, 3, 0.6, 0.4);
         /** Ids are so far apart that a chunk holds at most two of them. */
@@ -161,7 +167,9 @@ final class EntryGenerator {
     private void move(long firstId, long time) {
         for (long from : List.copyOf(vpn.endpoints.keySet())) {
             vpn.endpoint(from).copies.forEach((msgId, copy) -> {
-                if (messages.size() < profile.maxMessages() * 2 && chance(0.2) && usedCopies.add(List.of(from, msgId))) {
+                if (messages.size() < profile.maxMessages() * 2
+                        && chance(0.2)
+                        && usedCopies.add(List.of(from, msgId))) {
                     messages.add(moved(firstId + messages.size(), from, msgId, copy, time));
                     effects.add(new Removed(
                             from, copy.generation(), Removal.REDELIVERY_LIMIT, new long[] {msgId}, copy.sizeBytes()));
@@ -218,7 +226,8 @@ final class EntryGenerator {
     }
 
     private void configure() {
-        if (vpn.quotaEndpoints().size() < profile.endpoints() && chance(vpn.quotaEndpoints().isEmpty() ? 1 : 0.2)) {
+        if (vpn.quotaEndpoints().size() < profile.endpoints()
+                && chance(vpn.quotaEndpoints().isEmpty() ? 1 : 0.2)) {
             effects.add(new EndpointCreated(vpn.nextEndpointId));
         } else if (vpn.quotaEndpoints().size() > 1 && chance(0.02)) {
             effects.add(new EndpointDeleted(Math.max(1, anyEndpoint())));
@@ -275,7 +284,9 @@ final class EntryGenerator {
                     through,
                     vpn.trimmedCount + trimmedSizes.size(),
                     vpn.trimmedBytes
-                            + trimmedSizes.stream().mapToLong(Integer::longValue).sum()));
+                            + trimmedSizes.stream()
+                                    .mapToLong(Integer::longValue)
+                                    .sum()));
         }
     }
 
@@ -288,14 +299,17 @@ final class EntryGenerator {
                     .filter(placement -> placement.endpointId() == endpoint)
                     .forEach(placement -> copies.put(
                             slot.msgId(),
-                            new ReferenceVpnState.Copy(placement.lane(), slot.sizeBytes(), vpn.endpoint(endpoint).receivingGeneration)));
+                            new ReferenceVpnState.Copy(
+                                    placement.lane(), slot.sizeBytes(), vpn.endpoint(endpoint).receivingGeneration)));
         }
         TreeMap<Long, ReferenceVpnState.Copy> result = new TreeMap<>();
         int limit = chance(0.1) ? Integer.MAX_VALUE : profile.maxMessages() * 2;
         boolean oldestFirst = chance(0.5);
         double share = chance(0.1) ? 1 : random.nextDouble();
         for (Map.Entry<Long, ReferenceVpnState.Copy> copy : copies.entrySet()) {
-            if (result.size() < limit && (oldestFirst || chance(share)) && usedCopies.add(List.of(endpoint, copy.getKey()))) {
+            if (result.size() < limit
+                    && (oldestFirst || chance(share))
+                    && usedCopies.add(List.of(endpoint, copy.getKey()))) {
                 result.put(copy.getKey(), copy.getValue());
             }
         }

@@ -104,7 +104,8 @@ class EntryIndexTest {
         assertThat(index.dueForCompaction(5_001, 6_000, 50)).isEmpty();
         assertThat(index.dueForCompaction(0, 5_001, 50)).containsExactly(5_000L);
 
-        index.recordMeasurement(5_000, new EntryUsage(BODY_BYTES, BODY_BYTES, BODY_BYTES - 10, 9, BODY_BYTES, false), 1);
+        index.recordMeasurement(
+                5_000, new EntryUsage(BODY_BYTES, BODY_BYTES, BODY_BYTES - 10, 9, BODY_BYTES, false), 1);
         assertThat(index.dueForCompaction(0, 5_001, 50)).isEmpty();
         assertThat(index.candidateBlocks()).isZero();
     }
@@ -122,7 +123,8 @@ class EntryIndexTest {
 
     private void append(long commitNo, long firstMsgId, int messages, int largestBytes) {
         index.append(commitNo, firstMsgId, messages, BODY_BYTES, messages, 0, LoggedPart.NONE);
-        index.setEstimate(commitNo, new EntryUsage(BODY_BYTES, BODY_BYTES, BODY_BYTES, messages, largestBytes, false), 0);
+        index.setEstimate(
+                commitNo, new EntryUsage(BODY_BYTES, BODY_BYTES, BODY_BYTES, messages, largestBytes, false), 0);
     }
 
     @Test

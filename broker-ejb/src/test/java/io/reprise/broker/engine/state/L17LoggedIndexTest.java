@@ -71,7 +71,8 @@ class L17LoggedIndexTest {
                     .containsExactly(3L * entry + 2);
         }
         assertThat(log.firstMsgIdAtOrAfter(timeOf(ENTRIES - 1) + 1)).isZero();
-        assertThat(log.count(firstIdOf(1_000) - 1, firstIdOf(1_999_000) - 1)).isEqualTo(1_998_000L * MESSAGES_PER_ENTRY);
+        assertThat(log.count(firstIdOf(1_000) - 1, firstIdOf(1_999_000) - 1))
+                .isEqualTo(1_998_000L * MESSAGES_PER_ENTRY);
     }
 
     private void assertTrimmedOnesAreNotFound() {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.BranchDecided;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
-import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
@@ -138,7 +138,17 @@ class RecoveryTest {
         head[3] ^= 1;
         fixture.store()
                 .rewriteEntry(new LogEntry(
-                        VpnStateFixture.VPN, commitNo, intact.epoch(), intact.nonce(), 0, 0, 0, 0, 0, head, new byte[0]));
+                        VpnStateFixture.VPN,
+                        commitNo,
+                        intact.epoch(),
+                        intact.nonce(),
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        head,
+                        new byte[0]));
 
         assertThatThrownBy(fixture::crash)
                 .isInstanceOfSatisfying(
@@ -210,8 +220,9 @@ class RecoveryTest {
 
     @Test
     void rejectsACorruptEntryIndexBlock() {
-        write(new Checkpoint(VpnStateFixture.VPN, 1, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0), new EntryBlock(VpnStateFixture.VPN, 0, new byte[] {1, 0
-        }));
+        write(
+                new Checkpoint(VpnStateFixture.VPN, 1, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0),
+                new EntryBlock(VpnStateFixture.VPN, 0, new byte[] {1, 0}));
 
         assertCorruptCheckpoint("EntryBlock");
     }
@@ -240,7 +251,8 @@ class RecoveryTest {
     }
 
     private void write(Checkpoint checkpoint, Object... rows) {
-        fixture.store().writeCheckpoint(new CheckpointBatch(checkpoint, List.of(rows), List.of(), List.of(), List.of()));
+        fixture.store()
+                .writeCheckpoint(new CheckpointBatch(checkpoint, List.of(rows), List.of(), List.of(), List.of()));
     }
 
     private void assertCorruptCheckpoint(String expectedText) {

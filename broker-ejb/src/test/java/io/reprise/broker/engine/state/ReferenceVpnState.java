@@ -2,21 +2,21 @@ package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.BranchDecided;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
-import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Delayed;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
-import io.reprise.broker.engine.log.Effect.ReplayFed;
-import io.reprise.broker.engine.log.Effect.Horizon;
 import io.reprise.broker.engine.log.Effect.EpochOpened;
+import io.reprise.broker.engine.log.Effect.Horizon;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Quiesced;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.Effect.Trimmed;
@@ -211,7 +211,8 @@ final class ReferenceVpnState {
                 Endpoint endpoint = endpoints.get(placement.endpointId());
                 if (endpoint != null) {
                     Part part = endpoint.receivingPart();
-                    part.copies.put(slot.msgId(), new Copy(placement.lane(), slot.sizeBytes(), endpoint.receivingGeneration));
+                    part.copies.put(
+                            slot.msgId(), new Copy(placement.lane(), slot.sizeBytes(), endpoint.receivingGeneration));
                     if (slot.alias() != null) {
                         long rootMsgId = slot.rootMsgId();
                         part.note(slot.msgId(), endpoint.receivingGeneration, note -> note.withRoot(rootMsgId));
@@ -252,7 +253,8 @@ final class ReferenceVpnState {
     private void trim(long throughMsgId) {
         Map<Long, Logged> trimmedMessages = replayLog.headMap(throughMsgId, true);
         trimmedCount += trimmedMessages.size();
-        trimmedBytes += trimmedMessages.values().stream().mapToLong(Logged::sizeBytes).sum();
+        trimmedBytes +=
+                trimmedMessages.values().stream().mapToLong(Logged::sizeBytes).sum();
         trimmedThroughMsgId = Math.max(trimmedThroughMsgId, throughMsgId);
         trimmedMessages.clear();
     }

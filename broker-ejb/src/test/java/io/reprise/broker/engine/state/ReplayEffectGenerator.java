@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.Effect;
-import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.model.replay.ReplayFailure;

@@ -141,7 +141,8 @@ final class StateAssertions {
         Map<List<Long>, Integer> lanes = new HashMap<>();
         for (Backlog backlog : endpoint.backlogs()) {
             backlog.notes()
-                    .forEach((msgId, note) -> notes.put(List.of((long) backlog.number, msgId), withoutCheckpointCommit(note)));
+                    .forEach((msgId, note) ->
+                            notes.put(List.of((long) backlog.number, msgId), withoutCheckpointCommit(note)));
             backlog.forEach((lane, msgId) -> lanes.put(List.of((long) backlog.number, msgId), lane));
         }
         Map<List<Long>, Note> wantedNotes = new HashMap<>();
@@ -191,7 +192,8 @@ final class StateAssertions {
         return result;
     }
 
-    private static void checkIterationFromTheMiddle(EndpointState endpoint, int lane, ReferenceVpnState.Endpoint wanted) {
+    private static void checkIterationFromTheMiddle(
+            EndpointState endpoint, int lane, ReferenceVpnState.Endpoint wanted) {
         long middle = wanted.copies.firstKey() + (wanted.copies.lastKey() - wanted.copies.firstKey()) / 2;
         int[] count = new int[1];
         endpoint.forEachInLane(lane, middle, msgId -> {
@@ -233,7 +235,8 @@ final class StateAssertions {
         expected.publishers.forEach((publisher, accepted) -> {
             PublisherWindow window = Objects.requireNonNull(actual.publisher(publisher));
             long highest = accepted.last();
-            accepted.tailSet(Math.max(0, highest - 1_024)).forEach(sequence -> checkSequenceStatus(window, sequence, SequenceStatus.ACCEPTED));
+            accepted.tailSet(Math.max(0, highest - 1_024))
+                    .forEach(sequence -> checkSequenceStatus(window, sequence, SequenceStatus.ACCEPTED));
             for (long below = 1_023; below <= 1_026 && below <= highest; below++) {
                 checkSequenceStatus(window, highest - below, expectedStatus(accepted, highest - below));
             }
@@ -253,8 +256,8 @@ final class StateAssertions {
 
     private static void checkSequenceStatus(PublisherWindow window, long sequence, SequenceStatus wanted) {
         if (window.statusOf(sequence) != wanted) {
-            throw new AssertionError("sequence " + sequence + " is " + window.statusOf(sequence) + ", expected " + wanted
-                    + " below " + window.highest());
+            throw new AssertionError("sequence " + sequence + " is " + window.statusOf(sequence) + ", expected "
+                    + wanted + " below " + window.highest());
         }
     }
 

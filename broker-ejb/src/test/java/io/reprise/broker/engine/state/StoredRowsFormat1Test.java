@@ -103,7 +103,9 @@ class StoredRowsFormat1Test {
         index.beginRecount(new LogTotals());
         index.retain(10);
         index.endRecount();
-        assertThat(index.dueForCompaction(0, 1_024, 10)).as("entries to measure").containsExactly(512L, 513L);
+        assertThat(index.dueForCompaction(0, 1_024, 10))
+                .as("entries to measure")
+                .containsExactly(512L, 513L);
     }
 
     @Test

@@ -64,7 +64,17 @@ final class AppendingProcess {
     private static LogEntry entry(VpnStore store, long commitNo, long nonce) {
         LogEntry template = TestEntries.entry(store.vpn(), store.epoch(), commitNo);
         return new LogEntry(
-                template.vpn(), commitNo, template.epoch(), nonce, 0, 0, 1, 1, template.bodyBytes(), template.head(), template.body());
+                template.vpn(),
+                commitNo,
+                template.epoch(),
+                nonce,
+                0,
+                0,
+                1,
+                1,
+                template.bodyBytes(),
+                template.head(),
+                template.body());
     }
 
     private static void printLine(String label, long first, long second) {

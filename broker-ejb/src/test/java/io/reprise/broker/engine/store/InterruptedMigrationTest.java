@@ -122,7 +122,9 @@ class InterruptedMigrationTest {
                 borrowed.remove(connection);
             }
             Object result = method.invoke(connection, args);
-            return method.getName().equals("createStatement") ? withInjectedCuts((Statement) result, connection) : result;
+            return method.getName().equals("createStatement")
+                    ? withInjectedCuts((Statement) result, connection)
+                    : result;
         });
     }
 

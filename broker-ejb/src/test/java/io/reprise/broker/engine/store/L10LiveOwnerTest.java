@@ -77,7 +77,8 @@ class L10LiveOwnerTest {
     @Test
     void openWaitsForAnOwnerThatIsStopping() {
         VpnStore stopping = waitingDatabase.openVpn(vpn, "going");
-        CompletableFuture<VpnStore> starting = CompletableFuture.supplyAsync(() -> waitingDatabase.openVpn(vpn, "coming"));
+        CompletableFuture<VpnStore> starting =
+                CompletableFuture.supplyAsync(() -> waitingDatabase.openVpn(vpn, "coming"));
 
         stopping.close();
 

@@ -125,11 +125,13 @@ final class StoreRows {
      */
     void drop(CheckpointBatch batch) {
         checkpointRows.values().removeIf(row -> belongsToAny(row, batch.deletedEndpoints()));
-        checkpointRows.values()
+        checkpointRows
+                .values()
                 .removeIf(row -> row instanceof BacklogRow backlog
                         && batch.droppedBacklogs()
                                 .contains(new DroppedBacklog(backlog.endpointId(), (int) backlog.generation())));
-        checkpointRows.values()
+        checkpointRows
+                .values()
                 .removeIf(row -> row instanceof DeliveryNote note
                         && batch.droppedBacklogs()
                                 .contains(new DroppedBacklog(note.endpointId(), (int) note.generation())));

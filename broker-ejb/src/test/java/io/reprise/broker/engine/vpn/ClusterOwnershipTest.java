@@ -95,6 +95,7 @@ class ClusterOwnershipTest {
     }
 
     private static void awaitOwner(EngineBroker broker, String vpn) {
-        await().until(() -> broker.vpnNames().contains(vpn) && broker.supervisor(vpn).isReady());
+        await().until(() ->
+                broker.vpnNames().contains(vpn) && broker.supervisor(vpn).isReady());
     }
 }

@@ -57,7 +57,8 @@ class DefinitionsRaceTest {
                 "','ingressEnabled':true,'egressEnabled':true,'respectTtlEnabled':true,'maxBindCount':" + value + "}";
         try {
             ImportPlan plan = definitions.importDocument(
-                    DefinitionTexts.ofDefault(",'queues':[{'queueName':'a" + attributesJson + ",{'queueName':'b" + attributesJson + "]"),
+                    DefinitionTexts.ofDefault(
+                            ",'queues':[{'queueName':'a" + attributesJson + ",{'queueName':'b" + attributesJson + "]"),
                     DefinitionTexts.REPLACE);
             assertThat(plan.applied()).isTrue();
             applied.incrementAndGet();

@@ -96,7 +96,8 @@ class DefinitionsRoundTripTest {
     }
 
     private static Map<String, Object> object(ObjectKind kind) {
-        Map<String, Object> json = new LinkedHashMap<>(nonDefaultValues(kind.attributes().defaults()));
+        Map<String, Object> json =
+                new LinkedHashMap<>(nonDefaultValues(kind.attributes().defaults()));
         json.put(kind.nameAttribute(), NAMES.getOrDefault(kind, "target"));
         kind.children().forEach(child -> json.put(child.collection(), List.of(object(child))));
         return json;
@@ -130,7 +131,8 @@ class DefinitionsRoundTripTest {
         return values;
     }
 
-    private static Object nonDefaultValue(String name, Object value, Function<Map<String, Object>, AttributeValues> reader) {
+    private static Object nonDefaultValue(
+            String name, Object value, Function<Map<String, Object>, AttributeValues> reader) {
         return candidates(name, value, reader).stream()
                 .filter(candidate -> !candidate.equals(value) && isAccepted(name, candidate, reader))
                 .findFirst()

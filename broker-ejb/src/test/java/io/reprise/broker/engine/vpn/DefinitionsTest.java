@@ -136,7 +136,8 @@ class DefinitionsTest {
         broker.close();
         broker = TestVpn.start();
 
-        ImportPlan plan = importDocument(DefinitionsReader.read(export.getBytes(StandardCharsets.UTF_8), "the export"), FAIL);
+        ImportPlan plan =
+                importDocument(DefinitionsReader.read(export.getBytes(StandardCharsets.UTF_8), "the export"), FAIL);
 
         assertThat(problems(plan)).isEmpty();
         assertThat(plan.applied()).isTrue();
@@ -230,7 +231,8 @@ class DefinitionsTest {
         broker.createQueue("there");
         long commits = broker.lastCommitNo();
 
-        ImportPlan plan = importDocument(",'queues':[{'queueName':'new','subscriptions':[{'subscriptionTopic':'t'}]}]", DRY_RUN);
+        ImportPlan plan =
+                importDocument(",'queues':[{'queueName':'new','subscriptions':[{'subscriptionTopic':'t'}]}]", DRY_RUN);
 
         assertThat(plan.applied()).isFalse();
         assertThat(problems(plan)).isEmpty();
@@ -277,7 +279,10 @@ class DefinitionsTest {
         String wanted = ",'topicEndpoints':[{'topicEndpointName':'te','ingressEnabled':true,'egressEnabled':true,"
                 + "'respectTtlEnabled':true,'subscriptions':[{'subscriptionTopic':'new'}]}]";
 
-        assertThat(problems(importDocument(wanted, FAIL))).singleElement().asString().contains("subscriptions = old");
+        assertThat(problems(importDocument(wanted, FAIL)))
+                .singleElement()
+                .asString()
+                .contains("subscriptions = old");
         importDocument(wanted, REPLACE);
 
         assertThat(broker.administration
@@ -347,7 +352,8 @@ class DefinitionsTest {
         String before = text(exported());
         broker.rows().refuseNextAppend("disk full");
 
-        assertThatThrownBy(() -> importDocument(",'maxMsgSpoolUsage':5,'queues':[{'queueName':'r'},{'queueName':'s'}]", FAIL))
+        assertThatThrownBy(() ->
+                        importDocument(",'maxMsgSpoolUsage':5,'queues':[{'queueName':'r'},{'queueName':'s'}]", FAIL))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_STORED));
 
@@ -389,7 +395,8 @@ class DefinitionsTest {
                 .satisfies(problem -> assertThat(problem.code()).isEqualTo(ErrorCode.VERSION_CONFLICT));
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "other", -1);
 
-        assertThat(importDocument(",'queues':[{'queueName':'r'}]", expecting).applied()).isTrue();
+        assertThat(importDocument(",'queues':[{'queueName':'r'}]", expecting).applied())
+                .isTrue();
     }
 
     @Test
@@ -408,7 +415,8 @@ class DefinitionsTest {
         assertThat(problems(plan)).isEmpty();
         assertThat(plan.toString()).doesNotContain("hush");
         assertThat(secrets()).contains("hush");
-        ImportPlan other = importDocument(point.formatted(",'remotePort':81,'authenticationHttpBasicPassword':'other'"), REPLACE);
+        ImportPlan other =
+                importDocument(point.formatted(",'remotePort':81,'authenticationHttpBasicPassword':'other'"), REPLACE);
         assertThat(actions(other, PlannedAction.CHANGE)).containsExactly("restConsumers c");
         assertThat(other.toString()).doesNotContain("hush", "other");
         assertThat(secrets()).contains("other").doesNotContain("hush");

@@ -35,7 +35,12 @@ class EventsAndAlarmsTest {
     private final Alarms alarms = new Alarms();
     private String databaseFault = "";
     private final VpnAlarmMonitor alarmMonitor = new VpnAlarmMonitor(
-            broker.supervisor, alarms, () -> databaseFault, broker.clock, VpnAlarmMonitor.Thresholds.DEFAULTS, new OwnerDirectory());
+            broker.supervisor,
+            alarms,
+            () -> databaseFault,
+            broker.clock,
+            VpnAlarmMonitor.Thresholds.DEFAULTS,
+            new OwnerDirectory());
 
     @AfterEach
     void close() {

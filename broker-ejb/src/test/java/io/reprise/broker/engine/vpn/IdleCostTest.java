@@ -174,7 +174,12 @@ class IdleCostTest {
     /** The median of one round of all background tasks and alarms, without the committer's share. */
     private long idleCpuMicros() {
         VpnAlarmMonitor watch = new VpnAlarmMonitor(
-                broker.supervisor, new Alarms(), () -> "", broker.clock, VpnAlarmMonitor.Thresholds.DEFAULTS, new OwnerDirectory());
+                broker.supervisor,
+                new Alarms(),
+                () -> "",
+                broker.clock,
+                VpnAlarmMonitor.Thresholds.DEFAULTS,
+                new OwnerDirectory());
         long[] nanos = new long[51];
         for (int i = 0; i < nanos.length; i++) {
             broker.clock.advance(Duration.ofSeconds(1));

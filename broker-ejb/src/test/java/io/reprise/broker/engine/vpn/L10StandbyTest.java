@@ -75,7 +75,8 @@ class L10StandbyTest {
         broker.createQueue("q", "q");
         broker.backgroundTasks.holdRetries();
         broker.simulateTakeover();
-        broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
+        broker.script.interceptNextAppend(
+                (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         broker.publish("q", "given up");
         Awaitility.await().atMost(SOON).until(() -> broker.supervisor.status() == VpnStatus.FENCED);
 

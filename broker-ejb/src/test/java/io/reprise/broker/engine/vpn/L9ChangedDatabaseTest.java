@@ -146,7 +146,8 @@ class L9ChangedDatabaseTest {
         try (BrokerNode node = new BrokerNode(server.url(schema)).withQueue()) {
             publish(node, 1);
 
-            assertThat(node.broker.supervisor(Broker.DEFAULT_VPN).isClockRefused()).isFalse();
+            assertThat(node.broker.supervisor(Broker.DEFAULT_VPN).isClockRefused())
+                    .isFalse();
         } finally {
             server.execute("SET GLOBAL time_zone = DEFAULT");
         }

@@ -37,7 +37,12 @@ class MonitoringCostTest {
             settings -> settings.withPublishTimeout(Duration.ofMinutes(5)).withCheckpointInterval(Duration.ofHours(1)));
     private final EngineMetrics metrics = new EngineMetrics();
     private final VpnAlarmMonitor alarmMonitor = new VpnAlarmMonitor(
-            broker.supervisor, new Alarms(), () -> "", broker.clock, VpnAlarmMonitor.Thresholds.DEFAULTS, new OwnerDirectory());
+            broker.supervisor,
+            new Alarms(),
+            () -> "",
+            broker.clock,
+            VpnAlarmMonitor.Thresholds.DEFAULTS,
+            new OwnerDirectory());
 
     @AfterEach
     void close() {
@@ -116,14 +121,16 @@ class MonitoringCostTest {
         long monitoredRate = publishesPerSecond();
         done.set(true);
         int scrapes = monitoring.get(60, TimeUnit.SECONDS);
-        System.out.println("scrape " + medianMicros(this::scrape) + " us, page of 100 " + medianMicros(this::readQueuePage)
-                + " us, alarms "
-                + medianMicros(() -> {
-                    alarmMonitor.runOnce();
-                    return 0;
-                })
-                + " us; publishes/s alone " + baselineRate + ", while looked at without a pause " + monitoredRate + " (" + scrapes
-                + " looks)");
+        System.out.println(
+                "scrape " + medianMicros(this::scrape) + " us, page of 100 " + medianMicros(this::readQueuePage)
+                        + " us, alarms "
+                        + medianMicros(() -> {
+                            alarmMonitor.runOnce();
+                            return 0;
+                        })
+                        + " us; publishes/s alone " + baselineRate + ", while looked at without a pause "
+                        + monitoredRate + " (" + scrapes
+                        + " looks)");
 
         assertMonitoringAnswersDuringAnOutage();
     }

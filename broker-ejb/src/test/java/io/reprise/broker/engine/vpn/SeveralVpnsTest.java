@@ -229,7 +229,10 @@ class SeveralVpnsTest {
         assertThat(broker.broker.vpnNames()).containsExactly("default");
         assertRefused(() -> broker.api.vpn(ORDERS), ErrorCode.NOT_FOUND);
         assertRefused(
-                () -> staleHandle.commit(WorkUnit.publishing(message("t", "late"))).orThrow(), ErrorCode.NOT_FOUND);
+                () -> staleHandle
+                        .commit(WorkUnit.publishing(message("t", "late")))
+                        .orThrow(),
+                ErrorCode.NOT_FOUND);
         assertThat(queryLong("SELECT COUNT(*) FROM publisher_sequence WHERE vpn = 'orders'"))
                 .isZero();
         assertThat(queryLong("SELECT COUNT(*) FROM log_entry WHERE vpn = 'orders'"))

@@ -33,7 +33,8 @@ class StateMachineTest {
         for (DeliveryState deliveryState : DeliveryState.values()) {
             assertThat(deliveryState.next().contains(DeliveryState.FAILED))
                     .isEqualTo(deliveryState == DeliveryState.PRESENTED || deliveryState == DeliveryState.SENT);
-            assertThat(deliveryState.next().contains(DeliveryState.PRESENTED)).isEqualTo(deliveryState == DeliveryState.CLAIMED);
+            assertThat(deliveryState.next().contains(DeliveryState.PRESENTED))
+                    .isEqualTo(deliveryState == DeliveryState.CLAIMED);
         }
     }
 

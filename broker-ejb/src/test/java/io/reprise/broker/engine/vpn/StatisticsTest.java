@@ -41,14 +41,15 @@ class StatisticsTest {
         broker.publish("t", "n");
         assertThat(statistics().spooledMsgCount()).isEqualTo(4);
         assertThat(statistics().spooledBytes())
-                .isEqualTo(
-                        broker.queueStatistics("a").spooledBytes() + broker.queueStatistics("b").spooledBytes());
+                .isEqualTo(broker.queueStatistics("a").spooledBytes()
+                        + broker.queueStatistics("b").spooledBytes());
 
         broker.drain(broker.consume("a"));
         assertThat(statistics().spooledMsgCount()).isEqualTo(2);
         broker = broker.restarted();
         assertThat(statistics().spooledMsgCount()).isEqualTo(2);
-        assertThat(statistics().spooledBytes()).isEqualTo(broker.queueStatistics("b").spooledBytes());
+        assertThat(statistics().spooledBytes())
+                .isEqualTo(broker.queueStatistics("b").spooledBytes());
 
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "b");
         assertThat(statistics().spooledMsgCount()).isZero();
@@ -112,7 +113,8 @@ class StatisticsTest {
         Future<ReplayStatus> replay =
                 broker.inBackground(() -> broker.administration.replays().status(EndpointKind.QUEUE, "q"));
 
-        assertThat(endpointStatistics.get(10, TimeUnit.SECONDS).spooledMsgCount()).isEqualTo(1);
+        assertThat(endpointStatistics.get(10, TimeUnit.SECONDS).spooledMsgCount())
+                .isEqualTo(1);
         assertThat(endpointStatistics.get().oldestMsgId())
                 .isEqualTo(endpointStatistics.get().newestMsgId())
                 .isPositive();

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.duty.Storage;
+import io.reprise.broker.engine.maintenance.Storage;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.model.management.AlarmCode;
@@ -17,7 +17,12 @@ class StorageAlarmTest {
         try (TestVpn broker = TestVpn.start().withoutHistory()) {
             Alarms alarms = new Alarms();
             VpnAlarmMonitor watch = new VpnAlarmMonitor(
-                    broker.supervisor, alarms, () -> "", broker.clock, VpnAlarmMonitor.Thresholds.DEFAULTS, new OwnerDirectory());
+                    broker.supervisor,
+                    alarms,
+                    () -> "",
+                    broker.clock,
+                    VpnAlarmMonitor.Thresholds.DEFAULTS,
+                    new OwnerDirectory());
             broker.publish("unrouted", "x".repeat(2_000_000)).orThrow();
             watch.runOnce();
             assertThat(alarms.activeCount(AlarmCode.STORAGE_NOT_RECLAIMED, "default"))

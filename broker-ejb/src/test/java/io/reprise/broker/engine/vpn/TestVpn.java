@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
-import io.reprise.broker.engine.duty.Checkpointer;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.ScriptedStore;
@@ -15,6 +14,7 @@ import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.log.CommitBlock;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.maintenance.Checkpointer;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.state.VpnState;
@@ -33,7 +33,6 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.AlarmView;
-import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
@@ -44,6 +43,7 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
@@ -160,7 +160,9 @@ public final class TestVpn implements AutoCloseable {
     /** Runs the alarm check once, and returns the alarms that it raised. */
     public List<AlarmView> checkAlarms() {
         Alarms alarms = new Alarms();
-        new VpnAlarmMonitor(supervisor, alarms, () -> "", clock, VpnAlarmMonitor.Thresholds.DEFAULTS, new OwnerDirectory()).runOnce();
+        new VpnAlarmMonitor(
+                        supervisor, alarms, () -> "", clock, VpnAlarmMonitor.Thresholds.DEFAULTS, new OwnerDirectory())
+                .runOnce();
         return alarms.list("default");
     }
 

@@ -138,7 +138,8 @@ class VpnAlarmsTest {
 
     @Test
     void stalledCommitterRaisesAnAlarmAndFailsTheHealthCheck() throws Exception {
-        VpnAlarmMonitor monitor = newMonitor(new VpnAlarmMonitor.Thresholds(Duration.ZERO, 1_000, Duration.ofMinutes(1)));
+        VpnAlarmMonitor monitor =
+                newMonitor(new VpnAlarmMonitor.Thresholds(Duration.ZERO, 1_000, Duration.ofMinutes(1)));
         // The publisher of the last entry may be notified before the committer becomes idle.
         await().untilAsserted(() -> {
             monitor.runOnce();
@@ -168,7 +169,8 @@ class VpnAlarmsTest {
 
     @Test
     void laggingCheckpointsRaiseAnAlarm() {
-        VpnAlarmMonitor monitor = newMonitor(new VpnAlarmMonitor.Thresholds(Duration.ofHours(1), 5, Duration.ofHours(1)));
+        VpnAlarmMonitor monitor =
+                newMonitor(new VpnAlarmMonitor.Thresholds(Duration.ofHours(1), 5, Duration.ofHours(1)));
         broker.createQueue("q", "q");
         for (int i = 0; i < 6; i++) {
             broker.publish("q", "m");
@@ -251,7 +253,8 @@ class VpnAlarmsTest {
     @Test
     void longInnoDbHistoryListRaisesAnAlarmInEveryVpn() {
         long[] length = {HistoryListMonitor.ALARM_THRESHOLD};
-        HistoryListMonitor monitor = new HistoryListMonitor(() -> length[0], () -> List.of(VPN, "other"), alarms, broker.clock);
+        HistoryListMonitor monitor =
+                new HistoryListMonitor(() -> length[0], () -> List.of(VPN, "other"), alarms, broker.clock);
         monitor.runOnce();
         assertThat(isRaised(AlarmCode.DATABASE_HISTORY_GROWS)).isFalse();
 
@@ -260,6 +263,7 @@ class VpnAlarmsTest {
 
         assertThat(monitor.length()).isEqualTo(HistoryListMonitor.ALARM_THRESHOLD + 1);
         assertThat(alarms.activeCount(AlarmCode.DATABASE_HISTORY_GROWS, VPN)).isEqualTo(1);
-        assertThat(alarms.activeCount(AlarmCode.DATABASE_HISTORY_GROWS, "other")).isEqualTo(1);
+        assertThat(alarms.activeCount(AlarmCode.DATABASE_HISTORY_GROWS, "other"))
+                .isEqualTo(1);
     }
 }

@@ -67,7 +67,8 @@ class VpnCapacityTest {
             catalog.poolSize(new PoolSize(4, false));
 
             BrokerNode.await(
-                    "the refusal", () -> node.broker.supervisor("second").failure().contains("at least 6"));
+                    "the refusal",
+                    () -> node.broker.supervisor("second").failure().contains("at least 6"));
             assertThat(node.serves("default")).isTrue();
         }
     }

@@ -23,7 +23,8 @@ public record AddressRange(String text, byte[] start, int prefixBits) {
         int slash = text.indexOf('/');
         byte[] start = parseAddress(slash < 0 ? text : text.substring(0, slash), text);
         int maxBits = start.length * 8;
-        return new AddressRange(text, start, slash < 0 ? maxBits : parsePrefixLength(text, text.substring(slash + 1), maxBits));
+        return new AddressRange(
+                text, start, slash < 0 ? maxBits : parsePrefixLength(text, text.substring(slash + 1), maxBits));
     }
 
     private static byte[] parseAddress(String address, String text) {

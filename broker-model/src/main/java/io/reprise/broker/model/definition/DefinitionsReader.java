@@ -108,7 +108,8 @@ public final class DefinitionsReader {
     }
 
     private @Nullable EndpointDefinition readEndpoint(DefinitionEntry unnamedEntry, EndpointKind kind, String vpn) {
-        String name = unnamedEntry.takeName(DefinitionNames.nameAttribute(kind), text -> requireEndpointName(kind, text));
+        String name =
+                unnamedEntry.takeName(DefinitionNames.nameAttribute(kind), text -> requireEndpointName(kind, text));
         if (name == null) {
             return null;
         }

@@ -88,7 +88,8 @@ public final class DefinitionsWriter {
                 json,
                 endpoint.settings().values(),
                 EndpointSettings.defaults(endpoint.kind()).values());
-        putIfNotEmpty(json, DefinitionNames.SUBSCRIPTIONS, filters(endpoint.subscriptions(), DefinitionNames.SUBSCRIPTION));
+        putIfNotEmpty(
+                json, DefinitionNames.SUBSCRIPTIONS, filters(endpoint.subscriptions(), DefinitionNames.SUBSCRIPTION));
         return json;
     }
 

@@ -23,7 +23,12 @@ public final class EndpointAttribute<T> {
             if (variant != null) {
                 byKind.put(
                         kind,
-                        list.declare(variant.name(), variant.type(), declaration.unit(), variant.defaultValue(), declaration.text()));
+                        list.declare(
+                                variant.name(),
+                                variant.type(),
+                                declaration.unit(),
+                                variant.defaultValue(),
+                                declaration.text()));
             }
         });
     }

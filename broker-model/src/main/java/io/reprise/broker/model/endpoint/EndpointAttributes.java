@@ -78,8 +78,8 @@ public final class EndpointAttributes {
             declare(flag("redeliveryDelayEnabled", "Whether redelivery of a failed message is delayed."));
     public static final EndpointAttribute<Long> REDELIVERY_DELAY_INITIAL_INTERVAL = declare(
             wholeNumber("redeliveryDelayInitialInterval", "ms", 1, 3_600_000, 1000, "Delay after the first failure."));
-    public static final EndpointAttribute<Long> REDELIVERY_DELAY_MAX_INTERVAL =
-            declare(wholeNumber("redeliveryDelayMaxInterval", "ms", 1, 10_800_000, 64_000, "Maximum redelivery delay."));
+    public static final EndpointAttribute<Long> REDELIVERY_DELAY_MAX_INTERVAL = declare(
+            wholeNumber("redeliveryDelayMaxInterval", "ms", 1, 10_800_000, 64_000, "Maximum redelivery delay."));
     public static final EndpointAttribute<Long> REDELIVERY_DELAY_MULTIPLIER = declare(wholeNumber(
             "redeliveryDelayMultiplier",
             "× 0.01",

@@ -128,7 +128,8 @@ public final class StrictJson {
 
     /** Creates the exception for input that cannot be parsed. */
     public static BrokerException unreadable(String source, @Nullable String reason) {
-        return BrokerException.refused(ErrorCode.PARSE_ERROR, source, String.valueOf(reason), "one JSON object in UTF-8");
+        return BrokerException.refused(
+                ErrorCode.PARSE_ERROR, source, String.valueOf(reason), "one JSON object in UTF-8");
     }
 
     /**

@@ -60,7 +60,8 @@ final class LikePattern {
             if (partIndex < parts.length && parts[partIndex] == ANY_SEQUENCE) {
                 lastWildcard = partIndex++;
                 wildcardMatchEnd = textIndex;
-            } else if (partIndex < parts.length && (parts[partIndex] == ANY_CHARACTER || parts[partIndex] == text.charAt(textIndex))) {
+            } else if (partIndex < parts.length
+                    && (parts[partIndex] == ANY_CHARACTER || parts[partIndex] == text.charAt(textIndex))) {
                 partIndex++;
                 textIndex++;
             } else if (lastWildcard >= 0) {

@@ -64,7 +64,8 @@ public final class TopicFilter implements Comparable<TopicFilter> {
         String first = filterLevels[0];
         boolean matchesAnyLevel = first.equals("*") || (first.equals(">") && filterLevels.length == 1);
         boolean wildcard = matchesAnyLevel || first.endsWith("*");
-        return !(wildcard && topic.startsWith(TopicName.RESERVED_PREFIX)) && !(matchesAnyLevel && topic.startsWith("$"));
+        return !(wildcard && topic.startsWith(TopicName.RESERVED_PREFIX))
+                && !(matchesAnyLevel && topic.startsWith("$"));
     }
 
     private static boolean levelsMatch(String[] filterLevels, String[] topicLevels) {

@@ -60,7 +60,8 @@ class ReplayLogSettingsTest {
 
     @Test
     void documentIsCurrent() {
-        CheckedInDocument.named("replay-log-settings.md").assertContentEquals("""
+        CheckedInDocument.named("replay-log-settings.md")
+                .assertContentEquals("""
                 # Settings of a replay log
 
                 Generated from `ReplayLogAttributes`; do not edit. Set these at `config/msgVpns/{vpn}/replayLogs` in the

@@ -141,8 +141,7 @@ class TopicFilterTest {
     }
 
     @Property(tries = 20_000)
-    void agreesWithTheEquivalentRegularExpression(
-            @ForAll("filters") String filter, @ForAll("topics") String topic) {
+    void agreesWithTheEquivalentRegularExpression(@ForAll("filters") String filter, @ForAll("topics") String topic) {
         boolean expected = Pattern.matches(regex(filter), topic);
 
         assertThat(TopicFilter.ofDirectSubscriber(filter).matches(TopicName.of(topic)))

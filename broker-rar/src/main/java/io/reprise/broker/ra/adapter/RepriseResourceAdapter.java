@@ -7,10 +7,10 @@ import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
-import io.reprise.broker.ra.environment.WorkManagerExecutor;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.ServerNaming;
 import io.reprise.broker.ra.environment.ServerTransactions;
+import io.reprise.broker.ra.environment.WorkManagerExecutor;
 import io.reprise.broker.ra.inbound.ActivationWatch;
 import io.reprise.broker.ra.inbound.InboundDelivery;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
@@ -45,7 +45,10 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
 
     /** The state that exists between start and stop. */
     private record Running(
-            WorkManagerExecutor executor, AdapterEnvironment environment, InboundDelivery inbound, ActivationWatch watch) {}
+            WorkManagerExecutor executor,
+            AdapterEnvironment environment,
+            InboundDelivery inbound,
+            ActivationWatch watch) {}
 
     @Override
     public synchronized void start(BootstrapContext context) throws ResourceAdapterInternalException {

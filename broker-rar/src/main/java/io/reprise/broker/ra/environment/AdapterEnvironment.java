@@ -6,9 +6,14 @@ import java.util.concurrent.Executor;
 
 /** The services that the activations and connections of one adapter share. */
 public record AdapterEnvironment(
-        EngineAccess engine, AdapterExecutor executor, ServerTransactions transactions, Executor shortTasks, InstantSource clock) {
+        EngineAccess engine,
+        AdapterExecutor executor,
+        ServerTransactions transactions,
+        Executor shortTasks,
+        InstantSource clock) {
     /** Short tasks share one thread of the server, so that thousands of outcomes a second are not thousands of works. */
-    public AdapterEnvironment(EngineAccess engine, AdapterExecutor executor, ServerTransactions transactions, InstantSource clock) {
+    public AdapterEnvironment(
+            EngineAccess engine, AdapterExecutor executor, ServerTransactions transactions, InstantSource clock) {
         this(engine, executor, transactions, new SerialExecutor(executor::execute), clock);
     }
 }

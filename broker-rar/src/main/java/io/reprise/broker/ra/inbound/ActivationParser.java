@@ -57,7 +57,8 @@ final class ActivationParser {
             "dups_ok_acknowledge", true);
     private static final Map<String, Boolean> DURABLE = Map.of("durable", true, "nondurable", false);
 
-    private static final Map<String, Boolean> DIRECT = Map.of(LiveSubscriptionSpec.DIRECT, true, LiveSubscriptionSpec.GUARANTEED, false);
+    private static final Map<String, Boolean> DIRECT =
+            Map.of(LiveSubscriptionSpec.DIRECT, true, LiveSubscriptionSpec.GUARANTEED, false);
     private static final List<ActivationProperty> ENDPOINT_ONLY_PROPERTIES = List.of(
             SUBSCRIPTION_NAME,
             SHARE_SUBSCRIPTIONS,
@@ -142,7 +143,8 @@ final class ActivationParser {
         List<TopicFilter> filters =
                 rawProperties.parse(SUBSCRIPTIONS, ActivationParser::filters).orElse(List.of());
         String name = durable || shared ? rawProperties.text(SUBSCRIPTION_NAME).orElse("") : "";
-        return new ActivationSettings.Subscription(durable, name, shared, filters, rawProperties.flag(AUTO_CREATE, false));
+        return new ActivationSettings.Subscription(
+                durable, name, shared, filters, rawProperties.flag(AUTO_CREATE, false));
     }
 
     private ActivationSettings.Endpoint endpoint() {
@@ -164,14 +166,17 @@ final class ActivationParser {
 
     private ActivationSettings.Flow flow() {
         RedeliveryOverride redelivery = new RedeliveryOverride(
-                rawProperties.attribute(MAX_REDELIVERY, EndpointAttributes.MAX_REDELIVERY)
+                rawProperties
+                        .attribute(MAX_REDELIVERY, EndpointAttributes.MAX_REDELIVERY)
                         .map(Math::toIntExact)
                         .or(() -> rawProperties.parse(DLQ_MAX_RESENT, count -> Integer.parseInt(count) + 1)),
                 rawProperties.attribute(REDELIVERY_DELAY_ENABLED, EndpointAttributes.REDELIVERY_DELAY_ENABLED),
                 rawProperties.attribute(
                         REDELIVERY_DELAY_INITIAL_INTERVAL, EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL),
-                rawProperties.attribute(REDELIVERY_DELAY_MAX_INTERVAL, EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL),
-                rawProperties.attribute(REDELIVERY_DELAY_MULTIPLIER, EndpointAttributes.REDELIVERY_DELAY_MULTIPLIER)
+                rawProperties.attribute(
+                        REDELIVERY_DELAY_MAX_INTERVAL, EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL),
+                rawProperties
+                        .attribute(REDELIVERY_DELAY_MULTIPLIER, EndpointAttributes.REDELIVERY_DELAY_MULTIPLIER)
                         .map(Math::toIntExact));
         return new ActivationSettings.Flow(
                 rawProperties.parse(MESSAGE_SELECTOR, SelectorSyntax::validate).orElse(""),
@@ -192,7 +197,8 @@ final class ActivationParser {
         }
         boolean snapshot = rawProperties.flag(SNAPSHOT, true);
         int history = rawProperties.number(HISTORY, 0, Integer.MAX_VALUE, 0);
-        Duration conflation = rawProperties.duration(CONFLATE, Duration.ofMillis(1)).orElse(Duration.ZERO);
+        Duration conflation =
+                rawProperties.duration(CONFLATE, Duration.ofMillis(1)).orElse(Duration.ZERO);
         if (history > 0 && !snapshot) {
             rawProperties.addConflict(SNAPSHOT, HISTORY, "history falls back to the snapshot");
         }
@@ -204,7 +210,9 @@ final class ActivationParser {
     }
 
     private ActivationProperty firstLiveOption() {
-        return rawProperties.text(SNAPSHOT).isPresent() ? SNAPSHOT : rawProperties.text(HISTORY).isPresent() ? HISTORY : CONFLATE;
+        return rawProperties.text(SNAPSHOT).isPresent()
+                ? SNAPSHOT
+                : rawProperties.text(HISTORY).isPresent() ? HISTORY : CONFLATE;
     }
 
     /** Reports each property that applies only to consumers of an endpoint. */
@@ -251,18 +259,23 @@ final class ActivationParser {
         int processors = Runtime.getRuntime().availableProcessors();
         return new ActivationSettings.Delivery(
                 rawProperties.oneOf(ACKNOWLEDGE_MODE, DUPS_OK).orElse(false),
-                rawProperties.number(MAX_SESSION, 1, MAX_SESSIONS, Math.min(defaultSessions, BEANS_PER_PROCESSOR * processors)),
+                rawProperties.number(
+                        MAX_SESSION, 1, MAX_SESSIONS, Math.min(defaultSessions, BEANS_PER_PROCESSOR * processors)),
                 rawProperties.number(MAX_MESSAGES_PER_TRANSACTION, 1, MAX_BATCH_MESSAGES, 1),
-                rawProperties.duration(TRANSACTION_TIMEOUT, Duration.ofSeconds(1)).orElse(Duration.ZERO),
+                rawProperties
+                        .duration(TRANSACTION_TIMEOUT, Duration.ofSeconds(1))
+                        .orElse(Duration.ZERO),
                 rawProperties.duration(STOP_TIMEOUT, Duration.ofMillis(1)).orElse(DEFAULT_STOP_TIMEOUT),
-                rawProperties.parse(DESERIALIZATION_ALLOW_LIST, DeserializationAllowList::parse)
+                rawProperties
+                        .parse(DESERIALIZATION_ALLOW_LIST, DeserializationAllowList::parse)
                         .orElse(DeserializationAllowList.EVERYTHING));
     }
 
     private ActivationSettings.Pause pause() {
         int failures = rawProperties.number(MAX_SEQUENTIAL_DELIVERY_FAILURES, 0, Integer.MAX_VALUE, 0);
-        Duration interval =
-                rawProperties.duration(FAILURE_PAUSE_INTERVAL, Duration.ofMillis(1)).orElse(Duration.ZERO);
+        Duration interval = rawProperties
+                .duration(FAILURE_PAUSE_INTERVAL, Duration.ofMillis(1))
+                .orElse(Duration.ZERO);
         if (failures == 0 && !interval.isZero()) {
             rawProperties.addConflict(
                     FAILURE_PAUSE_INTERVAL, MAX_SEQUENTIAL_DELIVERY_FAILURES, "pausing after failures is not enabled");
@@ -271,7 +284,8 @@ final class ActivationParser {
     }
 
     private ActivationSettings.Setup setup() {
-        Duration interval = rawProperties.duration(SETUP_INTERVAL, Duration.ofMillis(1))
+        Duration interval = rawProperties
+                .duration(SETUP_INTERVAL, Duration.ofMillis(1))
                 .or(() -> rawProperties.duration(RECONNECT_INTERVAL, Duration.ofSeconds(1)))
                 .orElse(DEFAULT_SETUP_INTERVAL);
         if (interval.isZero()) {

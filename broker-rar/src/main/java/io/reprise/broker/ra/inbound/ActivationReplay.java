@@ -45,8 +45,9 @@ final class ActivationReplay {
     }
 
     private void logResult(ReplayOptions options, Optional<ReplayRange> startedRange) {
-        String result = startedRange.map(range -> "replays the matching messages among the " + range.loggedMsgs()
-                        + " logged from " + range.firstMsgId() + " to " + range.lastMsgId())
+        String result = startedRange
+                .map(range -> "replays the matching messages among the " + range.loggedMsgs() + " logged from "
+                        + range.firstMsgId() + " to " + range.lastMsgId())
                 .orElse("has already started this replay, and continues from its position");
         LOG.log(Level.INFO, "{0} asks for {1}: {2}", name, options, result);
     }

@@ -32,7 +32,9 @@ public record ActivationSettings(
     /** Returns the bean's redelivery settings on an endpoint that has, or lacks, its own delivery limit. */
     RedeliveryOverride redelivery(boolean endpointHasLimit) {
         RedeliveryOverride configured = flow.redelivery();
-        if (endpointHasLimit || !endpoint.deadLettering() || configured.maxRedelivery().isPresent()) {
+        if (endpointHasLimit
+                || !endpoint.deadLettering()
+                || configured.maxRedelivery().isPresent()) {
             return configured;
         }
         return new RedeliveryOverride(

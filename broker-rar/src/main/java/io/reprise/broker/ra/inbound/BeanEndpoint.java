@@ -165,7 +165,9 @@ final class BeanEndpoint {
             }
             return DeliveryAttempt.returned();
         } catch (Throwable e) {
-            return ContainerRefusals.isRefusal(e, factory.getEndpointClass()) ? DeliveryAttempt.refused(e) : DeliveryAttempt.threw(e);
+            return ContainerRefusals.isRefusal(e, factory.getEndpointClass())
+                    ? DeliveryAttempt.refused(e)
+                    : DeliveryAttempt.threw(e);
         }
     }
 

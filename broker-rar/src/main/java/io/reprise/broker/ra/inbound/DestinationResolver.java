@@ -60,12 +60,16 @@ public final class DestinationResolver {
     ResolvedDestination resolve(ActivationSettings settings) throws InvalidPropertyException {
         ClientScope scope = resolveScope(settings.identity());
         ActivationSettings.Destination configured = settings.destination();
-        NamedDestination found = configured.useJndi() ? lookUp(configured) : new NamedDestination(configured.name(), configured.kind(), Origin.NAMED);
+        NamedDestination found = configured.useJndi()
+                ? lookUp(configured)
+                : new NamedDestination(configured.name(), configured.kind(), Origin.NAMED);
         EndpointKind kind = found.kind() == null ? EndpointKind.QUEUE : found.kind();
         rejectOptions(kind, found.name());
         rejectOptions(EndpointKind.TOPIC_ENDPOINT, configured.name()); // a guessed name may have lost its options
         try {
-            return kind == EndpointKind.QUEUE ? resolveQueue(found, settings, scope) : resolveTopic(found, settings, scope);
+            return kind == EndpointKind.QUEUE
+                    ? resolveQueue(found, settings, scope)
+                    : resolveTopic(found, settings, scope);
         } catch (BrokerException e) {
             throw new InvalidPropertyException("destination = '" + configured.name() + "': " + e.getMessage(), e);
         }
@@ -170,8 +174,8 @@ public final class DestinationResolver {
                 + bound.getClass().getName() + ", allowed: a jakarta.jms.Queue or Topic");
     }
 
-    private static ResolvedDestination resolveQueue(NamedDestination found, ActivationSettings settings, ClientScope scope)
-            throws InvalidPropertyException {
+    private static ResolvedDestination resolveQueue(
+            NamedDestination found, ActivationSettings settings, ClientScope scope) throws InvalidPropertyException {
         ActivationSettings.Subscription configured = settings.subscription();
         if (settings.flow().live().isPresent()) {
             throw new InvalidPropertyException(
@@ -187,8 +191,8 @@ public final class DestinationResolver {
                 found.origin());
     }
 
-    private static ResolvedDestination resolveTopic(NamedDestination found, ActivationSettings settings, ClientScope scope)
-            throws InvalidPropertyException {
+    private static ResolvedDestination resolveTopic(
+            NamedDestination found, ActivationSettings settings, ClientScope scope) throws InvalidPropertyException {
         ActivationSettings.Subscription configured = settings.subscription();
         if (!configured.filters().isEmpty()) {
             throw new InvalidPropertyException(
@@ -207,7 +211,8 @@ public final class DestinationResolver {
         }
         String name = ArtemisNames.topic(found.name());
         TopicFilter topic = source == Source.LIVE ? TopicFilter.ofDirectSubscriber(name) : TopicFilter.of(name);
-        String endpoint = configured.name().isEmpty() ? "" : SubscriptionEndpoint.nameOf(scope.clientId(), configured.name());
+        String endpoint =
+                configured.name().isEmpty() ? "" : SubscriptionEndpoint.nameOf(scope.clientId(), configured.name());
         return new ResolvedDestination(
                 scope.vpnName(),
                 EndpointKind.TOPIC_ENDPOINT,

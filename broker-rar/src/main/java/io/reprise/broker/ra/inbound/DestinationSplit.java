@@ -46,7 +46,8 @@ final class DestinationSplit {
                     + ": remove the definition and use a Reprise connection factory.");
         }
         if (artemisDestination.messages() > 0) {
-            routes.add("Messages waiting in Artemis: " + artemisDestination.messages() + "; move them with reprise-bridge.cli.");
+            routes.add("Messages waiting in Artemis: " + artemisDestination.messages()
+                    + "; move them with reprise-bridge.cli.");
         }
         return routes;
     }

@@ -13,10 +13,10 @@ import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.EventCode;
 import io.reprise.broker.model.vpn.Coordination;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
-import io.reprise.broker.ra.environment.SharedAdapterState;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
-import io.reprise.broker.ra.environment.AdapterHealth;
 import io.reprise.broker.ra.environment.AdapterExecutor;
+import io.reprise.broker.ra.environment.AdapterHealth;
+import io.reprise.broker.ra.environment.SharedAdapterState;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -74,7 +74,8 @@ public final class EndpointActivation implements Activation {
         this.endpoint = endpoint;
         this.environment = environment;
         this.status = new ActivationStatus(name, environment.clock());
-        this.counters = new ActivationCounters(new FailureStreak(settings.pause().failures()));
+        this.counters =
+                new ActivationCounters(new FailureStreak(settings.pause().failures()));
     }
 
     /** Starts the activation without blocking. */
@@ -163,7 +164,8 @@ public final class EndpointActivation implements Activation {
         if (pause(EnumSet.of(ActivationState.RUNNING, ActivationState.STANDBY), reason, interval)) {
             health().reportProblem(name, "paused: " + reason);
             reportPaused(reason);
-            requireSharedState().alarms()
+            requireSharedState()
+                    .alarms()
                     .raise(
                             AlarmCode.ACTIVATION_PAUSED,
                             vpn(),
@@ -176,14 +178,17 @@ public final class EndpointActivation implements Activation {
     /** Clears the alarms for a paused or unbound activation. */
     private void clearAlarms() {
         for (AlarmCode code : ALARMS) {
-            requireSharedState().alarms().clear(code, vpn(), name, environment.clock().instant());
+            requireSharedState()
+                    .alarms()
+                    .clear(code, vpn(), name, environment.clock().instant());
         }
     }
 
     /** Reports through the health check and an alarm that the activation cannot consume. */
     private void reportUnbound(String reason) {
         health().reportUnbound(name, vpn(), reason);
-        requireSharedState().alarms()
+        requireSharedState()
+                .alarms()
                 .raise(
                         AlarmCode.ACTIVATION_UNBOUND,
                         vpn(),
@@ -343,7 +348,8 @@ public final class EndpointActivation implements Activation {
             created.start(
                     previous,
                     environment.engine().vpn(endpoint.destination().vpnName()).vpn(),
-                    receiver -> presenters.create(receiver, endpoint.destination().vpnName(), this::onDeliveryEnded),
+                    receiver ->
+                            presenters.create(receiver, endpoint.destination().vpnName(), this::onDeliveryEnded),
                     environment.executor());
         } catch (RuntimeException e) {
             synchronized (this) {
@@ -421,7 +427,8 @@ public final class EndpointActivation implements Activation {
             attempts++;
             boolean willRetry = !isPermanentFailure(e) && settings.setup().allows(attempts);
             if (!reason.equals(status.reason())) {
-                String nextStep = willRetry ? "retrying every " + settings.setup().interval() : "gives up";
+                String nextStep =
+                        willRetry ? "retrying every " + settings.setup().interval() : "gives up";
                 LOG.log(Level.WARNING, name + " can't consume from " + reason + "; " + nextStep);
             }
             if (!status.is(ActivationState.WAITING)) {
@@ -441,7 +448,10 @@ public final class EndpointActivation implements Activation {
     private void sessionClosed(FlowDelivery closedFlow) {
         String reason;
         boolean failover = clustered
-                && closedFlow.end().filter(end -> Coordination.isFailover(end.code())).isPresent();
+                && closedFlow
+                        .end()
+                        .filter(end -> Coordination.isFailover(end.code()))
+                        .isPresent();
         synchronized (this) {
             if (delivery != closedFlow || (closedFlow.running() > 0 && !(failover && status.isBound()))) {
                 return;

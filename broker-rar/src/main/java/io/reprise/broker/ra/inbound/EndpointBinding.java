@@ -94,9 +94,13 @@ final class EndpointBinding {
         TemporaryEndpoint current = temporaryEndpoint;
         if (current == null) {
             TemporaryRequest request = destination.source() == Source.TEMPORARY
-                    ? new TemporaryRequest.Subscription(destination.topic(), flowSettings.selector(), destination.declared())
+                    ? new TemporaryRequest.Subscription(
+                            destination.topic(), flowSettings.selector(), destination.declared())
                     : new TemporaryRequest.SharedSubscription(
-                            destination.endpointName(), destination.topic(), flowSettings.selector(), destination.declared());
+                            destination.endpointName(),
+                            destination.topic(),
+                            flowSettings.selector(),
+                            destination.declared());
             current = broker.routing().createTemporary(caller, request);
             temporaryEndpoint = current;
         }
@@ -120,7 +124,12 @@ final class EndpointBinding {
     private ConsumerFlow bindLive(VpnSpi vpn) {
         ActivationSettings.Flow flowSettings = settings.flow();
         return LiveFlow.open(
-                vpn, destination.topic(), flowSettings.live().orElseThrow(), flowSettings.selector(), clientName, livePosition);
+                vpn,
+                destination.topic(),
+                flowSettings.live().orElseThrow(),
+                flowSettings.selector(),
+                clientName,
+                livePosition);
     }
 
     /** Closes the temporary endpoint, if any. Called when the activation stops or the broker ends its flow. */

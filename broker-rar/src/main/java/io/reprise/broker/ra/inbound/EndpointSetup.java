@@ -128,7 +128,8 @@ final class EndpointSetup {
      */
     private void refuseGuessedTopicChange(EndpointView existing) {
         String configuredName = settings.destination().name();
-        boolean unboundJndiName = destination.guessed() && (configuredName.contains("/") || configuredName.startsWith("java:"));
+        boolean unboundJndiName =
+                destination.guessed() && (configuredName.contains("/") || configuredName.startsWith("java:"));
         List<TopicFilter> topics = existing.subscriptions();
         if (unboundJndiName && !topics.isEmpty() && !topics.equals(destination.subscriptions())) {
             throw new BrokerException(

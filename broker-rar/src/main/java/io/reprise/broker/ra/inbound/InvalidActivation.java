@@ -8,8 +8,8 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.ra.environment.SharedAdapterState;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.ra.environment.SharedAdapterState;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
@@ -61,7 +61,8 @@ final class InvalidActivation implements Activation {
         if (sharedState != null) {
             sharedState.activations().unregister(registeredName);
             sharedState.health().deactivated(name);
-            sharedState.alarms()
+            sharedState
+                    .alarms()
                     .clear(
                             AlarmCode.ACTIVATION_INVALID,
                             Broker.DEFAULT_VPN,

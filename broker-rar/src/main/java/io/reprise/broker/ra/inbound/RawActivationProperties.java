@@ -155,7 +155,8 @@ final class RawActivationProperties {
         addProblem(
                 property,
                 values.getOrDefault(property, ""),
-                "contradicts " + other.key() + " = '" + maskIfSecret(other, values.getOrDefault(other, "")) + "': " + rule);
+                "contradicts " + other.key() + " = '" + maskIfSecret(other, values.getOrDefault(other, "")) + "': "
+                        + rule);
     }
 
     private void add(ActivationProperty property, String name, String rawValue) {
@@ -168,8 +169,8 @@ final class RawActivationProperties {
             addProblem(
                     property,
                     value,
-                    "given twice, also as '" + maskIfSecret(property, previous) + "'; allowed: one of " + property.key() + " "
-                            + property.aliases());
+                    "given twice, also as '" + maskIfSecret(property, previous) + "'; allowed: one of " + property.key()
+                            + " " + property.aliases());
         }
         if (!name.equals(property.key())) {
             remarks.add(name + " is interpreted as " + property.key());
@@ -178,7 +179,8 @@ final class RawActivationProperties {
 
     private void checkSupport(ActivationProperty property, String value) {
         switch (property.support()) {
-            case LEGACY -> remarks.add(property.key() + " = '" + maskIfSecret(property, value) + "' has no effect on Reprise");
+            case LEGACY ->
+                remarks.add(property.key() + " = '" + maskIfSecret(property, value) + "' has no effect on Reprise");
             case NOT_BUILT -> {
                 if (!value.equalsIgnoreCase(property.defaultText())) {
                     addProblem(

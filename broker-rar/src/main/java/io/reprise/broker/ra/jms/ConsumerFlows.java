@@ -20,8 +20,8 @@ import io.reprise.broker.ra.jms.ConsumerRequest.Kind;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
 import io.reprise.broker.ra.jms.options.ReplayOptions;
 import io.reprise.broker.ra.live.LiveFlow;
-import io.reprise.broker.ra.live.ResumePosition;
 import io.reprise.broker.ra.live.LiveSubscriptionSpec;
+import io.reprise.broker.ra.live.ResumePosition;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -123,11 +123,17 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
     private static void requireReplayable(ConsumerRequest request, ReplayOptions replayOptions) {
         if (request.kind() != Kind.QUEUE && !request.durable()) {
             throw BrokerException.refused(
-                    ErrorCode.REPLAY_TEMPORARY_ENDPOINT, replayOptions.toString(), "no durable subscription", "a durable one");
+                    ErrorCode.REPLAY_TEMPORARY_ENDPOINT,
+                    replayOptions.toString(),
+                    "no durable subscription",
+                    "a durable one");
         }
         if (request.shared()) {
             throw BrokerException.refused(
-                    ErrorCode.REPLAY_NOT_EXCLUSIVE, replayOptions.toString(), "a shared subscription", "an unshared one");
+                    ErrorCode.REPLAY_NOT_EXCLUSIVE,
+                    replayOptions.toString(),
+                    "a shared subscription",
+                    "an unshared one");
         }
     }
 

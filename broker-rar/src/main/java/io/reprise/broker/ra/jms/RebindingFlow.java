@@ -172,8 +172,8 @@ final class RebindingFlow implements ConsumerFlow {
             long deadlineNanos = System.nanoTime() + timeout.toNanos();
             while (true) {
                 Binding binding = current;
-                Delivery next =
-                        receiveFrom(binding, session -> session.take(Duration.ofNanos(deadlineNanos - System.nanoTime())));
+                Delivery next = receiveFrom(
+                        binding, session -> session.take(Duration.ofNanos(deadlineNanos - System.nanoTime())));
                 if (next != null || !binding.hasEnded() || !awaitSuccessor(binding, deadlineNanos)) {
                     return next;
                 }
@@ -231,7 +231,8 @@ final class RebindingFlow implements ConsumerFlow {
 
         @Override
         public boolean present(Delivery delivery) {
-            return receiveFrom(sessionHolding(delivery.token()), session -> session.present(delivery) ? delivery : null) != null;
+            return receiveFrom(sessionHolding(delivery.token()), session -> session.present(delivery) ? delivery : null)
+                    != null;
         }
 
         @Override

@@ -77,7 +77,12 @@ public final class LiveFlow implements ConsumerFlow {
      * @throws BrokerException if the subscription is rejected; nothing has changed in that case
      */
     public static LiveFlow open(
-            VpnSpi vpn, TopicFilter topic, LiveSubscriptionSpec spec, String selector, String clientName, ResumePosition resumePosition) {
+            VpnSpi vpn,
+            TopicFilter topic,
+            LiveSubscriptionSpec spec,
+            String selector,
+            String clientName,
+            ResumePosition resumePosition) {
         LiveRequest initialRequest = new LiveRequest(
                 List.of(topic),
                 spec.start(),
@@ -160,7 +165,8 @@ public final class LiveFlow implements ConsumerFlow {
             discarded += received.discardedBefore();
             PositionTracker.TrackedEvent step = track(received.covers());
             if (selectorMatches.test(received.message().message())) {
-                LiveDelivery delivery = new LiveDelivery(++lastDeliveryNumber, received, discarded, recoveryComplete, step);
+                LiveDelivery delivery =
+                        new LiveDelivery(++lastDeliveryNumber, received, discarded, recoveryComplete, step);
                 discarded = 0;
                 recoveryComplete = null;
                 return delivery;

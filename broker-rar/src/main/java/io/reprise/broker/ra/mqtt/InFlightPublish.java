@@ -52,8 +52,8 @@ final class InFlightPublish {
 
     static InFlightPublish decode(int packetId, byte[] record) {
         WireReader in = new WireReader(record);
-        InFlightPublish flight =
-                new InFlightPublish(packetId, in.readByte(), new MessageRef(in.readVarLong(), in.readVarInt(), in.readString()));
+        InFlightPublish flight = new InFlightPublish(
+                packetId, in.readByte(), new MessageRef(in.readVarLong(), in.readVarInt(), in.readString()));
         flight.state = in.readByte() == 1 ? State.RELEASED : State.INTERRUPTED;
         flight.sequence = in.readVarLong();
         flight.stored = true;

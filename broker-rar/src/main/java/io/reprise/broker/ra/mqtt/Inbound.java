@@ -153,7 +153,8 @@ final class Inbound {
         MqttException.require(qos > 0, Reason.IMPLEMENTATION_SPECIFIC, "A replay must be requested at QoS 1 or 2");
         MqttException.require(
                 context.isPersistent(), Reason.IMPLEMENTATION_SPECIFIC, "A replay requires a persistent session");
-        ReplayCommand.parse(payload).startReplay(sources.ownFlow(), context.wire().clock());
+        ReplayCommand.parse(payload)
+                .startReplay(sources.ownFlow(), context.wire().clock());
         return PendingOutcome.of(new CommitOutcome.Stored(0, 0));
     }
 

@@ -26,7 +26,9 @@ record PacketProperties(MqttProperties all) {
 
     /** Returns the unsigned value of a property, or {@code defaultValue} if it is absent. */
     long number(int id, long defaultValue) {
-        return all.getProperty(id) instanceof IntegerProperty found ? Integer.toUnsignedLong(found.value()) : defaultValue;
+        return all.getProperty(id) instanceof IntegerProperty found
+                ? Integer.toUnsignedLong(found.value())
+                : defaultValue;
     }
 
     @Nullable

@@ -79,8 +79,10 @@ final class PacketSyntax {
                 case DISCONNECT ->
                     reasonAndProperties(in, set(REASON_STRING, SESSION_EXPIRY_INTERVAL, SERVER_REFERENCE));
                 case PINGREQ -> {}
-                case 0x20, 0x90, 0xB0, 0xD0, 0xF0 -> requireLegal(false, "Unexpected " + MqttMessageType.valueOf(firstByte >> 4));
-                default -> requireWellFormed(false, "Invalid packet type or flags: 0x" + Integer.toHexString(firstByte));
+                case 0x20, 0x90, 0xB0, 0xD0, 0xF0 ->
+                    requireLegal(false, "Unexpected " + MqttMessageType.valueOf(firstByte >> 4));
+                default ->
+                    requireWellFormed(false, "Invalid packet type or flags: 0x" + Integer.toHexString(firstByte));
             }
         } catch (IndexOutOfBoundsException e) {
             throw new MqttException(Reason.MALFORMED_PACKET, "A field extends past the end of its packet");
@@ -125,7 +127,8 @@ final class PacketSyntax {
                 Reason.INVALID_TOPIC,
                 "A topic name must not contain + or #");
         long present = properties(qos == 0 ? in : packetId(in), PUBLISH_PROPERTIES);
-        requireLegal((present & set(SUBSCRIPTION_IDENTIFIER)) == 0, "A client must not publish a subscription identifier");
+        requireLegal(
+                (present & set(SUBSCRIPTION_IDENTIFIER)) == 0, "A client must not publish a subscription identifier");
         in.skipBytes(in.readableBytes());
     }
 
@@ -137,7 +140,8 @@ final class PacketSyntax {
             field(in);
             int options = subscribe ? in.readUnsignedByte() : 0;
             requireWellFormed((options & (version5 ? 0xC0 : 0xFC)) == 0, "Reserved subscription options are set");
-            requireLegal((options & 0x03) != 0x03 && (options & 0x30) != 0x30, "QoS and retain handling must be 0, 1 or 2");
+            requireLegal(
+                    (options & 0x03) != 0x03 && (options & 0x30) != 0x30, "QoS and retain handling must be 0, 1 or 2");
         }
     }
 
@@ -178,7 +182,8 @@ final class PacketSyntax {
                 requireLegal(in.readUnsignedByte() <= 1, "A flag property must be 0 or 1");
             case RECEIVE_MAXIMUM -> requireLegal(in.readShort() != 0, "Receive Maximum must not be 0");
             case MAXIMUM_PACKET_SIZE -> requireLegal(in.readInt() != 0, "Maximum Packet Size must not be 0");
-            case SUBSCRIPTION_IDENTIFIER -> requireLegal(variableInteger(in) != 0, "A subscription identifier must not be 0");
+            case SUBSCRIPTION_IDENTIFIER ->
+                requireLegal(variableInteger(in) != 0, "A subscription identifier must not be 0");
             case TOPIC_ALIAS, TOPIC_ALIAS_MAXIMUM -> in.skipBytes(2);
             case PUBLICATION_EXPIRY_INTERVAL, SESSION_EXPIRY_INTERVAL, WILL_DELAY_INTERVAL -> in.skipBytes(4);
             case RESPONSE_TOPIC ->

@@ -136,7 +136,8 @@ final class Session implements Executor {
      * Runs an action under the session's lock. While another node holds the lock, later commands wait without blocking
      * a thread.
      */
-    private void whenLocked(int attempts, BooleanSupplier acquire, Runnable action, Consumer<RuntimeException> onFailure) {
+    private void whenLocked(
+            int attempts, BooleanSupplier acquire, Runnable action, Consumer<RuntimeException> onFailure) {
         try {
             yieldIfInterrupted();
             if (acquire.getAsBoolean()) {
@@ -146,7 +147,8 @@ final class Session implements Executor {
             if (attempts == 1 || sessions.isClosing()) {
                 throw new BrokerException(ErrorCode.VPN_STARTING, "Another node has not released " + store.id());
             }
-            commands.addFirst(new Command(any -> false, true, () -> whenLocked(attempts - 1, acquire, action, onFailure)));
+            commands.addFirst(
+                    new Command(any -> false, true, () -> whenLocked(attempts - 1, acquire, action, onFailure)));
             awaitsLock = true;
             var unused = sessions.context()
                     .timer()

@@ -81,7 +81,10 @@ final class Sessions {
 
     void release(SessionId id) {
         inUse.computeIfPresent(
-                id, (key, reference) -> reference.referenceCount() == 1 ? null : new SessionReference(reference.session(), reference.referenceCount() - 1));
+                id,
+                (key, reference) -> reference.referenceCount() == 1
+                        ? null
+                        : new SessionReference(reference.session(), reference.referenceCount() - 1));
         if (closing && inUse.isEmpty()) {
             drained.countDown();
         }

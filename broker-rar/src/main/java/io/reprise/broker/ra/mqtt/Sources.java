@@ -122,8 +122,9 @@ final class Sources {
         if (source != null) {
             source.active = false;
             source.receiver.revokeCredit();
-            List<PendingDelivery> unsent =
-                    buffered.stream().filter(each -> each.source().equals(source)).toList();
+            List<PendingDelivery> unsent = buffered.stream()
+                    .filter(each -> each.source().equals(source))
+                    .toList();
             buffered.removeAll(unsent);
             unsent.forEach(each -> memory().release(each.sizeBytes()));
             unsent.forEach(PendingDelivery::release);

@@ -44,7 +44,8 @@ final class ConnectionSource {
             Unmanaged<T> unmanaged,
             Function<ConnectionHandle, T> pooled)
             throws JMSException {
-        Login suppliedLogin = user == null || user.isEmpty() ? Login.NONE : new Login(user, password == null ? "" : password);
+        Login suppliedLogin =
+                user == null || user.isEmpty() ? Login.NONE : new Login(user, password == null ? "" : password);
         if (!suppliedLogin.equals(Login.NONE)) {
             await(() -> suppliedLogin.authenticate(broker()));
         }

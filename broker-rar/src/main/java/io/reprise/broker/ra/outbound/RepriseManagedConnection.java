@@ -52,7 +52,8 @@ final class RepriseManagedConnection implements ManagedConnection {
     private volatile boolean broken;
     private volatile boolean disconnectAtCleanup;
 
-    RepriseManagedConnection(AdapterEnvironmentProvider adapter, String vpnName, Login login, ConnectionSettings settings) {
+    RepriseManagedConnection(
+            AdapterEnvironmentProvider adapter, String vpnName, Login login, ConnectionSettings settings) {
         this.adapter = adapter;
         this.vpnName = vpnName;
         this.login = login;

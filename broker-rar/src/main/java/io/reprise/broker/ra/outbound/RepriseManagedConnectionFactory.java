@@ -88,7 +88,8 @@ public class RepriseManagedConnectionFactory
     }
 
     private Login login(@Nullable Subject subject, @Nullable ConnectionRequestInfo request) {
-        if (request instanceof SessionRequest sessionRequest && !sessionRequest.login().equals(Login.NONE)) {
+        if (request instanceof SessionRequest sessionRequest
+                && !sessionRequest.login().equals(Login.NONE)) {
             return sessionRequest.login();
         }
         if (subject != null) {

@@ -33,7 +33,8 @@ final class BufferBudget {
             while (reserved && totalBytes > limitBytes) {
                 WireConnection slowest = bytesByConnection.getOrDefault(connection, 0L) > limitBytes
                         ? connection
-                        : Collections.max(bytesByConnection.keySet(), Comparator.comparingDouble(WireConnection::slowness));
+                        : Collections.max(
+                                bytesByConnection.keySet(), Comparator.comparingDouble(WireConnection::slowness));
                 reserved = !slowest.equals(connection);
                 release(slowest, reserved ? Long.MAX_VALUE : bytes);
                 if (reserved) {

@@ -109,7 +109,8 @@ final class WireKeys {
         return ALL.declare(PREFIX + name, new AttributeType.Text(189), "", defaultValue, description);
     }
 
-    private static Attribute<Long> number(String name, long min, long max, String unit, long defaultValue, String description) {
+    private static Attribute<Long> number(
+            String name, long min, long max, String unit, long defaultValue, String description) {
         return ALL.declare(PREFIX + name, new AttributeType.Whole(min, max), unit, defaultValue, description);
     }
 }

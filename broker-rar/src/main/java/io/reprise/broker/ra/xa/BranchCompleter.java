@@ -51,8 +51,8 @@ final class BranchCompleter {
             branch.settle(BranchState.COMMITTED);
             return;
         }
-        CommitOutcome outcome =
-                branch.onePhaseCommits().commit(access, branch, timeout, () -> callEngine(vpn -> vpn.commit(branch.unit())));
+        CommitOutcome outcome = branch.onePhaseCommits()
+                .commit(access, branch, timeout, () -> callEngine(vpn -> vpn.commit(branch.unit())));
         LOG.log(Level.DEBUG, "branch {0} in one phase: {1}", branch.id(), outcome);
         if (outcome instanceof Stored) {
             branch.settle(BranchState.COMMITTED);

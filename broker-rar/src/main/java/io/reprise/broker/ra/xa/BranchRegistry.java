@@ -30,7 +30,8 @@ public final class BranchRegistry {
         VpnEndListeners endListeners = broker.shared(VpnEndListeners.class, VpnEndListeners::new);
         return broker.shared(
                 BranchRegistry.class,
-                () -> new BranchRegistry(new OnePhaseCommits(endListeners::hasBrokerStopped, OnePhaseCommits.Limits.DEFAULT)));
+                () -> new BranchRegistry(
+                        new OnePhaseCommits(endListeners::hasBrokerStopped, OnePhaseCommits.Limits.DEFAULT)));
     }
 
     public OnePhaseCommits onePhaseCommits() {

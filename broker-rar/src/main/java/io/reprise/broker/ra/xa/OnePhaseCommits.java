@@ -70,7 +70,8 @@ public final class OnePhaseCommits {
      */
     CommitOutcome commit(VpnAccess access, Branch branch, Duration timeout, Supplier<CommitOutcome> commit) {
         CommitTicket last = idle.pollFirst();
-        CommitTicket ticket = (last == null ? new CommitTicket(channelIdSource.nextLong(), 0) : last).next(clock.millis());
+        CommitTicket ticket =
+                (last == null ? new CommitTicket(channelIdSource.nextLong(), 0) : last).next(clock.millis());
         branch.unit().ticket(ticket);
         CommitOutcome outcome = commit.get();
         if (outcome instanceof Unknown interruption) {

@@ -93,7 +93,11 @@ final class RecoveredBranches {
     }
 
     /** Commits or rolls back the branch in the VPN that has it. Throws {@code XAER_NOTA} only if no VPN has it. */
-    private void decide(Xid xid, String operation, RegisteredBranchAction onRegistered, BiFunction<BranchCompleter, Xid, CommitOutcome> onUnregistered)
+    private void decide(
+            Xid xid,
+            String operation,
+            RegisteredBranchAction onRegistered,
+            BiFunction<BranchCompleter, Xid, CommitOutcome> onUnregistered)
             throws XAException {
         XAException failure = null;
         for (VpnAccess vpn : vpns()) {
@@ -105,7 +109,12 @@ final class RecoveredBranches {
             }
             CommitOutcome outcome = onUnregistered.apply(completer, xid);
             if (outcome instanceof Stored) {
-                LOG.log(Level.INFO, "recovered branch {0} {1}: {2}", BranchName.of(vpn.name(), xid), operation, outcome);
+                LOG.log(
+                        Level.INFO,
+                        "recovered branch {0} {1}: {2}",
+                        BranchName.of(vpn.name(), xid),
+                        operation,
+                        outcome);
                 return;
             }
             XAException heuristic = XaFailure.heuristic(BranchName.of(vpn.name(), xid), outcome);
@@ -125,7 +134,8 @@ final class RecoveredBranches {
         }
     }
 
-    private static XAException moreSevereFailure(@Nullable XAException before, VpnAccess vpn, Xid xid, CommitOutcome outcome) {
+    private static XAException moreSevereFailure(
+            @Nullable XAException before, VpnAccess vpn, Xid xid, CommitOutcome outcome) {
         if (before != null && before.errorCode == XAException.XAER_RMFAIL) {
             return before;
         }

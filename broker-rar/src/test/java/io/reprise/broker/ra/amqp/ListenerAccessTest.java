@@ -124,7 +124,8 @@ final class ListenerAccessTest extends AmqpFixture {
             portOffset = 100;
             set("amqp.port", taken.getLocalPort() - portOffset);
             assertThat(server().listener(Protocol.AMQP)).isEmpty();
-            assertThat(alarms.isActive(AlarmCode.LISTENER_DOWN, "default", "amqp")).isTrue();
+            assertThat(alarms.isActive(AlarmCode.LISTENER_DOWN, "default", "amqp"))
+                    .isTrue();
         }
 
         until(() -> server().listener(Protocol.AMQP).isPresent());

@@ -52,8 +52,8 @@ class ActivationPauseTest {
                     TestTransactions.manager(), message -> deliver((TextMessage) message))
             .withoutTransaction();
     private final EngineAccess engine = new EngineAccess(executor, () -> broker::spi);
-    private final InboundDelivery inbound =
-            new InboundDelivery(new AdapterEnvironment(engine, executor, TestTransactions.server(), () -> NOW), name -> {
+    private final InboundDelivery inbound = new InboundDelivery(
+            new AdapterEnvironment(engine, executor, TestTransactions.server(), () -> NOW), name -> {
                 throw new NameNotFoundException(name);
             });
     private final RepriseActivationSpec spec = new RepriseActivationSpec();
@@ -295,10 +295,13 @@ class ActivationPauseTest {
         executor.runAll();
         assertThat(alarms.list("default"))
                 .extracting(AlarmView::code, AlarmView::subject)
-                .containsExactly(tuple(AlarmCode.ACTIVATION_UNBOUND, activation().name()));
+                .containsExactly(
+                        tuple(AlarmCode.ACTIVATION_UNBOUND, activation().name()));
         assertThat(alarms.list("default").get(0).detail()).contains("does not exist");
         assertThat(broker.health("adapter").up()).isFalse();
-        assertThat(broker.health("adapter").detail()).contains(activation().name()).contains("does not exist");
+        assertThat(broker.health("adapter").detail())
+                .contains(activation().name())
+                .contains("does not exist");
 
         vpn.put("q", "a");
         executor.elapseDelays();

@@ -48,8 +48,8 @@ class BatchDeliveryTest {
     private final RepriseActivationSpec spec = new RepriseActivationSpec();
     private final EngineAccess engine = new EngineAccess(executor, () -> broker::spi);
     private Instant now = Instant.EPOCH;
-    private final InboundDelivery inbound =
-            new InboundDelivery(new AdapterEnvironment(engine, executor, TestTransactions.server(), () -> now), name -> {
+    private final InboundDelivery inbound = new InboundDelivery(
+            new AdapterEnvironment(engine, executor, TestTransactions.server(), () -> now), name -> {
                 throw new NameNotFoundException(name);
             });
 

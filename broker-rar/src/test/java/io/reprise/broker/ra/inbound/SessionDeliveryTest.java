@@ -462,7 +462,8 @@ class SessionDeliveryTest {
                     new BatchLimit(1, 0, InstantSource.system()),
                     (delivered, outcome) -> {});
         };
-        SessionDelivery sessionDelivery = new SessionDelivery(vpn.spi(), flow, presenterFactory, executor, () -> ended.add("ended"));
+        SessionDelivery sessionDelivery =
+                new SessionDelivery(vpn.spi(), flow, presenterFactory, executor, () -> ended.add("ended"));
         delivery = sessionDelivery;
         sessionDelivery.start();
         return sessionDelivery;

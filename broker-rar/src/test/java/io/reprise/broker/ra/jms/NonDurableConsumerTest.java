@@ -153,9 +153,11 @@ class NonDurableConsumerTest extends ClientFixture {
                 throw new java.lang.IllegalStateException(e);
             }
         });
-        TopicSession requestorSession = ((TopicConnection) connection).createTopicSession(false, Session.AUTO_ACKNOWLEDGE);
+        TopicSession requestorSession =
+                ((TopicConnection) connection).createTopicSession(false, Session.AUTO_ACKNOWLEDGE);
         TopicRequestor requestor = new TopicRequestor(requestorSession, requestorSession.createTopic("quakes/us"));
 
-        assertThat(text(requestor.request(requestorSession.createTextMessage("ping")))).isEqualTo("pong");
+        assertThat(text(requestor.request(requestorSession.createTextMessage("ping"))))
+                .isEqualTo("pong");
     }
 }

@@ -135,7 +135,8 @@ class TemporaryDestinationTest extends ClientFixture {
         try (Connection other = factory.createConnection()) {
             Session otherSession = other.createSession();
 
-            assertThatThrownBy(() -> otherSession.createConsumer(queue)).isInstanceOf(InvalidDestinationException.class);
+            assertThatThrownBy(() -> otherSession.createConsumer(queue))
+                    .isInstanceOf(InvalidDestinationException.class);
             assertThatThrownBy(() -> otherSession.createConsumer(otherSession.createQueue(queue.getQueueName())))
                     .isInstanceOf(InvalidDestinationException.class)
                     .hasMessageContaining("not this connection's");

@@ -253,7 +253,8 @@ class LiveFlowTest {
 
         List<@Nullable Boolean> recoveredFlags = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            recoveredFlags.add(((LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(session).receiveNow())).recoveryComplete());
+            recoveredFlags.add(((LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(session).receiveNow()))
+                    .recoveryComplete());
         }
 
         assertThat(recoveredFlags).containsExactly(null, false, null);

@@ -101,7 +101,8 @@ class NarayanaTest {
         RecordingParticipant otherVpnParticipant = new RecordingParticipant();
         manager.begin();
         manager.getTransaction().enlistResource(beanResource);
-        manager.getTransaction().enlistResource(VpnXaResource.of(new FixedAccess(other.spi(), registry), otherVpnParticipant));
+        manager.getTransaction()
+                .enlistResource(VpnXaResource.of(new FixedAccess(other.spi(), registry), otherVpnParticipant));
         bean.publish("x");
         otherVpnParticipant.publish("y");
 

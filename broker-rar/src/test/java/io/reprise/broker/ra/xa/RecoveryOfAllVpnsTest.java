@@ -36,8 +36,8 @@ class RecoveryOfAllVpnsTest {
     private final ObservedVpn orders = broker.createVpn("orders");
     private final BranchRegistry registry = new BranchRegistry();
     private final RecordingParticipant worker = new RecordingParticipant();
-    private final VpnXaResource factory =
-            VpnXaResource.of(new FixedAccess(defaultVpn.spi(), registry, List.of(orders.spi())), new RecordingParticipant());
+    private final VpnXaResource factory = VpnXaResource.of(
+            new FixedAccess(defaultVpn.spi(), registry, List.of(orders.spi())), new RecordingParticipant());
     private final VpnXaResource bean = VpnXaResource.of(new FixedAccess(orders.spi(), registry), worker);
 
     @Test

@@ -33,7 +33,8 @@ final class AttributeRule {
         return switch (name) {
             case CloudEvent.SPEC_VERSION -> violationUnless(value.equals("1.0"), "1.0");
             case "id", "type", "subject" -> violationUnless(!value.isEmpty(), "text that is not empty");
-            case "source" -> violationUnless(!value.isEmpty() && isUri(value, false), "a URI-reference that is not empty");
+            case "source" ->
+                violationUnless(!value.isEmpty() && isUri(value, false), "a URI-reference that is not empty");
             case "dataschema" -> violationUnless(isUri(value, true), "an absolute URI");
             case "time" ->
                 violationUnless(

@@ -48,8 +48,8 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
         }
         String declaredType = json.get(CloudEvent.CONTENT_TYPE) instanceof JsonString text ? text.getString() : null;
         boolean hasData = data != null || base64 != null;
-        PayloadType type =
-                PayloadType.of(event.label(CloudEvent.CONTENT_TYPE), declaredType == null && hasData ? JSON : declaredType, problems);
+        PayloadType type = PayloadType.of(
+                event.label(CloudEvent.CONTENT_TYPE), declaredType == null && hasData ? JSON : declaredType, problems);
         return new StructuredEvent(
                 event.build(), base64 == null ? type.inUtf8() : type, data(data, base64, type, problems));
     }
@@ -125,7 +125,9 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
         boolean text = message.bodyKind() == BodyKind.TEXT;
         String declaredType = message.contentType();
         if (message.body().length > 0 || declaredType != null) {
-            json.put(CloudEvent.CONTENT_TYPE, declaredType != null ? declaredType : text ? "text/plain" : "application/octet-stream");
+            json.put(
+                    CloudEvent.CONTENT_TYPE,
+                    declaredType != null ? declaredType : text ? "text/plain" : "application/octet-stream");
         }
         if (message.body().length > 0) {
             Optional<Object> data = text ? textData(message) : Optional.empty();

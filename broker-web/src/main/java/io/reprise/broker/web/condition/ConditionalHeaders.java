@@ -41,7 +41,8 @@ public final class ConditionalHeaders implements ContainerRequestFilter {
                 .isAnnotationPresent(Conditional.class)) {
             problems.check(() -> EntityTags.parse(header, lines));
         } else {
-            problems.addInvalid("header " + header, String.join(", ", lines), "none, because this operation has no ETag");
+            problems.addInvalid(
+                    "header " + header, String.join(", ", lines), "none, because this operation has no ETag");
         }
     }
 }

@@ -103,7 +103,8 @@ public final class Preconditions {
      */
     public void requireMissing() {
         if (ifMatch.isPresent()) {
-            throw new PreconditionFailed(objectDescription + " does not exist, and the request has " + HttpHeaders.IF_MATCH);
+            throw new PreconditionFailed(
+                    objectDescription + " does not exist, and the request has " + HttpHeaders.IF_MATCH);
         }
     }
 

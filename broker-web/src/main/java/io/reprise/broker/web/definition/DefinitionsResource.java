@@ -13,8 +13,8 @@ import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
-import io.reprise.broker.web.semp.SempResponses;
 import io.reprise.broker.web.semp.SempCall;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -125,7 +125,10 @@ public final class DefinitionsResource extends EngineResource {
                 .toList();
         if (document.problems().isEmpty() && !vpnNames.equals(List.of("'" + vpn + "'"))) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, "VPNs of the document", vpnNames, "'" + vpn + "' alone, as in the path");
+                    ErrorCode.INVALID_PARAMETER,
+                    "VPNs of the document",
+                    vpnNames,
+                    "'" + vpn + "' alone, as in the path");
         }
     }
 
@@ -133,7 +136,8 @@ public final class DefinitionsResource extends EngineResource {
      * Checks the preconditions and returns the current definitions of those VPNs that exist. The import requires them
      * to be unchanged. Returns empty if the request has no preconditions.
      */
-    private static Optional<Definitions> expectedDefinitions(Preconditions conditions, BrokerSpi broker, List<String> vpns) {
+    private static Optional<Definitions> expectedDefinitions(
+            Preconditions conditions, BrokerSpi broker, List<String> vpns) {
         if (!conditions.isPresent()) {
             return Optional.empty();
         }

@@ -26,7 +26,9 @@ public final class HttpExceptionMapper extends ErrorMapper implements ExceptionM
         Response response = ErrorResponses.of(statusText.code(), original.getStatus(), text, method, uri);
         return allow == null
                 ? response
-                : Response.fromResponse(response).header(HttpHeaders.ALLOW, allow).build();
+                : Response.fromResponse(response)
+                        .header(HttpHeaders.ALLOW, allow)
+                        .build();
     }
 
     /**

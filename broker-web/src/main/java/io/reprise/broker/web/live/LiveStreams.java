@@ -56,8 +56,12 @@ public final class LiveStreams implements ServletContextListener {
             ScheduledExecutorService timer) {
         LiveConnections newConnections = new LiveConnections(settings.maxConnections());
         addEvents(context, new SubscribeServlet(source, newConnections, streams));
-        addSocket(context, new WebSocketUpgradeFilter(source, newConnections), new SocketConfigurator(source, clock, newConnections, streams));
-        heartbeatTask = timer.scheduleAtFixedRate(newConnections::sendHeartbeats, HEARTBEAT_SECONDS, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
+        addSocket(
+                context,
+                new WebSocketUpgradeFilter(source, newConnections),
+                new SocketConfigurator(source, clock, newConnections, streams));
+        heartbeatTask = timer.scheduleAtFixedRate(
+                newConnections::sendHeartbeats, HEARTBEAT_SECONDS, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
         connections = newConnections;
     }
 
@@ -75,7 +79,8 @@ public final class LiveStreams implements ServletContextListener {
             ServerContainer container = (ServerContainer) context.getAttribute(ServerContainer.class.getName());
             container.addEndpoint(sockets.endpoint(SOCKET_PATH));
         } catch (DeploymentException refused) {
-            throw new IllegalStateException("the server cannot register a WebSocket endpoint at " + SOCKET_PATH, refused);
+            throw new IllegalStateException(
+                    "the server cannot register a WebSocket endpoint at " + SOCKET_PATH, refused);
         }
     }
 

@@ -11,7 +11,8 @@ final class SocketSubscriptions {
     private final Deque<SocketSubscription> subscriptions = new ArrayDeque<>();
 
     boolean has(String subject) {
-        return subscriptions.stream().anyMatch(subscription -> subscription.subject().equals(subject));
+        return subscriptions.stream()
+                .anyMatch(subscription -> subscription.subject().equals(subject));
     }
 
     /**

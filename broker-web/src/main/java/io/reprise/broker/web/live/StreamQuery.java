@@ -37,7 +37,8 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
                 .flatMap(text -> query.checked(() -> SubjectText.filter(text)).stream())
                 .toList();
         if (subjects.size() > MAX_SUBJECTS) {
-            query.problems().addInvalid("parameter subject", subjects.size() + " times", "1–" + MAX_SUBJECTS + " times");
+            query.problems()
+                    .addInvalid("parameter subject", subjects.size() + " times", "1–" + MAX_SUBJECTS + " times");
         }
         long history = query.number("history", Integer.MAX_VALUE).orElse(0L);
         long conflationMillis = query.number("conflate", MAX_CONFLATION_MILLIS).orElse(0L);

@@ -55,7 +55,8 @@ final class WebSocketUpgradeFilter extends HttpFilter {
             return;
         }
         chain.doFilter(
-                new RequestWithSocketUser(request, new SocketUser(Callers.of(request), ClientConnection.current())), response);
+                new RequestWithSocketUser(request, new SocketUser(Callers.of(request), ClientConnection.current())),
+                response);
     }
 
     /**

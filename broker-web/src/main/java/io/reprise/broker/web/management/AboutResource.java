@@ -72,7 +72,8 @@ public final class AboutResource extends EngineResource {
         return ListQuery.respond(call.semp(), new RowListing(VPN_COLUMNS, rows));
     }
 
-    private static Response respond(VpnCall call, Columns columns, Map<String, Object> data, Map<String, String> links) {
+    private static Response respond(
+            VpnCall call, Columns columns, Map<String, Object> data, Map<String, String> links) {
         return ObjectQuery.read(call.semp(), columns)
                 .respond(new Row("", data, links))
                 .build();

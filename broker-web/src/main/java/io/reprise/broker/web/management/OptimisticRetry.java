@@ -23,8 +23,7 @@ public final class OptimisticRetry {
             } catch (PreconditionFailed e) {
                 throw e;
             } catch (BrokerException e) {
-                boolean conflict =
-                        e.code() == ErrorCode.VERSION_CONFLICT || e.code() == ErrorCode.ALREADY_EXISTS;
+                boolean conflict = e.code() == ErrorCode.VERSION_CONFLICT || e.code() == ErrorCode.ALREADY_EXISTS;
                 if (!conflict || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }

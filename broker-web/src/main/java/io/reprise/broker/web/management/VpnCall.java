@@ -61,7 +61,8 @@ public class VpnCall {
     }
 
     private String[] path(String api, String... segments) {
-        return Stream.concat(Stream.of(api, "msgVpns", vpn), Stream.of(segments)).toArray(String[]::new);
+        return Stream.concat(Stream.of(api, "msgVpns", vpn), Stream.of(segments))
+                .toArray(String[]::new);
     }
 
     /** Returns whether the caller may see message payloads. */

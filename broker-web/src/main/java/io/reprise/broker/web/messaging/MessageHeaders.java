@@ -91,7 +91,8 @@ final class MessageHeaders {
         if (brokerHeader && values.size() > 1) {
             problems.addInvalid("header " + name, values.size() + " times", "once");
         } else if (brokerHeader) {
-            HeaderText.decode(name, values.get(0), problems).ifPresent(value -> readBrokerHeader(name, lowerCaseName, value));
+            HeaderText.decode(name, values.get(0), problems)
+                    .ifPresent(value -> readBrokerHeader(name, lowerCaseName, value));
         }
     }
 

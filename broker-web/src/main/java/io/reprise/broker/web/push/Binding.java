@@ -84,7 +84,12 @@ final class Binding implements ConsumerHandler {
                             new BindRequest(EndpointKind.QUEUE, view.name().name(), clientName));
             flow = newFlow;
             receiver = CreditReceiver.of(
-                    vpn, newFlow, newFlow.openSession(), task -> executor.execute(() -> wake(task)), this, WaitPolicy.NONE);
+                    vpn,
+                    newFlow,
+                    newFlow.openSession(),
+                    task -> executor.execute(() -> wake(task)),
+                    this,
+                    WaitPolicy.NONE);
             bound = true;
             lastReason = "";
             counters.markUp();

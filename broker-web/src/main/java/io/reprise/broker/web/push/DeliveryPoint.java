@@ -224,7 +224,9 @@ final class DeliveryPoint {
         memory.relieve();
         try {
             post.setAbortAction(services.poster()
-                    .post(target.request(address, binding.path(), delivery), outcome -> submit(() -> onResponse(post, outcome))));
+                    .post(
+                            target.request(address, binding.path(), delivery),
+                            outcome -> submit(() -> onResponse(post, outcome))));
         } catch (RuntimeException | Error fault) {
             LOG.log(System.Logger.Level.ERROR, "message " + delivery.msgId() + " can't be posted", fault);
             fail(post, "cannot be converted to an HTTP request: " + fault);
@@ -305,7 +307,8 @@ final class DeliveryPoint {
                 config.name().label(),
                 reason);
         post.end();
-        post.counters().forEach(counts -> counts.recordFailed(reason, services.clock().instant()));
+        post.counters()
+                .forEach(counts -> counts.recordFailed(reason, services.clock().instant()));
         posts.remove(post);
         post.settle(Outcome.FAIL);
     }

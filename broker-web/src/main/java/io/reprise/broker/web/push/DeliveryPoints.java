@@ -44,7 +44,9 @@ final class DeliveryPoints {
     private void step() {
         try {
             List<DeliveryPointConfig> configured = new ArrayList<>();
-            broker.vpnNames().stream().filter(broker.cluster()::ownsLocally).forEach(vpn -> configured.addAll(enabledConfigs(vpn)));
+            broker.vpnNames().stream()
+                    .filter(broker.cluster()::ownsLocally)
+                    .forEach(vpn -> configured.addAll(enabledConfigs(vpn)));
             reconcile(configured);
         } catch (RuntimeException fault) {
             LOG.log(System.Logger.Level.ERROR, "cannot refresh the REST delivery points", fault);
@@ -53,8 +55,10 @@ final class DeliveryPoints {
 
     private List<DeliveryPointConfig> enabledConfigs(String vpn) {
         try {
-            List<DeliveryPointConfig> configs = DeliveryPointConfig.of(vpn, broker.administration(vpn).objects());
-            Set<ObjectName> existingNames = configs.stream().flatMap(DeliveryPointConfig::names).collect(Collectors.toSet());
+            List<DeliveryPointConfig> configs =
+                    DeliveryPointConfig.of(vpn, broker.administration(vpn).objects());
+            Set<ObjectName> existingNames =
+                    configs.stream().flatMap(DeliveryPointConfig::names).collect(Collectors.toSet());
             services.counterRegistry().retain(vpn, existingNames);
             return configs.stream().filter(DeliveryPointConfig::isEnabled).toList();
         } catch (BrokerException unavailable) {

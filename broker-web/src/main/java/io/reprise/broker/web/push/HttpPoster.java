@@ -213,8 +213,8 @@ final class HttpPoster implements AutoCloseable {
 
         private void end(@Nullable Exception cause) {
             if (runtimeOrAbort() != null) {
-                onComplete.accept(
-                        new PostOutcome.Failed(cause == null ? "the response timed out" : "no answer: " + describe(cause)));
+                onComplete.accept(new PostOutcome.Failed(
+                        cause == null ? "the response timed out" : "no answer: " + describe(cause)));
             } else {
                 onComplete.accept(new PostOutcome.Unreachable(
                         cause == null ? "the connection timed out" : "no connection: " + describe(cause)));

@@ -43,7 +43,8 @@ final class MessageRequest {
         request.putMessage();
         Optional<CloudEvent> event = CloudEvent.of(delivery.message());
         event.ifPresent(found -> found.attributes()
-                .forEach((name, value) -> request.put(BinaryEvent.HEADER_PREFIX + name, BinaryEvent.encodeHeaderValue(value))));
+                .forEach((name, value) ->
+                        request.put(BinaryEvent.HEADER_PREFIX + name, BinaryEvent.encodeHeaderValue(value))));
         request.putProperties(event.isPresent());
         if (!request.omitted.isEmpty()) {
             request.put("Reprise-Omitted", String.join(", ", request.omitted));

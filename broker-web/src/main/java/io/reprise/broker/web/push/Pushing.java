@@ -67,8 +67,10 @@ public final class Pushing implements ServletContextListener {
     public void start(BrokerSource source, Dependencies dependencies) {
         HttpPoster httpPoster = new HttpPoster(dependencies.threads());
         poster = httpPoster;
-        tickTask = dependencies.scheduler()
-                .scheduleAtFixedRate(() -> tick(source, dependencies, httpPoster), TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
+        tickTask = dependencies
+                .scheduler()
+                .scheduleAtFixedRate(
+                        () -> tick(source, dependencies, httpPoster), TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Catches exceptions, because a scheduled task that throws is never run again. */
@@ -91,7 +93,8 @@ public final class Pushing implements ServletContextListener {
      * Returns the delivery points of the current broker, and replaces them if the broker has changed. Returns null if
      * there is no broker or this listener has stopped.
      */
-    private synchronized @Nullable DeliveryPoints currentDeliveryPoints(BrokerSource source, Dependencies dependencies, HttpPoster httpPoster) {
+    private synchronized @Nullable DeliveryPoints currentDeliveryPoints(
+            BrokerSource source, Dependencies dependencies, HttpPoster httpPoster) {
         BrokerSpi broker = brokerOrNull(source);
         DeliveryPoints previous = points;
         if (stopped || (previous != null && previous.broker() == broker)) {

@@ -72,8 +72,8 @@ final class HttpConsumer implements ConsumerHandler {
         this.budget = services.budget();
         this.memory =
                 budget.open(MemoryUse.UNSETTLED, reason -> services.executor().execute(() -> endForMemory(reason)));
-        this.unsettled =
-                new UnsettledMessages(limits.maxUnsettledMessages(), limits.maxUnsettledMegabytes() * 1_000_000L, memory);
+        this.unsettled = new UnsettledMessages(
+                limits.maxUnsettledMessages(), limits.maxUnsettledMegabytes() * 1_000_000L, memory);
 
         this.clock = services.clock();
         this.lastCalledMillis = clock.millis();
@@ -180,7 +180,8 @@ final class HttpConsumer implements ConsumerHandler {
             receiver.settle(delivery.token(), Outcome.RELEASE);
         }
         if (receive != null
-                && (batch.size() >= receive.maxMessages() || batchBytes >= budget.limitBytes() / RESPONSES_PER_BUDGET)) {
+                && (batch.size() >= receive.maxMessages()
+                        || batchBytes >= budget.limitBytes() / RESPONSES_PER_BUDGET)) {
             complete(receive, null);
         } else if (receive != null) {
             requestDelivery();

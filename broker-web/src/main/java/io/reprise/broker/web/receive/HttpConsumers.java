@@ -108,7 +108,10 @@ final class HttpConsumers {
     private static void checkLimit(long count, int limit, Attribute<Long> setting, String description) {
         if (count >= limit) {
             throw BrokerException.refused(
-                    ErrorCode.TOO_MANY_CONSUMERS, description, count + " are there", limit + " (" + setting.name() + ")");
+                    ErrorCode.TOO_MANY_CONSUMERS,
+                    description,
+                    count + " are there",
+                    limit + " (" + setting.name() + ")");
         }
     }
 

@@ -28,7 +28,8 @@ record RelayedConsumer(Cluster.Calls calls, String node, ConsumerKey key, Execut
     @Override
     public byte[] settle(SettleRequest request) {
         WireWriter frame = frame(ConsumerRelay.Action.SETTLE);
-        request.settlements().forEach((token, settlement) -> frame.writeString(token).writeString(settlement.name()));
+        request.settlements()
+                .forEach((token, settlement) -> frame.writeString(token).writeString(settlement.name()));
         return call(frame);
     }
 

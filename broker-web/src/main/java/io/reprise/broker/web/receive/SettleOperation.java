@@ -38,15 +38,18 @@ final class SettleOperation {
      */
     Map<String, Settlement> run(SettleRequest request) {
         request.settlements()
-                .forEach((token, settlement) ->
-                        unsettled.beginSettling(token).ifPresent(message -> messagesFor(settlement).add(message)));
+                .forEach((token, settlement) -> unsettled
+                        .beginSettling(token)
+                        .ifPresent(message -> messagesFor(settlement).add(message)));
         boolean done = false;
         try {
             accept(messagesFor(Settlement.ACCEPTED));
             done = true;
         } finally {
             if (!done) {
-                unsettled.cancelSettling(messagesBySettlement.values().stream().flatMap(List::stream).toList());
+                unsettled.cancelSettling(messagesBySettlement.values().stream()
+                        .flatMap(List::stream)
+                        .toList());
             }
         }
         messagesFor(Settlement.RELEASED).forEach(message -> {
@@ -85,7 +88,8 @@ final class SettleOperation {
     private void settleFailedAndRejected() {
         Map<UnsettledMessage, PendingOutcome> pending = new LinkedHashMap<>();
         messagesFor(Settlement.FAILED).forEach(message -> pending.put(message, consumer.settle(message, Outcome.FAIL)));
-        messagesFor(Settlement.REJECTED).forEach(message -> pending.put(message, consumer.settle(message, Outcome.REJECT)));
+        messagesFor(Settlement.REJECTED)
+                .forEach(message -> pending.put(message, consumer.settle(message, Outcome.REJECT)));
         CommitOutcome last = new CommitOutcome.Stored(0, 0);
         for (Map.Entry<UnsettledMessage, PendingOutcome> entry : pending.entrySet()) {
             if (last instanceof CommitOutcome.Stored) {

@@ -102,7 +102,9 @@ public final class JsonFields {
     public void rejectBoth(String first, String second) {
         if (has(first) && has(second)) {
             problems.addInvalid(
-                    prefix + first + " and " + second, fields.get(first) + " and " + fields.get(second), "one of the two");
+                    prefix + first + " and " + second,
+                    fields.get(first) + " and " + fields.get(second),
+                    "one of the two");
         }
     }
 

@@ -15,7 +15,8 @@ public final class QueryParameters {
     }
 
     /** Validates the parameters, and reports unknown and repeated ones to {@code problems}. */
-    public static QueryParameters read(MultivaluedMap<String, String> parameters, Set<String> known, Problems problems) {
+    public static QueryParameters read(
+            MultivaluedMap<String, String> parameters, Set<String> known, Problems problems) {
         return read(parameters, known, Set.of(), problems);
     }
 

@@ -91,7 +91,8 @@ public final class ListQuery {
     private static String readCursor(@Nullable String text, Problems problems) {
         String name = text == null || text.isEmpty() ? "" : Cursor.decode(text);
         if (name == null) {
-            problems.addInvalid("parameter cursor", "'" + text + "'", "a cursor from meta.paging of an earlier response");
+            problems.addInvalid(
+                    "parameter cursor", "'" + text + "'", "a cursor from meta.paging of an earlier response");
             return "";
         }
         return name;
@@ -107,8 +108,9 @@ public final class ListQuery {
         if (hasMore) {
             meta.put("paging", paging(page.get(page.size() - 1).name()));
         }
-        List<Map<String, Object>> data =
-                page.stream().map(row -> select.applyTo(loadSelected(row).attributes())).toList();
+        List<Map<String, Object>> data = page.stream()
+                .map(row -> select.applyTo(loadSelected(row).attributes()))
+                .toList();
         List<Map<String, String>> links = page.stream().map(Row::links).toList();
         List<Map<String, Object>> collections =
                 data.stream().map(CollectionCounts::takeFrom).toList();

@@ -33,7 +33,8 @@ final class Select {
         for (String part : parts) {
             boolean exclusion = part.startsWith("-");
             inclusions |= !exclusion;
-            (exclusion ? excluded : included).addAll(matchingNames(exclusion ? part.substring(1) : part, columns, problems));
+            (exclusion ? excluded : included)
+                    .addAll(matchingNames(exclusion ? part.substring(1) : part, columns, problems));
         }
         Set<String> result = new LinkedHashSet<>(inclusions ? included : columns.names());
         result.removeAll(excluded);
@@ -55,7 +56,8 @@ final class Select {
         Set<String> result = new LinkedHashSet<>(columns.names());
         result.removeIf(name -> !wildcard.matches(name) && !name.equals(part + CollectionCounts.SUFFIX));
         if (result.isEmpty()) {
-            problems.addInvalid("parameter select", "unknown attribute '" + part + "'", String.join(", ", columns.names()));
+            problems.addInvalid(
+                    "parameter select", "unknown attribute '" + part + "'", String.join(", ", columns.names()));
         }
         return result;
     }

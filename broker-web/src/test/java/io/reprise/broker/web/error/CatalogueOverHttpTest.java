@@ -6,8 +6,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,7 +29,8 @@ class CatalogueOverHttpTest {
             throw new BrokerException(code, TEXT);
         });
 
-        TestResponse answer = server.as("admin").json("POST", "SEMP/v2/config/msgVpns/default/queues", "{'queueName':'r'}");
+        TestResponse answer =
+                server.as("admin").json("POST", "SEMP/v2/config/msgVpns/default/queues", "{'queueName':'r'}");
 
         assertThat(answer.status()).isEqualTo(code.sempHttpStatus());
         assertThat(answer.sempError()).isEqualTo(code.semp().code() + " " + code.semp());

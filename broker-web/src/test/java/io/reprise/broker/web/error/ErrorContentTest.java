@@ -2,9 +2,9 @@ package io.reprise.broker.web.error;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

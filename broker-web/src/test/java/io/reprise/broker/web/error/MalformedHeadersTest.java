@@ -2,8 +2,8 @@ package io.reprise.broker.web.error;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import java.net.http.HttpRequest.BodyPublishers;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -11,8 +11,8 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.live.EventSource.Event;
 import io.reprise.broker.web.settings.WebSettings;
 import java.io.OutputStream;
@@ -201,7 +201,8 @@ class SubscribeTest {
         try (EventSource other = openLive();
                 Socket stalled = openAndNeverRead("rest/subscribe?subject=/large")) {
             await().until(() -> subjects.subscriptions().size() == 2);
-            Subjects.RecordedSubscription stalledSubscription = subjects.subscriptions().get(1);
+            Subjects.RecordedSubscription stalledSubscription =
+                    subjects.subscriptions().get(1);
 
             for (int seq = 1; seq <= 200; seq++) {
                 subjects.publish("/large", "x".repeat(100_000));
@@ -214,7 +215,9 @@ class SubscribeTest {
 
             await().until(stalledSubscription::isClosed);
             assertThat(stalledSubscription.stream().endReason()).contains("did not keep up");
-            assertThat(server.vpn().client(stalledSubscription.request().clientName()).liveMsgs())
+            assertThat(server.vpn()
+                            .client(stalledSubscription.request().clientName())
+                            .liveMsgs())
                     .isLessThan(100);
         }
     }
@@ -296,7 +299,8 @@ class SubscribeTest {
 
     @Test
     void tooManySubjectsAreRejectedWithTheCountAndLimit() throws Exception {
-        String maxSubjectsQuery = IntStream.range(0, 100).mapToObj(i -> "subject=/s/" + i).collect(Collectors.joining("&"));
+        String maxSubjectsQuery =
+                IntStream.range(0, 100).mapToObj(i -> "subject=/s/" + i).collect(Collectors.joining("&"));
 
         TestResponse refused = server.as("client").get("rest/subscribe?" + maxSubjectsQuery + "&subject=/one/more");
 

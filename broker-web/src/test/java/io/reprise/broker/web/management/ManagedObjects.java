@@ -79,7 +79,8 @@ public final class ManagedObjects {
                 "MsgVpnReplayLogTopicFilterSubscription",
                 readOnly(filters(ReplayLogCall.NAME, "topicFilterSubscription")));
         for (ObjectKind kind : ObjectKind.values()) {
-            String name = "MsgVpn" + kind.parent().map(ManagedObjects::singularName).orElse("") + singularName(kind);
+            String name =
+                    "MsgVpn" + kind.parent().map(ManagedObjects::singularName).orElse("") + singularName(kind);
             Collection<Attribute<?>> settings = kind.attributes().all();
             objects.put(name, new ManagedObject(ObjectCall.columns(kind, "config"), settings));
             if (ObjectCall.hasStatistics(kind, "monitor")) {

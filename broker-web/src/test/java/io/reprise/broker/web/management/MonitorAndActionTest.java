@@ -26,8 +26,8 @@ import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Replay;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import jakarta.json.JsonObject;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
@@ -64,7 +64,9 @@ class MonitorAndActionTest {
         TestResponse answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN);
 
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.data()).containsKeys(componentNames(VpnStatistics.class)).containsKey("msgVpnName");
+        assertThat(answer.data())
+                .containsKeys(componentNames(VpnStatistics.class))
+                .containsKey("msgVpnName");
         assertThat(answer.data().getString("state")).isEqualTo("ACTIVE");
         assertThat(answer.data().getInt("subscribers")).isEqualTo(2);
         assertThat(answer.data().getInt("slowSubscribersEnded")).isEqualTo(1);
@@ -129,7 +131,8 @@ class MonitorAndActionTest {
     void filtersEndpointsByReplayState() {
         replayUnconsumed("q");
 
-        TestResponse matching = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues?where=replayState==pending*");
+        TestResponse matching =
+                server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues?where=replayState==pending*");
         TestResponse none = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues?where=replayState==active");
 
         assertThat(matching.column("queueName")).containsExactly("q");
@@ -256,7 +259,9 @@ class MonitorAndActionTest {
 
     @Test
     void listsActiveAndClearedAlarms() {
-        Alarms alarms = new Alarms(); // Use a separate instance: the engine would clear these alarms, because their causes do not exist.
+        Alarms alarms =
+                new Alarms(); // Use a separate instance: the engine would clear these alarms, because their causes do
+        // not exist.
         server.spy()
                 .intercept(
                         BrokerSpi.class,

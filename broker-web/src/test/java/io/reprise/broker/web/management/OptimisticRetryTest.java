@@ -30,7 +30,8 @@ class OptimisticRetryTest {
             value = ErrorCode.class,
             names = {"VERSION_CONFLICT", "ALREADY_EXISTS"})
     void retriesAfterRepeatedConflicts(ErrorCode conflictCode) {
-        String outcome = OptimisticRetry.run(failingChange(999, new BrokerException(conflictCode, "another was quicker")));
+        String outcome =
+                OptimisticRetry.run(failingChange(999, new BrokerException(conflictCode, "another was quicker")));
 
         assertThat(outcome).isEqualTo("changed");
     }

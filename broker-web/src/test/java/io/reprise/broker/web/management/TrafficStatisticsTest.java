@@ -4,8 +4,8 @@ import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -9,8 +9,8 @@ import io.cloudevents.jackson.JsonFormat;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CloudEventTest {
     private static final String TOPIC = "rest/v1/default/TOPIC/events";
     private static final String STRUCTURED = "application/cloudevents+json";
-    private static final String[] VALID_HEADERS = {"ce-specversion", "1.0", "ce-id", "1", "ce-source", "/s", "ce-type", "t"};
+    private static final String[] VALID_HEADERS = {
+        "ce-specversion", "1.0", "ce-id", "1", "ce-source", "/s", "ce-type", "t"
+    };
 
     @RegisterExtension
     final HttpServer server = new HttpServer();
@@ -255,7 +257,8 @@ class CloudEventTest {
 
         send(event.getBytes(StandardCharsets.UTF_8), "Content-Type", STRUCTURED + "; charset=UTF-8", "ce-id", "1");
         TestResponse differentId = server.as("client").post(TOPIC, event, "Content-Type", STRUCTURED, "ce-id", "2");
-        TestResponse extraAttribute = server.as("client").post(TOPIC, event, "Content-Type", STRUCTURED, "ce-mine", "2");
+        TestResponse extraAttribute =
+                server.as("client").post(TOPIC, event, "Content-Type", STRUCTURED, "ce-mine", "2");
 
         assertRefused(differentId, "invalid-parameter", "header ce-id: '2'; allowed: the event's own value: '1'");
         assertRefused(extraAttribute, "invalid-parameter", "the event's own value: nothing");

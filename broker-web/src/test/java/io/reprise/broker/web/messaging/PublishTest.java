@@ -11,8 +11,8 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.request.PayloadType;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.Charset;
@@ -274,7 +274,12 @@ class PublishTest {
         Charset charset = contentType.contains("8859") ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
 
         TestResponse answer = server.as("client")
-                .call("POST", TOPIC + "a", BodyPublishers.ofByteArray("ü".getBytes(charset)), "Content-Type", contentType);
+                .call(
+                        "POST",
+                        TOPIC + "a",
+                        BodyPublishers.ofByteArray("ü".getBytes(charset)),
+                        "Content-Type",
+                        contentType);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(published().bodyKind()).isEqualTo(kind);

@@ -3,8 +3,8 @@ package io.reprise.broker.web.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.error.SempStatus;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.reprise.broker.web.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +38,9 @@ class ConditionalRequestsTest {
                 assertThat(malformed.status()).as(request + malformed.text()).isEqualTo(400);
                 assertThat(malformed.text()).as(request.id()).contains("header " + header + ": abc; allowed: ");
                 if (!documented) {
-                    assertThat(wellFormed.status()).as(request + wellFormed.text()).isEqualTo(400);
+                    assertThat(wellFormed.status())
+                            .as(request + wellFormed.text())
+                            .isEqualTo(400);
                     assertThat(wellFormed.text())
                             .as(request.id())
                             .contains("header " + header)
@@ -86,7 +88,8 @@ class ConditionalRequestsTest {
             assertNotModified(request, call(request, IF_NONE_MATCH, "\"a,b\" , W/" + tag), tag);
             assertNotModified(request, call(request, IF_NONE_MATCH, "\"a\"", IF_NONE_MATCH, tag), tag);
             assertNotModified(request, call(request, IF_NONE_MATCH, "*"), tag);
-            assertThat(call(request, IF_NONE_MATCH, nonMatchingTags(tag)).status()).isEqualTo(200);
+            assertThat(call(request, IF_NONE_MATCH, nonMatchingTags(tag)).status())
+                    .isEqualTo(200);
             assertThat(call(request, IF_MATCH, "\"a\",," + tag).status()).isEqualTo(200);
             assertThat(call(request, IF_MATCH, "\"a\"", IF_MATCH, tag).status()).isEqualTo(200);
             assertThat(call(request, IF_MATCH, "*").status()).isEqualTo(200);

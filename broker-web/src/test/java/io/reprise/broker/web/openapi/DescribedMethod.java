@@ -53,7 +53,8 @@ record DescribedMethod(ResourceMethod method, Description description) {
                 .collect(Collectors.groupingBy(Description::method));
     }
 
-    private static List<Description> requireDescriptions(Map<String, List<Description>> descriptions, ResourceMethod method) {
+    private static List<Description> requireDescriptions(
+            Map<String, List<Description>> descriptions, ResourceMethod method) {
         List<Description> description = descriptions.get(method.name());
         if (description == null) {
             throw new AssertionError(

@@ -35,7 +35,9 @@ record DocumentedError(int status, List<ErrorCode> codes, boolean semp) {
 
     /** Returns the component name, e.g. {@code SempNotFound} or {@code ProblemVpnStartingVpnDown}. */
     String name() {
-        return codes.stream().map(DocumentedError::camelCase).collect(Collectors.joining("", semp ? "Semp" : "Problem", ""));
+        return codes.stream()
+                .map(DocumentedError::camelCase)
+                .collect(Collectors.joining("", semp ? "Semp" : "Problem", ""));
     }
 
     private static String camelCase(ErrorCode code) {

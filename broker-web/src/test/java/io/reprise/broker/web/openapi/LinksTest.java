@@ -2,8 +2,8 @@ package io.reprise.broker.web.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;

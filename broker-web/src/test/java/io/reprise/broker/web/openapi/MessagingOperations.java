@@ -1,10 +1,10 @@
 package io.reprise.broker.web.openapi;
 
 import static io.reprise.broker.web.openapi.Parameters.header;
-import static io.reprise.broker.web.openapi.Parameters.query;
-import static io.reprise.broker.web.openapi.Parameters.text;
 import static io.reprise.broker.web.openapi.Parameters.integer;
 import static io.reprise.broker.web.openapi.Parameters.oneOf;
+import static io.reprise.broker.web.openapi.Parameters.query;
+import static io.reprise.broker.web.openapi.Parameters.text;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorKind;

@@ -39,8 +39,8 @@ final class ObjectSchemas {
         if (!name.startsWith("Monitor")) {
             object.settings().stream()
                     .filter(Attribute::isSecret)
-                    .forEach(secret ->
-                            schema.addProperty(secret.name(), settingSchema(secret).writeOnly(true)));
+                    .forEach(secret -> schema.addProperty(
+                            secret.name(), settingSchema(secret).writeOnly(true)));
         }
         return schema;
     }

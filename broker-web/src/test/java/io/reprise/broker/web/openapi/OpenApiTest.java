@@ -34,7 +34,9 @@ class OpenApiTest {
     void everyReferenceResolvesAndEveryComponentIsReferenced() {
         Map<String, TreeSet<String>> referenced = new TreeMap<>();
         for (Matcher reference = REFERENCE.matcher(OpenApiDocument.text()); reference.find(); ) {
-            referenced.computeIfAbsent(reference.group(1), none -> new TreeSet<>()).add(reference.group(2));
+            referenced
+                    .computeIfAbsent(reference.group(1), none -> new TreeSet<>())
+                    .add(reference.group(2));
         }
 
         Components components = OpenApiDocument.build().getComponents();

@@ -2,8 +2,8 @@ package io.reprise.broker.web.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import io.swagger.v3.oas.models.media.Schema;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +35,8 @@ class StrictnessTest {
                 .toList();
 
         assertThat(strict).allSatisfy(request -> {
-            TestResponse answer = server.as("admin").json(request.verb(), request.pathWith("unheardOf=1"), request.body());
+            TestResponse answer =
+                    server.as("admin").json(request.verb(), request.pathWith("unheardOf=1"), request.body());
 
             Set<String> documented = new TreeSet<>(request.parameters("query"));
             String allowed = documented.isEmpty() ? "none" : String.join(", ", documented);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import java.net.http.HttpRequest;
 import java.nio.charset.Charset;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -104,8 +104,9 @@ class MalformedResponsesTest extends PushFixture {
     /** An extra response to one request must not be mistaken for the response to the next. */
     @Test
     void extraResponseDoesNotAcknowledgeTheNextMessage() throws IOException {
-        try (RawTarget target = new RawTarget((nth, out) ->
-                nth == 1 ? write(out, OK + OK, true) : write(out, "HTTP/1.1 500 No\r\nContent-Length: 0\r\n\r\n", true))) {
+        try (RawTarget target = new RawTarget((nth, out) -> nth == 1
+                ? write(out, OK + OK, true)
+                : write(out, "HTTP/1.1 500 No\r\nContent-Length: 0\r\n\r\n", true))) {
             configure(target.port(), Map.of());
             start("127.0.0.1");
             queue.put(text("one"));
@@ -158,7 +159,8 @@ class MalformedResponsesTest extends PushFixture {
         assertEndlessResponseIsAborted("", "HTTP/1.1 102 Processing\r\n\r\n", 1);
     }
 
-    private void assertEndlessResponseIsAborted(String prefix, String repeatedText, long timeoutSeconds) throws IOException {
+    private void assertEndlessResponseIsAborted(String prefix, String repeatedText, long timeoutSeconds)
+            throws IOException {
         String chunk = repeatedText.repeat(1 + 8_000 / repeatedText.length());
         AtomicLong bytesWritten = new AtomicLong();
         CountDownLatch ended = new CountDownLatch(1);
@@ -199,7 +201,8 @@ class MalformedResponsesTest extends PushFixture {
     /** The message is larger than the socket buffers, so the write blocks. */
     @Test
     void postToATargetThatDoesNotReadTimesOut() throws IOException {
-        try (java.net.ServerSocket stalled = new java.net.ServerSocket(0, 50, java.net.InetAddress.getLoopbackAddress())) {
+        try (java.net.ServerSocket stalled =
+                new java.net.ServerSocket(0, 50, java.net.InetAddress.getLoopbackAddress())) {
             queue.put(text("x".repeat(29_000_000)));
             configure(stalled.getLocalPort(), Map.of("maxPostWaitTime", 1L));
 

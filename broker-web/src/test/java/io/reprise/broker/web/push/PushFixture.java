@@ -12,9 +12,9 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.web.ManualTickExecutor;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestQueue;
-import io.reprise.broker.web.ManualTickExecutor;
 import io.reprise.broker.web.settings.AllowedTargets;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -130,7 +130,8 @@ abstract class PushFixture {
     }
 
     PushStatistics statistics(ObjectName name) {
-        return broker.shared(PushCountersRegistry.class, PushCountersRegistry::new).statistics("default", name);
+        return broker.shared(PushCountersRegistry.class, PushCountersRegistry::new)
+                .statistics("default", name);
     }
 
     boolean isAlarmActive() {

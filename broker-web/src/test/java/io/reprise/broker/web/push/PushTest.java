@@ -278,7 +278,8 @@ class PushTest extends PushFixture {
 
         eventually(() -> queue.events().contains("accepted 1"));
         assertThat(hook.requests().get(1).header("Reprise-delivery-count")).isEqualTo("2");
-        assertThat(statistics(CONSUMER).lastFailureReason()).startsWith("accepted by the target, but not acknowledged: ");
+        assertThat(statistics(CONSUMER).lastFailureReason())
+                .startsWith("accepted by the target, but not acknowledged: ");
     }
 
     @Test

@@ -6,8 +6,8 @@ import static io.reprise.broker.web.receive.ReceivingClient.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.spi.VpnSpi;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import jakarta.servlet.ServletException;
 import java.time.Duration;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.reprise.broker.web.receive;
 import static io.reprise.broker.web.Waiting.await;
 import static io.reprise.broker.web.receive.ReceivingClient.assertProblem;
 import static io.reprise.broker.web.receive.ReceivingClient.messages;
-import static io.reprise.broker.web.receive.ReceivingClient.singleMessage;
 import static io.reprise.broker.web.receive.ReceivingClient.put;
+import static io.reprise.broker.web.receive.ReceivingClient.singleMessage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -18,8 +18,8 @@ import io.reprise.broker.model.message.TypedValues;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.settings.AllowedTargets;
 import io.reprise.broker.web.settings.WebSettings;
 import jakarta.json.Json;
@@ -306,7 +306,8 @@ class ReceiveTest {
     void aPromotedDirectMessageIsNonPersistent() {
         server.as("client").post("rest/v1/default/TOPIC/a", "x", "Solace-Delivery-Mode", "Direct");
 
-        assertThat(singleMessage(client().receive("{}")).getString("deliveryMode")).isEqualTo("Non-Persistent");
+        assertThat(singleMessage(client().receive("{}")).getString("deliveryMode"))
+                .isEqualTo("Non-Persistent");
     }
 
     /** Requests one message without reading the response. */

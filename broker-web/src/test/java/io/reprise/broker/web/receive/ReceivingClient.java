@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +20,8 @@ record ReceivingClient(HttpServer server, String user, String path) {
     static ReceivingClient of(HttpServer server, String user, String options) {
         TestResponse created = server.as(user).json("POST", CONSUMERS, options);
         assertThat(created.status()).as(created.text()).isEqualTo(201);
-        return new ReceivingClient(server, user, CONSUMERS + "/" + created.json().getString("consumerId"));
+        return new ReceivingClient(
+                server, user, CONSUMERS + "/" + created.json().getString("consumerId"));
     }
 
     static void put(HttpServer server, String... texts) {

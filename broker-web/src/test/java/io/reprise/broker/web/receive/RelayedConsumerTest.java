@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
+import io.reprise.broker.web.TestResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.reprise.broker.web.receive;
 
 import static io.reprise.broker.web.receive.ReceivingClient.assertProblem;
 import static io.reprise.broker.web.receive.ReceivingClient.messages;
-import static io.reprise.broker.web.receive.ReceivingClient.singleMessage;
 import static io.reprise.broker.web.receive.ReceivingClient.put;
+import static io.reprise.broker.web.receive.ReceivingClient.singleMessage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -11,8 +11,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.VpnSpi;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

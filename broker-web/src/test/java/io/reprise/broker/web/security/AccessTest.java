@@ -2,8 +2,8 @@ package io.reprise.broker.web.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.application.RepriseApplication;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import jakarta.annotation.security.PermitAll;

@@ -18,7 +18,8 @@ record EmbeddedThreads(ThreadPools pools, ExecutorService clientCallbacks) imple
 
     static EmbeddedThreads start() {
         return new EmbeddedThreads(
-                new ThreadPools(daemonFactory("reprise")), Executors.newCachedThreadPool(daemonFactory("reprise-wake-up")));
+                new ThreadPools(daemonFactory("reprise")),
+                Executors.newCachedThreadPool(daemonFactory("reprise-wake-up")));
     }
 
     EngineThreads forEngine() {

@@ -114,7 +114,8 @@ class AccessMatrixIT {
     @ParameterizedTest
     @ValueSource(strings = {"#P2P/>", "#P2P/QUE/orders", "#P2P/*/ord*"})
     void noProfileAllowsReservedTopics(String filter) throws Exception {
-        for (AccessOperation operation : List.of(AccessOperation.SUBSCRIBE, AccessOperation.SNAPSHOT, AccessOperation.HISTORY)) {
+        for (AccessOperation operation :
+                List.of(AccessOperation.SUBSCRIBE, AccessOperation.SNAPSHOT, AccessOperation.HISTORY)) {
             assertThat(List.of(IN_SERVER.attempt(operation, filter), AMQP.attempt(operation, filter)))
                     .as(operation.name())
                     .containsOnly(AccessOperation.DENIED);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5MessageException;
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.suite.SharedBroker;
 import io.reprise.broker.it.suite.SubjectClient;
 import io.reprise.broker.it.suite.SuiteUsers;
@@ -20,7 +20,8 @@ enum AccessProtocol {
         String attempt(AccessOperation operation, String name) {
             return Api.withCredentials("")
                     .atServerRoot()
-                    .get("ways/try?way=" + operation + "&name=" + Api.encoded(name) + "&password=" + Api.encoded(password()))
+                    .get("ways/try?way=" + operation + "&name=" + Api.encoded(name) + "&password="
+                            + Api.encoded(password()))
                     .text();
         }
     },
@@ -75,7 +76,8 @@ enum AccessProtocol {
         }
 
         private String replay(String endpoint, String destination) {
-            ApiResponse started = client().json("PUT", "SEMP/v2/action/msgVpns/default/" + endpoint + "/startReplay", "{}");
+            ApiResponse started =
+                    client().json("PUT", "SEMP/v2/action/msgVpns/default/" + endpoint + "/startReplay", "{}");
             if (started.status() != 200) {
                 return result(started);
             }

@@ -3,13 +3,13 @@ package io.reprise.broker.it.access;
 import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiDocument;
 import io.reprise.broker.it.fixture.ApiOperation;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.BrokerState;
-import io.reprise.broker.it.fixture.OpenApiExampleFixture;
 import io.reprise.broker.it.fixture.ManagementSuite;
+import io.reprise.broker.it.fixture.OpenApiExampleFixture;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -58,7 +58,8 @@ class AccessTableIT extends ManagementSuite {
         String allowedRoles = Objects.requireNonNull(TABLE.get(operation.id()), operation.id());
         boolean reuse = unchangedStage && onlyReads(operation);
         unchangedStage = false;
-        Map<String, String> values = reuse ? OpenApiExampleFixture.valuesFor(operation) : OpenApiExampleFixture.prepareFor(operation);
+        Map<String, String> values =
+                reuse ? OpenApiExampleFixture.valuesFor(operation) : OpenApiExampleFixture.prepareFor(operation);
         String before = BrokerState.read();
 
         for (String user : USERS) {
@@ -74,7 +75,8 @@ class AccessTableIT extends ManagementSuite {
         boolean readOnly = true;
         for (String user : USERS) {
             if (isAllowed(allowedRoles, user)) {
-                Map<String, String> userValues = new HashMap<>(readOnly ? values : OpenApiExampleFixture.prepareFor(operation));
+                Map<String, String> userValues =
+                        new HashMap<>(readOnly ? values : OpenApiExampleFixture.prepareFor(operation));
                 userValues.putAll(OpenApiExampleFixture.consumerFor(operation, user));
                 int status = send(as(user), operation, userValues).status();
                 boolean mayFail = operation.isStream() || !OpenApiExampleFixture.providesAllFor(operation);
@@ -100,7 +102,8 @@ class AccessTableIT extends ManagementSuite {
     }
 
     private static boolean isAllowed(String allowedRoles, String user) {
-        return allowedRoles.startsWith("every") || List.of(allowedRoles.split(", ")).contains(user);
+        return allowedRoles.startsWith("every")
+                || List.of(allowedRoles.split(", ")).contains(user);
     }
 
     /**

@@ -3,8 +3,8 @@ package io.reprise.broker.it.access;
 import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import java.util.List;
 import org.jboss.arquillian.container.test.api.RunAsClient;

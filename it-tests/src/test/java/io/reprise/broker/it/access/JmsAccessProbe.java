@@ -31,13 +31,15 @@ public class JmsAccessProbe extends HttpServlet {
         try {
             AccessOperation operation = AccessOperation.valueOf(request.getParameter("way"));
             response.getWriter()
-                    .print(attempt(serverFactory, request.getParameter("password"), operation, request.getParameter("name")));
+                    .print(attempt(
+                            serverFactory, request.getParameter("password"), operation, request.getParameter("name")));
         } catch (JMSException e) {
             throw new ServletException(e);
         }
     }
 
-    static String attempt(ConnectionFactory factory, String password, AccessOperation operation, String name) throws JMSException {
+    static String attempt(ConnectionFactory factory, String password, AccessOperation operation, String name)
+            throws JMSException {
         try (JMSContext context = factory.createContext("client", password)) {
             return switch (operation) {
                 case PUBLISH -> send(context, context.createTopic(name));

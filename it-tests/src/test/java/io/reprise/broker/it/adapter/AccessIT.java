@@ -106,7 +106,8 @@ class AccessIT {
                 .startsWith("JMSSecurityRuntimeException")
                 .contains("it/other");
         assertThat(admin.depth("it.all")).isEqualTo(before);
-        assertThat(runCommand("send-in-transaction&topic=it/allowed/2" + AS_SHOPPER)).isEqualTo("sent");
+        assertThat(runCommand("send-in-transaction&topic=it/allowed/2" + AS_SHOPPER))
+                .isEqualTo("sent");
         assertThat(admin.depth("it.all")).isEqualTo(before + 1);
     }
 

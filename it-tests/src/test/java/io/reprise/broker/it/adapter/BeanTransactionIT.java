@@ -91,7 +91,8 @@ class BeanTransactionIT {
         client.sendToQueue("it.shop", "a send=9999 xa=9999 rollback=2");
         client.awaitDrained("it.shop", TIMEOUT);
 
-        assertThat(application.awaitRecorded("shop", 3)).containsExactly("shop a #1", "shop a #2 again", "shop a #3 again");
+        assertThat(application.awaitRecorded("shop", 3))
+                .containsExactly("shop a #1", "shop a #2 again", "shop a #3 again");
         awaitSentAndWritten(1);
         assertThat(lines()).containsExactly("a");
     }

@@ -50,7 +50,8 @@ class LiveResumeIT {
 
     @BeforeEach
     void deploy() {
-        beans.forEach(bean -> bean.deploy(LiveSequenceBean.class, LiveSequenceChecker.class, LiveSequenceServlet.class));
+        beans.forEach(
+                bean -> bean.deploy(LiveSequenceBean.class, LiveSequenceChecker.class, LiveSequenceServlet.class));
     }
 
     @AfterEach
@@ -59,8 +60,8 @@ class LiveResumeIT {
     }
 
     private void controlDelivery(String operation, int bean) {
-        List<String> path =
-                List.of("deployment", "seam" + bean + ".war", "subsystem", "ejb3", "message-driven-bean", "LiveSequenceBean");
+        List<String> path = List.of(
+                "deployment", "seam" + bean + ".war", "subsystem", "ejb3", "message-driven-bean", "LiveSequenceBean");
         SharedBroker.management()
                 .call(Operations.createOperation(operation, Operations.createAddress(path.toArray(String[]::new))));
     }

@@ -137,7 +137,8 @@ class MessageDrivenBeanIT {
     void redeliversAfterSetRollbackOnly() {
         client.sendToQueue("it.transacted", "a rollback=1");
 
-        assertThat(application.awaitRecorded("transacted", 2)).containsExactly("transacted a #1", "transacted a #2 again");
+        assertThat(application.awaitRecorded("transacted", 2))
+                .containsExactly("transacted a #1", "transacted a #2 again");
         client.awaitDrained("it.transacted", TIMEOUT);
     }
 

@@ -137,8 +137,10 @@ class PoisonIT {
         awaitDepth("it.poison", 0);
 
         assertThat(calls.deliveries("t1")).containsExactly("#1", "#2 again", "#3 again", "#4 again");
-        assertThat(prefetched).allSatisfy(name -> assertThat(calls.deliveries(name)).containsExactly("#1"));
-        assertThat(unaffected).allSatisfy(name -> assertThat(calls.deliveries(name)).containsExactly("#1"));
+        assertThat(prefetched)
+                .allSatisfy(name -> assertThat(calls.deliveries(name)).containsExactly("#1"));
+        assertThat(unaffected)
+                .allSatisfy(name -> assertThat(calls.deliveries(name)).containsExactly("#1"));
         assertThat(calls.deliveries("n1")).containsExactly("#1", "#2 again");
         // The first delivery had just begun when the server halted, so that one attempt may go uncounted.
         assertThat(calls.deliveries("p"))

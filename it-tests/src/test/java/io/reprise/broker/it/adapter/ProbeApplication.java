@@ -1,10 +1,10 @@
 package io.reprise.broker.it.adapter;
 
 import io.reprise.broker.it.adapter.probe.CommandServlet;
-import io.reprise.broker.it.adapter.probe.TestCallback;
 import io.reprise.broker.it.adapter.probe.MessageInstructions;
-import io.reprise.broker.it.adapter.probe.ProbeServlet;
 import io.reprise.broker.it.adapter.probe.ProbeLog;
+import io.reprise.broker.it.adapter.probe.ProbeServlet;
+import io.reprise.broker.it.adapter.probe.TestCallback;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.suite.SharedBroker;
 import java.io.IOException;
@@ -46,7 +46,12 @@ final class ProbeApplication {
     /** Builds {@code <name>.war} from the given classes and the classes that all probes need. */
     WebArchive archive(Class<?>... classes) {
         return ShrinkWrap.create(WebArchive.class, name + ".war")
-                .addClasses(CommandServlet.class, TestCallback.class, MessageInstructions.class, ProbeServlet.class, ProbeLog.class)
+                .addClasses(
+                        CommandServlet.class,
+                        TestCallback.class,
+                        MessageInstructions.class,
+                        ProbeServlet.class,
+                        ProbeLog.class)
                 .addClasses(classes);
     }
 
@@ -85,7 +90,10 @@ final class ProbeApplication {
 
     /** Waits until the given line has been recorded. */
     void awaitRecorded(String line) {
-        Awaitility.await(line).atMost(TIMEOUT).pollInterval(POLL_INTERVAL).until(() -> recorded().contains(line));
+        Awaitility.await(line)
+                .atMost(TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> recorded().contains(line));
     }
 
     void clearRecords() {

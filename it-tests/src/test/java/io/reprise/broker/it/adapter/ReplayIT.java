@@ -187,7 +187,9 @@ class ReplayIT {
             client.awaitConsumers("it.late", 1, TIMEOUT);
             publish("it/late/b", "l4");
 
-            assertThat(late.awaitRecorded("late", 1)).as("nothing but the live one").containsExactly("late l4 #1");
+            assertThat(late.awaitRecorded("late", 1))
+                    .as("nothing but the live one")
+                    .containsExactly("late l4 #1");
             assertThat(client.statistic("it.late", "replayStartCount")).isEqualTo(1);
         } finally {
             late.undeploy();
@@ -282,9 +284,7 @@ class ReplayIT {
         assertThat(consume("it.cancelled", 1)).isEqualTo("k1#1 k2#1");
 
         client.startReplay("it.cancelled", Map.of());
-        Awaitility.await("all to be on the queue again")
-                .atMost(TIMEOUT)
-                .until(() -> client.depth("it.cancelled") == 3);
+        Awaitility.await("all to be on the queue again").atMost(TIMEOUT).until(() -> client.depth("it.cancelled") == 3);
         publish("it/cancelled/b", "k4");
         client.cancelReplay("it.cancelled");
 
@@ -312,7 +312,8 @@ class ReplayIT {
     }
 
     private static void publish(String topic, String... texts) {
-        String parameters = Arrays.stream(texts).map(text -> "&text=" + encoded(text)).collect(Collectors.joining());
+        String parameters =
+                Arrays.stream(texts).map(text -> "&text=" + encoded(text)).collect(Collectors.joining());
         application.call("POST", "replay?topic=" + encoded(topic) + parameters);
     }
 

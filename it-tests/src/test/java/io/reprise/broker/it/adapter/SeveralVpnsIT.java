@@ -95,7 +95,8 @@ class SeveralVpnsIT {
     }
 
     private static void awaitNothingInDoubt() {
-        TransactionDecisions decisions = new TransactionDecisions(Path.of("target", "it", "vpns", "data", "tx-object-store"));
+        TransactionDecisions decisions =
+                new TransactionDecisions(Path.of("target", "it", "vpns", "data", "tx-object-store"));
         Awaitility.await("nothing to be in doubt").atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(broker.client().preparedBranches()).isZero();
             assertThat(orders().preparedBranches()).isZero();

@@ -212,7 +212,8 @@ class TopicDeliveryIT {
         publishTick("x5", "kept", "retained", "yes");
         publishTick("x5", "passed");
 
-        assertThat(runCommand("live", "topic", "it/ticks/x5?topicDelivery=direct")).isEqualTo("SNAPSHOT x5.kept");
+        assertThat(runCommand("live", "topic", "it/ticks/x5?topicDelivery=direct"))
+                .isEqualTo("SNAPSHOT x5.kept");
         assertThat(runCommand("live", "topic", "it/ticks/x5?history=1")).isEqualTo("HISTORICAL x5.passed");
         assertThat(runCommand("live", "topic", "it/ticks/x5?history=-1")).isEqualTo("invalid-parameter");
     }

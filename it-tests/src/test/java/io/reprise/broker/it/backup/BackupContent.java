@@ -24,7 +24,8 @@ final class BackupContent {
      * Asserts that the restored broker has all work confirmed before the backup, no work begun after it, and no partial
      * transaction.
      */
-    static void assertConsistentSnapshot(EmbeddedBroker restored, BackupLedger.LedgerSnapshot before, BackupLedger.LedgerSnapshot after)
+    static void assertConsistentSnapshot(
+            EmbeddedBroker restored, BackupLedger.LedgerSnapshot before, BackupLedger.LedgerSnapshot after)
             throws JMSException {
         Set<String> audit = BackupContent.drain(restored, BackupLoad.AUDIT);
         assertThat(audit).containsAll(before.stored());

@@ -104,7 +104,8 @@ class BackupTest {
         try (EmbeddedBroker original = start(server, "first_one")) {
             configure(original);
             publish(original, "m1");
-            originalMsgId = original.administration().replayLog().after(0, 1).get(0).id();
+            originalMsgId =
+                    original.administration().replayLog().after(0, 1).get(0).id();
             origin = original.administration().vpn().origin();
         }
         DatabaseDump.write(server, "first_one", dump);
@@ -119,8 +120,9 @@ class BackupTest {
             assertThatThrownBy(() -> replayAfter(restored, originalMsgId))
                     .isInstanceOfSatisfying(
                             BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER));
-            assertThatThrownBy(
-                            () -> restored.administration().replays().copy(originalMsgId, EndpointKind.QUEUE, BackupLoad.AUDIT))
+            assertThatThrownBy(() -> restored.administration()
+                            .replays()
+                            .copy(originalMsgId, EndpointKind.QUEUE, BackupLoad.AUDIT))
                     .isInstanceOf(BrokerException.class);
             replayAfter(original, originalMsgId);
             replayAfter(restored, new ReplicationGroupMsgId(newOrigin, originalMsgId.msgId()));

@@ -54,7 +54,8 @@ final class AmqpBenchmark {
     private AmqpBenchmark() {}
 
     static void run(BenchOptions options, Path folder, Report report) throws Exception {
-        List<Row> rows = ROWS.stream().filter(row -> options.selects(row.name())).toList();
+        List<Row> rows =
+                ROWS.stream().filter(row -> options.selects(row.name())).toList();
         if (rows.isEmpty() && !options.selects(IDLE_ROW)) {
             return;
         }

@@ -47,11 +47,20 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
 
     private static Stream<BenchRow> beans() {
         return Stream.of(
-                rate("mdb-1", "Transacted bean, 1 session", workloads -> workloads.deliver(Traffic.to(BenchBean.SINGLE))),
+                rate(
+                        "mdb-1",
+                        "Transacted bean, 1 session",
+                        workloads -> workloads.deliver(Traffic.to(BenchBean.SINGLE))),
                 rate("mdb-15", "Transacted bean, 15 sessions", workloads -> workloads.deliver(STANDARD)),
                 new BenchRow("mdb-15-latency", "Send to bean at half load", Kind.LATENCY, Workloads::latency),
-                rate("mdb-45", "Transacted bean, 45 sessions", workloads -> workloads.deliver(Traffic.to(BenchBean.WIDE))),
-                rate("mdb-15-xa", "Bean inserts a row through XA", workloads -> workloads.deliver(Traffic.to(BenchBean.XA))),
+                rate(
+                        "mdb-45",
+                        "Transacted bean, 45 sessions",
+                        workloads -> workloads.deliver(Traffic.to(BenchBean.WIDE))),
+                rate(
+                        "mdb-15-xa",
+                        "Bean inserts a row through XA",
+                        workloads -> workloads.deliver(Traffic.to(BenchBean.XA))),
                 rate(
                         "mdb-15-batch",
                         "Backlog; opt-in batches of 100, Artemis unbatched",
@@ -60,7 +69,10 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                         "mdb-15-xa-batch",
                         "Backlog, XA; opt-in batches of 100, Artemis unbatched",
                         workloads -> workloads.drain(BenchBean.XA_BATCH)),
-                rate("mdb-15-forward", "Bean receives and forwards", workloads -> workloads.deliver(Traffic.to(BenchBean.FORWARD))),
+                rate(
+                        "mdb-15-forward",
+                        "Bean receives and forwards",
+                        workloads -> workloads.deliver(Traffic.to(BenchBean.FORWARD))),
                 rate("mdb-15-100b", "Bodies of 100 B", workloads -> workloads.deliver(STANDARD.withBody(100))),
                 rate("mdb-15-100kb", "Bodies of 100 KB", workloads -> workloads.deliver(STANDARD.withBody(100_000))));
     }
@@ -79,7 +91,10 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                         "fan-out-10",
                         "Sends to a topic with 10 queues, 16 threads",
                         workloads -> workloads.send(Traffic.to(Sender.TOPIC, 16))),
-                unpaired("http-16", "HTTP publishing, 16 connections", workloads -> workloads.post(Traffic.to(UNPAGED_QUEUE, 16))));
+                unpaired(
+                        "http-16",
+                        "HTTP publishing, 16 connections",
+                        workloads -> workloads.post(Traffic.to(UNPAGED_QUEUE, 16))));
     }
 
     private static Stream<BenchRow> variants() {
@@ -94,18 +109,33 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                 withReplayLog("publish-64", publish(64, PUBLISH_QUEUE).measurement),
                 withReplayLog("batch-1", batch(1, PUBLISH_QUEUE).measurement),
                 withReplayLog("mdb-15", workloads -> workloads.deliver(STANDARD)),
-                unpaired("mdb-15-limited", "With a delivery limit", workloads -> workloads.deliverLimited(BenchBean.STANDARD)),
-                unpaired("mdb-45-limited", "With a delivery limit", workloads -> workloads.deliverLimited(BenchBean.WIDE)),
-                unpaired("mdb-15-dups-ok", "Dups-ok bean", workloads -> workloads.deliver(Traffic.to(BenchBean.DUPS_OK))),
-                unpaired("replay-dups-ok", "Replay to a Dups-ok bean", workloads -> workloads.replay(BenchBean.DUPS_OK)),
-                unpaired("replay-transacted", "Replay to a transacted bean", workloads -> workloads.replay(BenchBean.STANDARD)));
+                unpaired(
+                        "mdb-15-limited",
+                        "With a delivery limit",
+                        workloads -> workloads.deliverLimited(BenchBean.STANDARD)),
+                unpaired(
+                        "mdb-45-limited",
+                        "With a delivery limit",
+                        workloads -> workloads.deliverLimited(BenchBean.WIDE)),
+                unpaired(
+                        "mdb-15-dups-ok",
+                        "Dups-ok bean",
+                        workloads -> workloads.deliver(Traffic.to(BenchBean.DUPS_OK))),
+                unpaired(
+                        "replay-dups-ok", "Replay to a Dups-ok bean", workloads -> workloads.replay(BenchBean.DUPS_OK)),
+                unpaired(
+                        "replay-transacted",
+                        "Replay to a transacted bean",
+                        workloads -> workloads.replay(BenchBean.STANDARD)));
     }
 
     private static Stream<BenchRow> upperBounds() {
         return Stream.concat(
                 Stream.of(1, 16, 64, 100, 256)
-                        .map(size ->
-                                unpaired("database-" + size, "Upper bound: JDBC inserts", workloads -> workloads.database(size))),
+                        .map(size -> unpaired(
+                                "database-" + size,
+                                "Upper bound: JDBC inserts",
+                                workloads -> workloads.database(size))),
                 Stream.of(
                         brokerless("15", BenchBean.STANDARD),
                         brokerless("45", BenchBean.WIDE),
@@ -143,7 +173,10 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
     }
 
     private static BenchRow brokerless(String suffix, BenchBean bean) {
-        return unpaired("machinery-" + suffix, "Upper bound: the bean without a broker", workloads -> workloads.brokerless(bean));
+        return unpaired(
+                "machinery-" + suffix,
+                "Upper bound: the bean without a broker",
+                workloads -> workloads.brokerless(bean));
     }
 
     private static BenchRow rate(String name, String workload, Measurement measurement) {

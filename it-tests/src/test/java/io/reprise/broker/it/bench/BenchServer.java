@@ -200,7 +200,9 @@ final class BenchServer implements AutoCloseable {
     }
 
     long depth(Peer peer, String queue) {
-        return peer == Peer.ARTEMIS ? artemis().invokeOnQueue("count-messages", queue).asLong() : client().depth(queue);
+        return peer == Peer.ARTEMIS
+                ? artemis().invokeOnQueue("count-messages", queue).asLong()
+                : client().depth(queue);
     }
 
     void purge(Peer peer, String queue) {

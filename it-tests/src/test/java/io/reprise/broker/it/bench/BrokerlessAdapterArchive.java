@@ -36,7 +36,10 @@ final class BrokerlessAdapterArchive {
     static ResourceAdapterArchive create() {
         JavaArchive classes = ShrinkWrap.create(JavaArchive.class, "bench-adapter.jar")
                 .addClasses(
-                        NoOpXaResource.class, BrokerlessActivationSpec.class, BrokerlessAdapter.class, BrokerlessSession.class);
+                        NoOpXaResource.class,
+                        BrokerlessActivationSpec.class,
+                        BrokerlessAdapter.class,
+                        BrokerlessSession.class);
         return ShrinkWrap.create(ResourceAdapterArchive.class, NAME)
                 .addAsLibrary(classes)
                 .addAsManifestResource(new StringAsset(RA_XML), "ra.xml");

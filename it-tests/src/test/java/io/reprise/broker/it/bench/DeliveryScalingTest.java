@@ -157,7 +157,8 @@ class DeliveryScalingTest extends EmbeddedFixture {
                 }
             }
         }
-        await().atMost(Duration.ofMillis(TIMEOUT_MILLIS)).until(() -> statistics().inFlightMsgCount() == 0);
+        await().atMost(Duration.ofMillis(TIMEOUT_MILLIS))
+                .until(() -> statistics().inFlightMsgCount() == 0);
     }
 
     @Test

@@ -43,7 +43,8 @@ public class MeasuringServlet extends HttpServlet {
 
     private LoadResult measure(HttpServletRequest request) throws Exception {
         Window window = Window.after(
-                Duration.ofMillis(intParameter(request, "warmUpMillis")), Duration.ofMillis(intParameter(request, "windowMillis")));
+                Duration.ofMillis(intParameter(request, "warmUpMillis")),
+                Duration.ofMillis(intParameter(request, "windowMillis")));
         Load load = new Load(intParameter(request, "threads"), window);
         String destination = request.getParameter("destination");
         int messages = intParameter(request, "messages");

@@ -124,7 +124,8 @@ final class StreamBenchmark {
         StreamMetrics metrics = streams.metrics();
         boolean complete = awaitCondition(() -> metrics.received() >= expected);
         long[] nanos = metrics.takeLatencies();
-        LoadResult measured = LoadResult.of(nanos.length / (double) options.window().toSeconds(), new long[][] {nanos});
+        LoadResult measured =
+                LoadResult.of(nanos.length / (double) options.window().toSeconds(), new long[][] {nanos});
         out.printf(
                 Locale.ROOT,
                 "%s  %s  %-10s %d deliveries asked (%.0f/s), %d received; p50 %.0f µs, p99 %.0f µs, most %.0f µs; load %.1f%n",

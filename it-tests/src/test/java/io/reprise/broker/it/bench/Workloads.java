@@ -144,7 +144,8 @@ final class Workloads {
     }
 
     private Sample timed(Peer application, String action, Traffic traffic) throws Exception {
-        return Sample.during(Window.after(options.warmUp(), options.window()), () -> measureInServer(application, action, traffic));
+        return Sample.during(
+                Window.after(options.warmUp(), options.window()), () -> measureInServer(application, action, traffic));
     }
 
     private LoadResult measureInServer(Peer application, String action, Traffic traffic) throws Exception {

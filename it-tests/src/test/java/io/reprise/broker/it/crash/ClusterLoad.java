@@ -98,7 +98,9 @@ final class ClusterLoad implements AutoCloseable {
                     if (sampling.isDone()) {
                         sampling.get();
                     }
-                    assertThat(loadOf(node).sends().value()).as("confirmed sends").isGreaterThan(sent + FRESH_MESSAGES);
+                    assertThat(loadOf(node).sends().value())
+                            .as("confirmed sends")
+                            .isGreaterThan(sent + FRESH_MESSAGES);
                     assertThat(loadOf(node).commits().value())
                             .as("time of the last committed row")
                             .isGreaterThan(sinceMillis);

@@ -39,7 +39,8 @@ final class CrashStack implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final Path FOLDER = Path.of("target", "it", "crash").toAbsolutePath();
-    private static final TransactionDecisions DECISIONS = new TransactionDecisions(FOLDER.resolve("server/data/tx-object-store"));
+    private static final TransactionDecisions DECISIONS =
+            new TransactionDecisions(FOLDER.resolve("server/data/tx-object-store"));
     private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword(
             "admin", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
 
@@ -164,7 +165,8 @@ final class CrashStack implements AutoCloseable {
         } finally {
             if (!settled && server.isRunning()) {
                 server.dumpThreads();
-                Campaign.log("not settled; the transaction manager has " + TransactionDecisions.describe(server.management()));
+                Campaign.log("not settled; the transaction manager has "
+                        + TransactionDecisions.describe(server.management()));
             }
         }
     }

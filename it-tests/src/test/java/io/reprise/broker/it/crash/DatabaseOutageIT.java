@@ -42,7 +42,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DatabaseOutageIT {
     private static final Path FOLDER = Path.of("target", "it", "database-outage");
-    private static final TransactionDecisions DECISIONS = new TransactionDecisions(FOLDER.resolve("data/tx-object-store"));
+    private static final TransactionDecisions DECISIONS =
+            new TransactionDecisions(FOLDER.resolve("data/tx-object-store"));
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final String FAILED_SCAN = "ARJUNA016027";
     private static final String ALARM = "commit-outcome-unknown";

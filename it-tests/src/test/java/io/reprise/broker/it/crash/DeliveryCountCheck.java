@@ -28,7 +28,8 @@ final class DeliveryCountCheck {
     private static final long MAX_UNCOUNTED_MILLIS = 50;
 
     /** A presentation, and the end time of its process if that was killed. */
-    private record ObservedDelivery(Presentation presentation, long pid, boolean lastOfItsThread, OptionalLong endMillis) {
+    private record ObservedDelivery(
+            Presentation presentation, long pid, boolean lastOfItsThread, OptionalLong endMillis) {
 
         boolean wasInterrupted() {
             return lastOfItsThread && endMillis.isPresent();
@@ -110,7 +111,8 @@ final class DeliveryCountCheck {
     }
 
     private void check(List<ObservedDelivery> deliveries) {
-        deliveries.sort(Comparator.comparingLong(delivery -> delivery.presentation().millis()));
+        deliveries.sort(
+                Comparator.comparingLong(delivery -> delivery.presentation().millis()));
         presentations += deliveries.size();
         int expected = 1;
         boolean mayBeUncounted = false;

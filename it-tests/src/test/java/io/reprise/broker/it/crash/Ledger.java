@@ -100,7 +100,9 @@ final class Ledger {
                 .collect(Collectors.toCollection(TreeSet::new));
         repeated += duplicates.size();
         duplicates.removeIf(this::mayRepeat);
-        assertThat(duplicates).as("messages of %s that were done twice", publisher).isEmpty();
+        assertThat(duplicates)
+                .as("messages of %s that were done twice", publisher)
+                .isEmpty();
     }
 
     private static void checkAtomic(String publisher, Set<Integer> numbers, int batch) {
@@ -129,8 +131,8 @@ final class Ledger {
     }
 
     String summary() {
-        return acknowledged + " acknowledged, " + unknown + " of unknown outcome, " + processed + " done, none missing, "
-                + repeated + (lastResources ? " repeated by a last resource" : " repeated");
+        return acknowledged + " acknowledged, " + unknown + " of unknown outcome, " + processed
+                + " done, none missing, " + repeated + (lastResources ? " repeated by a last resource" : " repeated");
     }
 
     private Map<Integer, Integer> countRowsByNumber(String publisher, String step) throws SQLException {

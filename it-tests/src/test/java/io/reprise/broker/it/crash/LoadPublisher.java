@@ -117,7 +117,8 @@ public class LoadPublisher {
             return true;
         } catch (JMSRuntimeException | JMSException | NotSupportedException | SystemException rejection) {
             return false;
-        } catch (jakarta.transaction.HeuristicMixedException | jakarta.transaction.HeuristicRollbackException rejection) {
+        } catch (jakarta.transaction.HeuristicMixedException
+                | jakarta.transaction.HeuristicRollbackException rejection) {
             return false;
         } finally {
             rollBackIfActive();

@@ -51,10 +51,12 @@ class ReplayLogIT {
 
     private static String millis(List<String> output, String median, String max) {
         return String.format(
-                "%.1f and %.1f", HeapLimitedProcess.metric(output, median) / 1e3, HeapLimitedProcess.metric(output, max) / 1e3);
+                "%.1f and %.1f",
+                HeapLimitedProcess.metric(output, median) / 1e3, HeapLimitedProcess.metric(output, max) / 1e3);
     }
 
     private List<String> run(String command, TestSchema database) throws Exception {
-        return HeapLimitedProcess.run(HeapLimitedProcess.start(HEAP_MB, ReplayLogProcess.class, command, database, count));
+        return HeapLimitedProcess.run(
+                HeapLimitedProcess.start(HEAP_MB, ReplayLogProcess.class, command, database, count));
     }
 }

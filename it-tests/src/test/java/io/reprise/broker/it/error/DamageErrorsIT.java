@@ -3,8 +3,8 @@ package io.reprise.broker.it.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.DedicatedServer;
 import io.reprise.broker.model.error.ErrorCode;
 import jakarta.json.JsonArray;
@@ -28,7 +28,8 @@ class DamageErrorsIT {
     private static final String REST = "rest/v1/default/QUEUE/";
 
     /** Selects the entry that contains a message id. */
-    private static final String WHERE_ENTRY_OF_MESSAGE = " WHERE vpn = 'default' AND ? BETWEEN first_msg_id AND last_msg_id";
+    private static final String WHERE_ENTRY_OF_MESSAGE =
+            " WHERE vpn = 'default' AND ? BETWEEN first_msg_id AND last_msg_id";
 
     private static DedicatedServer dedicated;
 
@@ -147,7 +148,8 @@ class DamageErrorsIT {
 
     private static byte[] read(String column, long msgId) throws SQLException {
         try (Connection connection = dedicated.database().connect();
-                PreparedStatement query = connection.prepareStatement("SELECT " + column + " FROM log_entry" + WHERE_ENTRY_OF_MESSAGE)) {
+                PreparedStatement query =
+                        connection.prepareStatement("SELECT " + column + " FROM log_entry" + WHERE_ENTRY_OF_MESSAGE)) {
             query.setLong(1, msgId);
             try (ResultSet rows = query.executeQuery()) {
                 assertThat(rows.next()).isTrue();
@@ -158,8 +160,8 @@ class DamageErrorsIT {
 
     private static void write(String column, long msgId, byte[] value) throws SQLException {
         try (Connection connection = dedicated.database().connect();
-                PreparedStatement update =
-                        connection.prepareStatement("UPDATE log_entry SET " + column + " = ?" + WHERE_ENTRY_OF_MESSAGE)) {
+                PreparedStatement update = connection.prepareStatement(
+                        "UPDATE log_entry SET " + column + " = ?" + WHERE_ENTRY_OF_MESSAGE)) {
             update.setBytes(1, value);
             update.setLong(2, msgId);
             assertThat(update.executeUpdate()).isEqualTo(1);

@@ -3,8 +3,8 @@ package io.reprise.broker.it.error;
 import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.model.error.ErrorCode;
 import java.util.List;
 import java.util.function.Supplier;
@@ -79,7 +79,11 @@ record ErrorCase(ErrorCode code, Runnable setUp, Supplier<ApiResponse> request, 
                         () -> as("admin").json("PATCH", QUEUE, "{'maxBindCount':3}", "If-Match", "\"0\""),
                         "queue 'q'"),
                 semp(ErrorCode.PARSE_ERROR, NO_SET_UP, () -> patch("{"), "JSON"),
-                semp(ErrorCode.UNAUTHORIZED, NO_SET_UP, () -> Api.withCredentials("").get(QUEUE), ""),
+                semp(
+                        ErrorCode.UNAUTHORIZED,
+                        NO_SET_UP,
+                        () -> Api.withCredentials("").get(QUEUE),
+                        ""),
                 semp(ErrorCode.ACCESS_DENIED, NO_SET_UP, () -> as("client").delete(QUEUE), ""),
                 problem(ErrorCode.NO_SUCH_QUEUE, NO_SET_UP, () -> send("QUEUE/none", "x"), "queue 'none'"),
                 problem(
@@ -112,7 +116,11 @@ record ErrorCase(ErrorCode code, Runnable setUp, Supplier<ApiResponse> request, 
                         () -> ok(admin("PATCH", VPN, "{'rejectMsgToSenderOnNoSubscriptionMatchEnabled':true}")),
                         () -> send("TOPIC/nobody/listens", "x"),
                         "nobody/listens"),
-                problem(ErrorCode.PUBLISHER_SEQUENCE_BELOW_WINDOW, () -> ok(sendWithSequence(5_000)), () -> sendWithSequence(1), "1"),
+                problem(
+                        ErrorCode.PUBLISHER_SEQUENCE_BELOW_WINDOW,
+                        () -> ok(sendWithSequence(5_000)),
+                        () -> sendWithSequence(1),
+                        "1"),
                 problem(
                         ErrorCode.EGRESS_DISABLED,
                         () -> configureQueue("{'egressEnabled':false}"),

@@ -67,8 +67,7 @@ class ErrorTableTest {
 
     @Test
     void everyErrorCodeIsEitherProvokedOrExempted() {
-        Set<ErrorCode> provoked =
-                ErrorCase.all().stream().map(ErrorCase::code).collect(Collectors.toSet());
+        Set<ErrorCode> provoked = ErrorCase.all().stream().map(ErrorCase::code).collect(Collectors.toSet());
 
         Set<ErrorCode> missing = new HashSet<>(Set.of(ErrorCode.values()));
         missing.removeAll(provoked);

@@ -5,8 +5,8 @@ import static io.reprise.broker.it.fixture.Api.depth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.suite.SharedBroker;
 import io.reprise.broker.it.suite.SharedDatabase;
@@ -49,18 +49,21 @@ class HttpOutageIT extends ManagementSuite {
         ApiResponse change = as("admin").json("PUT", Api.QUEUES + "/impossible", "{}");
         SharedDatabase.server().start();
         SharedBroker.client().awaitReady(TIMEOUT);
-        List<ApiResponse> responses = sendsDuringOutage.stream().map(CompletableFuture::join).toList();
+        List<ApiResponse> responses =
+                sendsDuringOutage.stream().map(CompletableFuture::join).toList();
         ApiResponse after = as("client").post("rest/v1/default/QUEUE/outage", "after");
 
         assertThat(liveness.status()).isEqualTo(200);
         assertThat(change.status()).as(change.text()).isIn(503, 504);
         assertThat(change.sempError()).contains("NOT_ALLOWED");
         assertThat(responses)
-                .allSatisfy(
-                        response -> assertThat(response.status()).as(response.text()).isIn(200, 503, 504));
+                .allSatisfy(response ->
+                        assertThat(response.status()).as(response.text()).isIn(200, 503, 504));
         assertThat(after.status()).as(after.text()).isEqualTo(200);
-        long stored = responses.stream().filter(response -> response.status() == 200).count();
-        long unknown = responses.stream().filter(response -> response.status() == 504).count();
+        long stored =
+                responses.stream().filter(response -> response.status() == 200).count();
+        long unknown =
+                responses.stream().filter(response -> response.status() == 504).count();
         assertThat(depth("outage")).isBetween(2 + stored, 2 + stored + unknown);
     }
 }

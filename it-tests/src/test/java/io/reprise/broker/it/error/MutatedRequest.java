@@ -78,6 +78,8 @@ record MutatedRequest(String verb, String target, Map<String, String> headers, b
         Map<String, String> shown = new LinkedHashMap<>(headers);
         shown.remove("Authorization");
         String text = verb + " " + target + " " + shown + " " + new String(body, StandardCharsets.UTF_8);
-        return text.length() > MAX_SHOWN_CHARS ? text.substring(0, MAX_SHOWN_CHARS) + "… (" + text.length() + ")" : text;
+        return text.length() > MAX_SHOWN_CHARS
+                ? text.substring(0, MAX_SHOWN_CHARS) + "… (" + text.length() + ")"
+                : text;
     }
 }

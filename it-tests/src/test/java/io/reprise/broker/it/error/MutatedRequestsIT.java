@@ -9,9 +9,9 @@ import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiDocument;
 import io.reprise.broker.it.fixture.ApiOperation;
 import io.reprise.broker.it.fixture.BrokerState;
-import io.reprise.broker.it.fixture.OpenApiExampleFixture;
 import io.reprise.broker.it.fixture.InboxBean;
 import io.reprise.broker.it.fixture.ManagementSuite;
+import io.reprise.broker.it.fixture.OpenApiExampleFixture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -147,7 +147,8 @@ class MutatedRequestsIT extends ManagementSuite {
     /** Ignores matches that an error merely quotes from the request, such as {@code publishTopXcException}. */
     private static boolean exposesInternals(Reply reply, MutatedRequest request) {
         String requestText = new String(request.bytes(), StandardCharsets.UTF_8);
-        return INTERNALS.matcher(withoutActivations(reply.body()))
+        return INTERNALS
+                .matcher(withoutActivations(reply.body()))
                 .results()
                 .map(MatchResult::group)
                 .anyMatch(found -> !requestText.contains(found));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.EmbeddedBroker;
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.DedicatedServer;
 import io.reprise.broker.model.error.ErrorCode;
 import jakarta.json.JsonObject;
@@ -111,7 +111,9 @@ class OutageErrorsIT {
         killConnections();
         Map<String, ApiResponse> responses;
         try (EmbeddedBroker other = EmbeddedBroker.start(
-                dedicated.database().jdbcUrl(), dedicated.database().user(), dedicated.database().password())) {
+                dedicated.database().jdbcUrl(),
+                dedicated.database().user(),
+                dedicated.database().password())) {
             assertThat(other.administration().vpn()).isNotNull();
             dedicated.server().resume();
             responses = sendAllChanges(consumer);
@@ -142,7 +144,8 @@ class OutageErrorsIT {
             ok(api().json("PUT", VPN + "/queues/" + queue, "{'ingressEnabled':true,'egressEnabled':true}"));
         }
         ok(api().post(REST + "QUEUE/held", "one", "Content-Type", "text/plain"));
-        ApiResponse created = api().json("POST", REST + "QUEUE/held/consumers", "{'idleTimeout':'PT1H','prefetch':'none'}");
+        ApiResponse created =
+                api().json("POST", REST + "QUEUE/held/consumers", "{'idleTimeout':'PT1H','prefetch':'none'}");
         assertThat(created.status()).as(created.text()).isEqualTo(201);
         String consumer = REST + "QUEUE/held/consumers/" + created.json().getString("consumerId");
         assertThat(api().json("POST", consumer + "/messages", "{}").text()).contains("\"body\":\"one\"");
@@ -196,27 +199,32 @@ class OutageErrorsIT {
 
     private static void assertRefused(Map<String, ApiResponse> responses, Set<String> exempt) {
         List<String> descriptions = new ArrayList<>();
-        responses.forEach((name, response) ->
-                descriptions.add(name + ": " + response.status() + " " + response.header("Retry-After") + " " + response.text()));
+        responses.forEach((name, response) -> descriptions.add(
+                name + ": " + response.status() + " " + response.header("Retry-After") + " " + response.text()));
         responses.forEach((name, response) -> {
             if (!exempt.contains(name)) {
-                assertThat(response.status()).as(String.join("\n", descriptions)).isIn(503, 504);
+                assertThat(response.status())
+                        .as(String.join("\n", descriptions))
+                        .isIn(503, 504);
             }
             assertThat(response.status()).as(String.join("\n", descriptions)).isNotEqualTo(500);
             assertThat(response.header("Retry-After").isEmpty())
                     .as(name + " in " + descriptions)
                     .isEqualTo(response.status() != 503);
-            if (response.header("Content-Type").startsWith("application/problem+json")
-                    && !exempt.contains(name)) {
-                assertThat(code(response)).as(response.text()).isIn(response.status() == 503 ? TEMPORARY_ERRORS : Set.of(UNKNOWN));
+            if (response.header("Content-Type").startsWith("application/problem+json") && !exempt.contains(name)) {
+                assertThat(code(response))
+                        .as(response.text())
+                        .isIn(response.status() == 503 ? TEMPORARY_ERRORS : Set.of(UNKNOWN));
             }
         });
     }
 
     private static void assertNothingHappened(Map<String, ApiResponse> responses, String consumer) {
-        assertThat(depth("sent")).isBetween(0, unknownOutcomes(responses, "send") + unknownOutcomes(responses, "send again"));
+        assertThat(depth("sent"))
+                .isBetween(0, unknownOutcomes(responses, "send") + unknownOutcomes(responses, "send again"));
         assertThat(depth("chunked")).isBetween(0, unknownOutcomes(responses, "send large"));
-        boolean deletionUnknown = unknownOutcomes(responses, "delete queue") + unknownOutcomes(responses, "delete messages") > 0;
+        boolean deletionUnknown =
+                unknownOutcomes(responses, "delete queue") + unknownOutcomes(responses, "delete messages") > 0;
         if (!deletionUnknown) {
             assertThat(depth("kept")).isEqualTo(1);
         }

@@ -49,7 +49,8 @@ class DefinitionsIT extends ManagementSuite {
         String empty = "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'defined'}]}";
         ApiResponse withoutPruneMessages = put("?prune=true&onConflict=replace", empty);
         assertThat(withoutPruneMessages.status()).isEqualTo(400);
-        assertThat(withoutPruneMessages.sempText()).contains("deleting queue 'a/b': 1 messages", "deleting replay log 'log'");
+        assertThat(withoutPruneMessages.sempText())
+                .contains("deleting queue 'a/b': 1 messages", "deleting replay log 'log'");
         assertThat(as("monitor").get(DEFINITIONS).text()).isEqualTo(export.text());
         ApiResponse wiped = put("?prune=true&pruneMessages=true&onConflict=replace", empty);
         assertThat(wiped.status()).as(wiped.text()).isEqualTo(200);
@@ -70,7 +71,8 @@ class DefinitionsIT extends ManagementSuite {
                 "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'defined','queues':[{'queueName':'z','maxTtl':9}]}]}");
         String before = as("monitor").get(DEFINITIONS).text();
 
-        ApiResponse refused = put("", SAMPLE_DEFINITIONS.replace("'t'", "''").replace("'maxSpoolUsage':10", "'maxSpoolUsage':0"));
+        ApiResponse refused =
+                put("", SAMPLE_DEFINITIONS.replace("'t'", "''").replace("'maxSpoolUsage':10", "'maxSpoolUsage':0"));
         ApiResponse planned = put("?dryRun=true&onConflict=replace", SAMPLE_DEFINITIONS);
 
         assertThat(refused.status()).isEqualTo(400);

@@ -5,8 +5,8 @@ import static io.reprise.broker.it.fixture.Api.as;
 import static io.reprise.broker.it.fixture.Api.depth;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
@@ -96,7 +96,8 @@ class EndpointConfigurationIT extends ManagementSuite {
     void queueNameWithSpecialCharactersIsAccepted(String name) {
         ApiResponse created = as("admin").json("POST", QUEUES, "{'queueName':'" + name.replace("\\", "\\\\") + "'}");
         ApiResponse read = as("monitor").get(QUEUES + "/" + Api.encoded(name).replace(".", "%2E"));
-        ApiResponse deleted = as("admin").delete(QUEUES + "/" + Api.encoded(name).replace(".", "%2E"));
+        ApiResponse deleted =
+                as("admin").delete(QUEUES + "/" + Api.encoded(name).replace(".", "%2E"));
 
         assertThat(created.status()).as(created.text()).isEqualTo(200);
         assertThat(read.status()).as(read.text()).isEqualTo(200);
@@ -128,7 +129,8 @@ class EndpointConfigurationIT extends ManagementSuite {
             DELETE | /kept?x=1  |                                          | 400 11 INVALID_PARAMETER  | parameter x: unknown
             PUT    |            | {}                                       | 405 89 NOT_ALLOWED        | no such method
             """)
-    void invalidRequestIsRejectedWithItsCauseAndChangesNothing(String method, String path, String body, String error, String text) {
+    void invalidRequestIsRejectedWithItsCauseAndChangesNothing(
+            String method, String path, String body, String error, String text) {
         as("admin").json("PUT", QUEUES + "/kept", "{'maxBindCount':3}");
         String before = listQueues();
 
@@ -150,7 +152,8 @@ class EndpointConfigurationIT extends ManagementSuite {
 
         String currentVersion = as("monitor").get(QUEUES + "/seen").header("ETag");
         ApiResponse weak = as("admin").delete(QUEUES + "/seen", "If-Match", "W/" + currentVersion);
-        ApiResponse matchingVersion = as("admin").json("PUT", QUEUES + "/seen", "{}", "If-None-Match", "\"0\"", "If-None-Match", currentVersion);
+        ApiResponse matchingVersion = as("admin")
+                .json("PUT", QUEUES + "/seen", "{}", "If-None-Match", "\"0\"", "If-None-Match", currentVersion);
         ApiResponse malformed = as("admin").delete(QUEUES + "/seen", "If-Match", currentVersion.replace("\"", ""));
 
         assertThat(List.of(
@@ -242,14 +245,17 @@ class EndpointConfigurationIT extends ManagementSuite {
                 .until(() -> depth("mortal") == 0 && depth("#DEAD_MSG_QUEUE") == 1);
         as("admin").json("PATCH", QUEUES + "/mortal", "{'respectTtlEnabled':false}");
 
-        ApiResponse deadMessages = as("monitor").get("SEMP/v2/monitor/msgVpns/" + dmqPath + "/msgs?where=deathReason==ttl");
+        ApiResponse deadMessages =
+                as("monitor").get("SEMP/v2/monitor/msgVpns/" + dmqPath + "/msgs?where=deathReason==ttl");
         ApiResponse denied = as("monitor").json("PUT", "SEMP/v2/action/msgVpns/" + dmqPath + "/retryMsgs", "{}");
         ApiResponse bad = as("operator")
                 .json("PUT", "SEMP/v2/action/msgVpns/" + dmqPath + "/retryMsgs", "{'selector':'JMSPriority >'}");
         ApiResponse retried = as("operator").json("PUT", "SEMP/v2/action/msgVpns/" + dmqPath + "/retryMsgs", "{}");
         ApiResponse alarms = as("monitor").get("SEMP/v2/monitor/msgVpns/default/alarms");
 
-        assertThat(deadMessages.column("deathEndpointName")).as(deadMessages.text()).containsExactly("mortal");
+        assertThat(deadMessages.column("deathEndpointName"))
+                .as(deadMessages.text())
+                .containsExactly("mortal");
         assertThat(denied.status()).as(denied.text()).isEqualTo(403);
         assertThat(bad.sempError()).as(bad.text()).isEqualTo("400 11 INVALID_PARAMETER");
         assertThat(retried.data().getInt("retriedMsgCount")).as(retried.text()).isEqualTo(1);

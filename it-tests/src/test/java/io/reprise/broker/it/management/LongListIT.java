@@ -4,8 +4,8 @@ import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.campaign.Campaign;
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -124,7 +124,10 @@ class LongListIT extends ManagementSuite {
     }
 
     private static long medianMillis(String list) {
-        return median(IntStream.range(0, SAMPLES).mapToLong(i -> timeRequest(list)).toArray()) / 1_000_000;
+        return median(IntStream.range(0, SAMPLES)
+                        .mapToLong(i -> timeRequest(list))
+                        .toArray())
+                / 1_000_000;
     }
 
     private static long timeRequest(String list) {

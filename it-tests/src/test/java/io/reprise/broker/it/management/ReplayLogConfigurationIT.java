@@ -159,7 +159,8 @@ class ReplayLogConfigurationIT extends ManagementSuite {
         ApiResponse byMessage = ok(as("operator").json("PUT", TRIM, "{'beforeMsg':'" + third + "'}"));
         assertThat(byMessage.data().getInt("trimmedMsgCount")).isEqualTo(2);
         assertThat(topics("")).containsExactly("orders/3", "orders/4");
-        assertThat(statistics().getInt("oldestMsgId")).isEqualTo(published.get(2).intValue());
+        assertThat(statistics().getInt("oldestMsgId"))
+                .isEqualTo(published.get(2).intValue());
 
         ApiResponse byTime = ok(as("operator")
                 .json(

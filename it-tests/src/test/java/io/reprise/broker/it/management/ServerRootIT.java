@@ -4,8 +4,8 @@ import static io.reprise.broker.it.fixture.Api.as;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.suite.SharedBroker;
 import java.io.IOException;

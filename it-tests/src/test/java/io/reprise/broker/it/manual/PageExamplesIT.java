@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.fixture.Api;
-import io.reprise.broker.it.fixture.OpenApiExampleFixture;
 import io.reprise.broker.it.fixture.ManagementSuite;
+import io.reprise.broker.it.fixture.OpenApiExampleFixture;
 import io.reprise.broker.it.suite.SharedBroker;
 import jakarta.json.Json;
 import jakarta.json.JsonArray;
@@ -168,8 +168,8 @@ class PageExamplesIT extends ManagementSuite {
 
     private static Result call(CurlExample example, String pageAddress, String activation)
             throws IOException, InterruptedException {
-        String address = pageAddress.replaceFirst(
-                        "http://localhost:8080/reprise/", Api.root().toString())
+        String address = pageAddress
+                .replaceFirst("http://localhost:8080/reprise/", Api.root().toString())
                 .replace(EXAMPLE_ACTIVATION, activation);
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address))
                 .method(example.verb(), BodyPublishers.ofString(example.body()))

@@ -4,8 +4,8 @@ import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.suite.SharedBroker;
 import jakarta.json.JsonObject;
@@ -125,7 +125,10 @@ class HttpConsumerTerminationIT extends ManagementSuite {
         });
 
         assertThat(received.stream().map(line -> line.split(" ")[0])).containsExactlyInAnyOrderElementsOf(sent);
-        assertThat(received.stream().mapToInt(HttpConsumerTerminationIT::deliveryCount).sum() - 40)
+        assertThat(received.stream()
+                                .mapToInt(HttpConsumerTerminationIT::deliveryCount)
+                                .sum()
+                        - 40)
                 .as("one delivery for each that went without a sign, none for those whose connection was reset")
                 .isBetween(0, 15);
         as("admin").delete(consumer);

@@ -6,8 +6,8 @@ import static io.reprise.broker.it.fixture.Api.createQueue;
 import static io.reprise.broker.it.fixture.Api.depth;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.suite.SharedBroker;
 import java.io.IOException;

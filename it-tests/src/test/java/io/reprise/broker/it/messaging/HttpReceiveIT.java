@@ -7,8 +7,8 @@ import static io.reprise.broker.it.fixture.Api.depth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -146,8 +146,8 @@ class HttpReceiveIT extends ManagementSuite {
             }
             await("the broker to find the client gone")
                     .atMost(TIMEOUT)
-                    .until(() ->
-                            statistic("prefetched", "bindCount") == 0 && statistic("prefetched", "inFlightMsgCount") == 0);
+                    .until(() -> statistic("prefetched", "bindCount") == 0
+                            && statistic("prefetched", "inFlightMsgCount") == 0);
         }
 
         await("the move to the dead message queue").atMost(TIMEOUT).until(() -> depth("prefetched") == 5);

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.campaign.Campaign;
-import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.suite.LiveStream;
 import io.reprise.broker.it.suite.LiveStream.Event;
@@ -49,7 +49,8 @@ class LiveHttpIT extends ManagementSuite {
             snapshotsAfterEach.add(consume("/it/table", "").toString());
         }
 
-        assertThat(snapshotsAfterEach).containsExactly("[]", "[]", "[SNAPSHOT 141]", "[SNAPSHOT 141]", "[SNAPSHOT 142]");
+        assertThat(snapshotsAfterEach)
+                .containsExactly("[]", "[]", "[SNAPSHOT 141]", "[SNAPSHOT 141]", "[SNAPSHOT 142]");
     }
 
     @Test

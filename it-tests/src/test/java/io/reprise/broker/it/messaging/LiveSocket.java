@@ -52,7 +52,8 @@ final class LiveSocket implements WebSocket.Listener, AutoCloseable {
     public @Nullable CompletionStage<?> onText(WebSocket webSocket, CharSequence part, boolean last) {
         partialFrame.append(part);
         if (last) {
-            frames.add(Json.createReader(new StringReader(partialFrame.toString())).readObject());
+            frames.add(
+                    Json.createReader(new StringReader(partialFrame.toString())).readObject());
             partialFrame.setLength(0);
         }
         webSocket.request(1);

@@ -110,7 +110,8 @@ class HttpPushIT extends ManagementSuite {
         }
 
         assertThat(counts).containsExactly("1", "2", "3");
-        ApiResponse dead = as("monitor").get(MONITOR + "queues/%23DEAD_MSG_QUEUE/msgs?where=deathEndpointName==refusing");
+        ApiResponse dead =
+                as("monitor").get(MONITOR + "queues/%23DEAD_MSG_QUEUE/msgs?where=deathEndpointName==refusing");
         assertThat(dead.column("deathReason")).containsExactly("redelivery");
         assertThat(dead.column("deathCount")).containsExactly("3");
         assertThat(as("monitor")

@@ -55,7 +55,8 @@ final class WebhookTargetProcess implements AutoCloseable {
         server.createContext("/", exchange -> {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             String count = exchange.getRequestHeaders().getFirst("Reprise-Delivery-Count");
-            Files.writeString(receivedFile, body + " " + count + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.writeString(
+                    receivedFile, body + " " + count + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });

@@ -78,7 +78,8 @@ class CountingRulesTest extends EmbeddedFixture {
             @Override
             void apply(Received received) throws JMSException {
                 received.session().recover();
-                assertThat(describe(received.consumer().receive(TIMEOUT_MILLIS))).isEqualTo("a:2!");
+                assertThat(describe(received.consumer().receive(TIMEOUT_MILLIS)))
+                        .isEqualTo("a:2!");
             }
         },
         REFUSED_RECOVER {
@@ -187,7 +188,8 @@ class CountingRulesTest extends EmbeddedFixture {
             TRANSACTED | CLOSE_CONNECTION               | a:2! b:1
             TRANSACTED | RESTART_BROKER                 | a:2! b:1
             """)
-    void receivedMessageIsCountedAndPrefetchedMessageIsNot(Mode mode, Event event, String expectedRemaining) throws JMSException {
+    void receivedMessageIsCountedAndPrefetchedMessageIsNot(Mode mode, Event event, String expectedRemaining)
+            throws JMSException {
         put("a", "b");
 
         event.apply(receiveFirst(mode));
@@ -203,7 +205,8 @@ class CountingRulesTest extends EmbeddedFixture {
             INDIVIDUAL | a:2! b:1
             TRANSACTED | a:2! b:1
             """)
-    void wrongBodyTypeIsUncountedOnlyWithAutomaticAcknowledgement(Mode mode, String expectedRemaining) throws JMSException {
+    void wrongBodyTypeIsUncountedOnlyWithAutomaticAcknowledgement(Mode mode, String expectedRemaining)
+            throws JMSException {
         put("a", "b");
         try (JMSContext context = broker.connectionFactory().createContext(mode.number)) {
             assertThatThrownBy(() -> context.createConsumer(queue).receiveBody(Integer.class, TIMEOUT_MILLIS))
@@ -275,8 +278,8 @@ class CountingRulesTest extends EmbeddedFixture {
             TRANSACTED | ROLLBACK    | a:1 a:2! b:1 | a:3! b:2!
             TRANSACTED | THROW       | a:1 b:1      | a:2! b:2!
             """)
-    void listenersMessageIsCountedAndPrefetchedMessageIsNot(Mode mode, Reaction reaction, String expectedDeliveries, String expectedRemaining)
-            throws Exception {
+    void listenersMessageIsCountedAndPrefetchedMessageIsNot(
+            Mode mode, Reaction reaction, String expectedDeliveries, String expectedRemaining) throws Exception {
         put("a", "b");
         List<String> deliveries = new CopyOnWriteArrayList<>();
         Session listening = session(mode.number);
@@ -302,8 +305,7 @@ class CountingRulesTest extends EmbeddedFixture {
             INDIVIDUAL | a:2! b:1
             TRANSACTED | a:2! b:1
             """)
-    void closeDuringAListenerReturnsPrefetchedMessagesUncounted(Mode mode, String expectedRemaining)
-            throws Exception {
+    void closeDuringAListenerReturnsPrefetchedMessagesUncounted(Mode mode, String expectedRemaining) throws Exception {
         put("a", "b");
         CountDownLatch running = new CountDownLatch(1);
         CountDownLatch mayReturn = new CountDownLatch(1);

@@ -62,8 +62,7 @@ class DeadMessageTest extends EmbeddedFixture {
         put("a");
         failNext();
 
-        Message received =
-                session(Session.AUTO_ACKNOWLEDGE).createConsumer(dmq).receive(TIMEOUT_MILLIS);
+        Message received = session(Session.AUTO_ACKNOWLEDGE).createConsumer(dmq).receive(TIMEOUT_MILLIS);
 
         assertThat(text(received)).isEqualTo("a");
         assertThat(received.getStringProperty(DEATH + "Reason")).isEqualTo("redelivery");
@@ -115,7 +114,8 @@ class DeadMessageTest extends EmbeddedFixture {
         try (MessageConsumer other = session.createConsumer(dmq, DEATH + "Queue = 'another'")) {
             assertThat(other.receiveNoWait()).isNull();
         }
-        assertThat(text(session.createConsumer(dmq, selector).receive(TIMEOUT_MILLIS))).isEqualTo("a");
+        assertThat(text(session.createConsumer(dmq, selector).receive(TIMEOUT_MILLIS)))
+                .isEqualTo("a");
     }
 
     @Test

@@ -46,7 +46,8 @@ final class HoldingProcess {
         }
     }
 
-    private static JavaProcess start(TestSchema database, String exitMode, List<ConsumerSpec> consumers) throws IOException {
+    private static JavaProcess start(TestSchema database, String exitMode, List<ConsumerSpec> consumers)
+            throws IOException {
         List<String> arguments =
                 new ArrayList<>(List.of(database.jdbcUrl(), database.user(), database.password(), exitMode));
         consumers.forEach(spec -> arguments.addAll(List.of(spec.queue(), Integer.toString(spec.mode()))));

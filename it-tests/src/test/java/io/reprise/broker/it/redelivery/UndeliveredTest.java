@@ -81,7 +81,8 @@ class UndeliveredTest extends EmbeddedFixture {
             @Override
             void receiveAndTerminate(UndeliveredTest test) throws Exception {
                 HoldingProcess.runUntilItHalts(
-                        database, new HoldingProcess.ConsumerSpec(test.queue.getQueueName(), Session.CLIENT_ACKNOWLEDGE));
+                        database,
+                        new HoldingProcess.ConsumerSpec(test.queue.getQueueName(), Session.CLIENT_ACKNOWLEDGE));
             }
 
             @Override

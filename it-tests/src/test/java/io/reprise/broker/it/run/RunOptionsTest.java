@@ -64,7 +64,8 @@ class RunOptionsTest {
     void nonBooleanExitIsRejected() {
         systemProperties.setProperty("run.exit", "perhaps");
 
-        assertThatThrownBy(() -> RunOptions.of(systemProperties)).hasMessage("-Drun.exit=perhaps: it must be true or false");
+        assertThatThrownBy(() -> RunOptions.of(systemProperties))
+                .hasMessage("-Drun.exit=perhaps: it must be true or false");
     }
 
     @Test

@@ -40,7 +40,9 @@ class RunRepriseIT {
     @Test
     void demonstrationSucceedsTwiceOnSameDataAndStopsOnInterrupt() throws Exception {
         JavaProcess first = start(DATA.resolve("twice"), "-Drun.exit=true");
-        assertThat(first.exitStatus()).as(String.join("\n", first.outputLines())).isZero();
+        assertThat(first.exitStatus())
+                .as(String.join("\n", first.outputLines()))
+                .isZero();
         assertDemonstration(first.outputLines());
         assertThat(first.outputLines()).noneMatch(line -> line.contains("earlier runs"));
 

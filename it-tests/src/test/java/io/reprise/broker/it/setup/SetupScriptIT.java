@@ -131,7 +131,8 @@ class SetupScriptIT {
     @Test
     void refusesPropertiesThatWildFlysCliWouldMisread() throws Exception {
         installation.properties().remove("reprise.mode");
-        ProgramResult withByteOrderMark = installation.setUpWith("\uFEFFreprise.mode=replace\n" + installation.typedProperties());
+        ProgramResult withByteOrderMark =
+                installation.setUpWith("\uFEFFreprise.mode=replace\n" + installation.typedProperties());
         assertThat(withByteOrderMark.status()).isNotZero();
         assertThat(withByteOrderMark.output()).contains("Refused: reprise.properties starts with a byte order mark");
 

@@ -29,7 +29,8 @@ class SupportedServersIT {
                 ShippedServer.unpack(Path.of(System.getProperty("campaign.oldestWildFly")), OWN_JDK)) {
             Installation installation = installAndUse(server);
 
-            ProgramResult cluster = installation.online("reprise-cluster.cli", "-Dreprise.cluster.members=127.0.0.1[7900]");
+            ProgramResult cluster =
+                    installation.online("reprise-cluster.cli", "-Dreprise.cluster.members=127.0.0.1[7900]");
 
             assertThat(cluster.status()).isNotZero();
             assertThat(cluster.output()).contains("Refused: a Reprise cluster needs WildFly 39");

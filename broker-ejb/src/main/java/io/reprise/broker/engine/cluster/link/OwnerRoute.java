@@ -139,7 +139,9 @@ public final class OwnerRoute {
 
     /** Returns why a call that began at that {@link System#nanoTime} must stop waiting for an owner, or null. */
     public @Nullable BrokerException refusalSince(long startNanos) {
-        return failFastReason.get() != null || System.nanoTime() - startNanos >= timeout.toNanos() ? unavailable() : null;
+        return failFastReason.get() != null || System.nanoTime() - startNanos >= timeout.toNanos()
+                ? unavailable()
+                : null;
     }
 
     /** Explains why there is no target. */

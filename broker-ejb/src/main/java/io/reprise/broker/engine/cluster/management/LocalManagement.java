@@ -62,6 +62,7 @@ record LocalManagement(BrokerSpi local, String vpnName) implements VpnManagement
 
     @Override
     public PushStatistics pushStatistics(ObjectName name) {
-        return local.shared(PushCountersRegistry.class, PushCountersRegistry::new).statistics(vpnName, name);
+        return local.shared(PushCountersRegistry.class, PushCountersRegistry::new)
+                .statistics(vpnName, name);
     }
 }

@@ -17,7 +17,8 @@ import java.util.function.Predicate;
  *
  * @param served tests whether the engine serves the VPN with a given name
  */
-public record SingleNode(String localNode, Predicate<String> served, PushCountersRegistry pushes) implements ClusterSpi {
+public record SingleNode(String localNode, Predicate<String> served, PushCountersRegistry pushes)
+        implements ClusterSpi {
     @Override
     public List<NodeView> nodes() {
         return List.of(new NodeView(localNode, NodeView.State.STANDALONE, "", "", ""));

@@ -20,8 +20,8 @@ import io.reprise.broker.engine.cluster.send.BranchSteps;
 import io.reprise.broker.engine.cluster.send.SendQueue;
 import io.reprise.broker.engine.cluster.send.SendService;
 import io.reprise.broker.engine.configuration.EngineSettings;
-import io.reprise.broker.engine.duty.BackgroundTask;
-import io.reprise.broker.engine.duty.FaultTolerantTask;
+import io.reprise.broker.engine.maintenance.BackgroundTask;
+import io.reprise.broker.engine.maintenance.FaultTolerantTask;
 import io.reprise.broker.engine.owner.Membership;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -148,8 +148,8 @@ public final class ClusterRoutes implements Routes, Membership {
     }
 
     private void schedulePeriodically(Duration interval, String name, BackgroundTask task) {
-        var unused =
-                timer.scheduleWithFixedDelay(new FaultTolerantTask(name, task), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+        var unused = timer.scheduleWithFixedDelay(
+                new FaultTolerantTask(name, task), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void maintain() {

@@ -180,8 +180,9 @@ public final class RoutedBroker implements BrokerSpi {
 
     /** A VPN that another node owns is healthy here if that node can be reached and can serve it. */
     private HealthCheck routed(HealthCheck check) {
-        ClusterVpn vpn =
-                check.name().startsWith(VPN_CHECK) ? routes.findKnown(check.name().substring(VPN_CHECK.length())) : null;
+        ClusterVpn vpn = check.name().startsWith(VPN_CHECK)
+                ? routes.findKnown(check.name().substring(VPN_CHECK.length()))
+                : null;
         Target target = vpn == null ? null : vpn.route().target();
         if (vpn == null || target instanceof Target.Local) {
             return check;

@@ -36,7 +36,8 @@ public final class Credentials {
                     ErrorCode.VPN_STARTING,
                     "user '" + username + "' can't be checked yet: broker-web.war of the broker has not started");
         }
-        return currentCheck.check(username, password == null ? "" : password)
+        return currentCheck
+                .check(username, password == null ? "" : password)
                 .orElseThrow(() -> BrokerException.refused(
                         ErrorCode.UNAUTHORIZED,
                         "connecting as user '" + username + "'",

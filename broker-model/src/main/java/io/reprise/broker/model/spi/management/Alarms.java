@@ -46,7 +46,8 @@ public final class Alarms {
         if (recentlyCleared.size() == MAX_CLEARED_ALARMS) {
             recentlyCleared.removeFirst();
         }
-        recentlyCleared.addLast(new AlarmView(code, vpn, subject, previous.detail(), previous.since(), Optional.of(now)));
+        recentlyCleared.addLast(
+                new AlarmView(code, vpn, subject, previous.detail(), previous.since(), Optional.of(now)));
         LOG.log(System.Logger.Level.INFO, "[alarm {0}] VPN ''{1}'' {2}: cleared", code.slug(), vpn, subject);
     }
 

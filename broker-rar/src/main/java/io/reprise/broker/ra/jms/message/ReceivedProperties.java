@@ -48,7 +48,8 @@ public final class ReceivedProperties {
         return switch (property) {
             case DELIVERY_MODE -> message().deliveryMode().onEndpoint().name();
             case REPLICATION_GROUP_MSG_ID -> delivery.replicationGroupMsgId().format();
-            case DEATH_REASON -> deadLetterValue(deadLetter -> deadLetter.reason().text());
+            case DEATH_REASON ->
+                deadLetterValue(deadLetter -> deadLetter.reason().text());
             case DEATH_QUEUE -> deadLetterValue(DeadLetter::endpointName);
             case DEATH_TIME -> deadLetterValue(DeadLetter::timeMillis);
             case DEATH_COUNT -> deadLetterValue(DeadLetter::deliveryCount);

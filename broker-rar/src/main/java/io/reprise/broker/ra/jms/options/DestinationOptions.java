@@ -60,7 +60,10 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
         int optionsIndex = optionsIndex(destination);
         if (optionsIndex >= 0) {
             throw BrokerException.refused(
-                    code, operation + " " + destination, destination.getAddress().substring(optionsIndex), "without options");
+                    code,
+                    operation + " " + destination,
+                    destination.getAddress().substring(optionsIndex),
+                    "without options");
         }
     }
 
@@ -92,8 +95,9 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
         for (String option : options.split("&", -1)) {
             int equals = option.indexOf('=');
             String name = equals < 0 ? option : option.substring(0, equals);
-            boolean known =
-                    name.equals(ReplayOptions.FROM) || name.equals(ReplayOptions.ID) || LiveOptions.NAMES.contains(name);
+            boolean known = name.equals(ReplayOptions.FROM)
+                    || name.equals(ReplayOptions.ID)
+                    || LiveOptions.NAMES.contains(name);
             if (!known) {
                 throw invalidOption(address, "unknown option '" + name + "'", ALLOWED);
             }
@@ -121,7 +125,8 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
             return Optional.empty();
         }
         if (from == null || id == null) {
-            throw invalidOption(address, (from == null ? ReplayOptions.FROM : ReplayOptions.ID) + " is missing", REPLAY_OPTIONS);
+            throw invalidOption(
+                    address, (from == null ? ReplayOptions.FROM : ReplayOptions.ID) + " is missing", REPLAY_OPTIONS);
         }
         try {
             return Optional.of(ReplayOptions.of(from, id));

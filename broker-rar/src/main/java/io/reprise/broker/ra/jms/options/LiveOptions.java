@@ -33,8 +33,11 @@ final class LiveOptions {
      * Returns the requested live subscription. The result is empty if no live option is given, or if guaranteed
      * delivery is requested.
      */
-    static Optional<LiveSubscriptionSpec> read(Map<String, String> options, BiFunction<String, String, RuntimeException> errorFactory) {
-        return NAMES.stream().anyMatch(options::containsKey) ? new LiveOptions(options, errorFactory).read() : Optional.empty();
+    static Optional<LiveSubscriptionSpec> read(
+            Map<String, String> options, BiFunction<String, String, RuntimeException> errorFactory) {
+        return NAMES.stream().anyMatch(options::containsKey)
+                ? new LiveOptions(options, errorFactory).read()
+                : Optional.empty();
     }
 
     private Optional<LiveSubscriptionSpec> read() {
@@ -48,14 +51,18 @@ final class LiveOptions {
         }
         if (!snapshot && (history > 0 || position.isPresent())) {
             throw errorFactory.apply(
-                    LiveSubscriptionSpec.SNAPSHOT + "=false with " + LiveSubscriptionSpec.HISTORY + " or " + LiveSubscriptionSpec.EPOCH, "one of them");
+                    LiveSubscriptionSpec.SNAPSHOT + "=false with " + LiveSubscriptionSpec.HISTORY + " or "
+                            + LiveSubscriptionSpec.EPOCH,
+                    "one of them");
         }
         if (history > 0 && position.isPresent()) {
-            throw errorFactory.apply(LiveSubscriptionSpec.HISTORY + " with " + LiveSubscriptionSpec.EPOCH, "one of them");
+            throw errorFactory.apply(
+                    LiveSubscriptionSpec.HISTORY + " with " + LiveSubscriptionSpec.EPOCH, "one of them");
         }
         LiveSubscriptionSpec withoutPosition = LiveSubscriptionSpec.of(history, snapshot, conflation);
-        return Optional.of(position.map(after -> new LiveSubscriptionSpec(new LiveStart.AfterPosition(after), conflation))
-                .orElse(withoutPosition));
+        return Optional.of(
+                position.map(after -> new LiveSubscriptionSpec(new LiveStart.AfterPosition(after), conflation))
+                        .orElse(withoutPosition));
     }
 
     private boolean isDirect() {
@@ -64,11 +71,16 @@ final class LiveOptions {
             return true;
         }
         if (!mode.equals(LiveSubscriptionSpec.GUARANTEED)) {
-            throw invalidValue(LiveSubscriptionSpec.TOPIC_DELIVERY, mode, LiveSubscriptionSpec.GUARANTEED + ", " + LiveSubscriptionSpec.DIRECT);
+            throw invalidValue(
+                    LiveSubscriptionSpec.TOPIC_DELIVERY,
+                    mode,
+                    LiveSubscriptionSpec.GUARANTEED + ", " + LiveSubscriptionSpec.DIRECT);
         }
-        if (options.keySet().stream().anyMatch(name -> NAMES.contains(name) && !name.equals(LiveSubscriptionSpec.TOPIC_DELIVERY))) {
+        if (options.keySet().stream()
+                .anyMatch(name -> NAMES.contains(name) && !name.equals(LiveSubscriptionSpec.TOPIC_DELIVERY))) {
             throw errorFactory.apply(
-                    LiveSubscriptionSpec.TOPIC_DELIVERY + "=" + mode + " with options for live subscribers", "one of them");
+                    LiveSubscriptionSpec.TOPIC_DELIVERY + "=" + mode + " with options for live subscribers",
+                    "one of them");
         }
         return false;
     }
@@ -84,7 +96,8 @@ final class LiveOptions {
         return epoch == null
                 ? Optional.empty()
                 : Optional.of(new SubjectPosition(
-                        number(LiveSubscriptionSpec.EPOCH, Long.MAX_VALUE), number(LiveSubscriptionSpec.SEQ, Long.MAX_VALUE)));
+                        number(LiveSubscriptionSpec.EPOCH, Long.MAX_VALUE),
+                        number(LiveSubscriptionSpec.SEQ, Long.MAX_VALUE)));
     }
 
     private boolean flag(String name, boolean defaultValue) {

@@ -65,7 +65,8 @@ public final class SessionWork {
         } else if (isAutoCommit()) {
             sendAndCommit(message);
         } else {
-            sendInTransaction(vpn.requirePublish(message)); // Check access now: the committing code does not know the sender.
+            sendInTransaction(
+                    vpn.requirePublish(message)); // Check access now: the committing code does not know the sender.
         }
     }
 

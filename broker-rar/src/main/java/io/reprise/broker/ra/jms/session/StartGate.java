@@ -48,7 +48,9 @@ public final class StartGate {
          */
         public <T> @Nullable T receiveBody(long timeoutMillis, Receive<T> receive) throws JMSException {
             usableCheck.run();
-            return timeoutMillis == 0 ? receive.receive(0) : StartGate.this.receive(timeoutMillis, consumerClosed, receive);
+            return timeoutMillis == 0
+                    ? receive.receive(0)
+                    : StartGate.this.receive(timeoutMillis, consumerClosed, receive);
         }
 
         /** Wakes waiting calls, so that they notice if the consumer was closed. */
@@ -93,7 +95,8 @@ public final class StartGate {
      * @param consumerClosed returns whether the consumer is closed
      * @return null if no message arrived in time, the consumer was closed or the thread was interrupted
      */
-    private <T> @Nullable T receive(long timeoutMillis, BooleanSupplier consumerClosed, Receive<T> receive) throws JMSException {
+    private <T> @Nullable T receive(long timeoutMillis, BooleanSupplier consumerClosed, Receive<T> receive)
+            throws JMSException {
         long startNanos = System.nanoTime();
         while (true) {
             long leftMillis = remainingMillis(timeoutMillis, startNanos);

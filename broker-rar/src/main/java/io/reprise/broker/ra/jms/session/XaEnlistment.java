@@ -80,7 +80,9 @@ public final class XaEnlistment implements ConnectionBranch {
             synchronized (shared) {
                 shared.acknowledge(delivery.delivery());
             }
-            deliveriesByUnit.computeIfAbsent(joinedUnit, unit -> new ArrayList<>(1)).add(delivery);
+            deliveriesByUnit
+                    .computeIfAbsent(joinedUnit, unit -> new ArrayList<>(1))
+                    .add(delivery);
         }
         return true;
     }

@@ -107,7 +107,8 @@ public class DestinationOptionsTest extends ClientFixture {
         assertThat(Objects.requireNonNull(vpn.topicEndpoint("me.sub")).view().subscriptions())
                 .extracting(Object::toString)
                 .containsExactly("quakes/>");
-        assertThat(vpn.topicEndpoint("me.sub").replays().acceptedRequest("late")).isNotNull();
+        assertThat(vpn.topicEndpoint("me.sub").replays().acceptedRequest("late"))
+                .isNotNull();
     }
 
     @ParameterizedTest

@@ -202,7 +202,8 @@ public class AcknowledgingTest extends ClientFixture {
     @Test
     void individualModeAcknowledgesOnlyOneMessage() throws JMSException {
         put("a", "b");
-        MessageConsumer consumer = session(AcknowledgeMode.INDIVIDUAL_SESSION_MODE).createConsumer(orders);
+        MessageConsumer consumer =
+                session(AcknowledgeMode.INDIVIDUAL_SESSION_MODE).createConsumer(orders);
         receive(consumer);
         consumer.receive(TIMEOUT_MILLIS).acknowledge();
 

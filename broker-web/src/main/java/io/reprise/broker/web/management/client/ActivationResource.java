@@ -88,7 +88,9 @@ public final class ActivationResource extends EngineResource {
                 throw BrokerException.refused(
                         ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", "pause, resume");
         };
-        return ObjectQuery.read(call.semp(), COLUMNS).respond(row(call, updated)).build();
+        return ObjectQuery.read(call.semp(), COLUMNS)
+                .respond(row(call, updated))
+                .build();
     }
 
     private Activations activations(String vpn) {

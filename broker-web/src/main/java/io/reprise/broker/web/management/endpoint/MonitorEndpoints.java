@@ -77,7 +77,9 @@ public final class MonitorEndpoints extends EngineResource {
         Map<String, Object> attributes = call.collection().attributes(call.vpn(), view);
         EndpointStatistics statistics = vpn.endpointStatistics(view.kind(), view.name());
         StatisticsAttributes.addTo(attributes, statistics);
-        StatisticsAttributes.addTo(attributes, EndpointReplayStatistics.of(replay.status(call.managementCaller(), view.kind(), view.name())));
+        StatisticsAttributes.addTo(
+                attributes,
+                EndpointReplayStatistics.of(replay.status(call.managementCaller(), view.kind(), view.name())));
         Map<Statistic, Long> traffic = vpnTraffic.ofEndpoint(view.kind(), view.name());
         StatisticsAttributes.addTo(attributes, traffic);
         if (call.semp().isAtRoot()) {

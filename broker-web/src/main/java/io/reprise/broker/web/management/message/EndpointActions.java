@@ -57,7 +57,13 @@ public final class EndpointActions extends EngineResource {
                 .forEach(entry -> notRetried.put(entry.getKey().text(), entry.getValue()));
         return SempResponses.done(
                 call.semp(),
-                Map.of("retriedMsgCount", result.retried(), "stayedMsgCount", result.stayedMsgs(), "stayed", notRetried));
+                Map.of(
+                        "retriedMsgCount",
+                        result.retried(),
+                        "stayedMsgCount",
+                        result.stayedMsgs(),
+                        "stayed",
+                        notRetried));
     }
 
     /** Deletes messages that are not in flight, and returns their number. */
@@ -117,9 +123,10 @@ public final class EndpointActions extends EngineResource {
         throw UNSUPPORTED_ACTIONS.contains(action)
                 ? new BrokerException(
                         ErrorCode.NOT_SUPPORTED,
-                        "action " + action + " on " + call.description() + " is not supported in this version; allowed: "
-                                + SUPPORTED_ACTIONS)
-                : BrokerException.refused(ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", SUPPORTED_ACTIONS);
+                        "action " + action + " on " + call.description()
+                                + " is not supported in this version; allowed: " + SUPPORTED_ACTIONS)
+                : BrokerException.refused(
+                        ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", SUPPORTED_ACTIONS);
     }
 
     /** Only a queue can be a dead message queue. */

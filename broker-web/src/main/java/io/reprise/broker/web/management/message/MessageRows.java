@@ -61,7 +61,9 @@ public final class MessageRows {
         attributes.put("heldReason", message.heldReason());
         attributes.put(
                 "deathReason",
-                message.deadLetter().map(deadLetter -> deadLetter.reason().text()).orElse(""));
+                message.deadLetter()
+                        .map(deadLetter -> deadLetter.reason().text())
+                        .orElse(""));
         attributes.put(
                 "deathEndpointName",
                 message.deadLetter().map(DeadLetter::endpointName).orElse(""));
@@ -69,7 +71,9 @@ public final class MessageRows {
                 "deathTime", message.deadLetter().map(DeadLetter::timeMillis).orElse(0L) / 1_000);
         attributes.put(
                 "deathCount",
-                message.deadLetter().map(deadLetter -> (long) deadLetter.deliveryCount()).orElse(0L));
+                message.deadLetter()
+                        .map(deadLetter -> (long) deadLetter.deliveryCount())
+                        .orElse(0L));
         if (call.maySeePayloads()) {
             attributes.put(
                     "lastExceptionClass",

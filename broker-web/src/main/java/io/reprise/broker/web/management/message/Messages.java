@@ -57,10 +57,11 @@ public final class Messages extends EngineResource {
         ObjectQuery query = ObjectQuery.read(call.semp(), listing.columns());
         MessageView message = listing.messages()
                 .message(MessageListing.parseMsgId(msgId))
-                .orElseThrow(() ->
-                        new BrokerException(ErrorCode.NOT_FOUND, "message " + msgId + " is not on " + call.description()));
+                .orElseThrow(() -> new BrokerException(
+                        ErrorCode.NOT_FOUND, "message " + msgId + " is not on " + call.description()));
         Row row = MessageRows.row(call, message);
-        return query.respond(listing.withContent() ? listing.loadDetails(row) : row).build();
+        return query.respond(listing.withContent() ? listing.loadDetails(row) : row)
+                .build();
     }
 
     @GET

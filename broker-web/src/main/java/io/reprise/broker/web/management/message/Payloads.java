@@ -35,8 +35,8 @@ public final class Payloads {
                 .positiveInt(MAX_BYTES, Integer.MAX_VALUE, problems)
                 .orElse(Integer.MAX_VALUE);
         problems.throwIfAny();
-        Message message =
-                lookup.get().orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, description + " does not exist"));
+        Message message = lookup.get()
+                .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, description + " does not exist"));
         byte[] body = BodyJson.typedText(message).orElseGet(message::body);
         return Response.ok(
                         body.length > maxBytes ? Arrays.copyOf(body, maxBytes) : body,

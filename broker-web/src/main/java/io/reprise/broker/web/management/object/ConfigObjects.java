@@ -78,7 +78,9 @@ public final class ConfigObjects extends EngineResource {
         ObjectView view = call.requireObject(objects(call));
         if (ObjectCall.hasStatistics(call.kind(), api)) {
             Response notModified = call.preconditions().notModifiedResponseUnversioned();
-            return notModified == null ? query.respond(call.row(view, api, broker())).build() : notModified;
+            return notModified == null
+                    ? query.respond(call.row(view, api, broker())).build()
+                    : notModified;
         }
         Response notModified = call.preconditions().notModifiedResponse(view.version());
         return notModified == null ? respond(query, call, view, api) : notModified;
@@ -221,7 +223,8 @@ public final class ConfigObjects extends EngineResource {
         return objects.change(view.name(), values, view.version());
     }
 
-    private static JsonFields bodyWithFixedNames(ObjectCall call, Map<String, @Nullable Object> json, Problems problems) {
+    private static JsonFields bodyWithFixedNames(
+            ObjectCall call, Map<String, @Nullable Object> json, Problems problems) {
         JsonFields body = JsonFields.ofConfig(json, problems);
         call.fixedNames().forEach(body::takeSame);
         return body;

@@ -7,8 +7,8 @@ import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.replay.ReplayTime;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
-import io.reprise.broker.web.semp.SempResponses;
 import io.reprise.broker.web.semp.SempCall;
+import io.reprise.broker.web.semp.SempResponses;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -50,7 +50,8 @@ final class LogTimeline {
 
     private static Optional<Long> seconds(QueryParameters query, String name, InstantSource clock) {
         return Optional.ofNullable(query.get(name))
-                .map(text ->
-                        ReplayTime.parse("parameter " + name, text).resolve(clock).getEpochSecond());
+                .map(text -> ReplayTime.parse("parameter " + name, text)
+                        .resolve(clock)
+                        .getEpochSecond());
     }
 }

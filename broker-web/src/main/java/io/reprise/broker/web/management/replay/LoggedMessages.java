@@ -66,8 +66,8 @@ public final class LoggedMessages extends EngineResource {
                 .filter(message -> message.msgId() == msgId)
                 .findFirst()
                 .map(rows::row)
-                .orElseThrow(() ->
-                        new BrokerException(ErrorCode.NOT_FOUND, "message " + msgId + " is not in " + call.description()));
+                .orElseThrow(() -> new BrokerException(
+                        ErrorCode.NOT_FOUND, "message " + msgId + " is not in " + call.description()));
         return query.respond(rows.loadDetails(row)).build();
     }
 

@@ -94,7 +94,8 @@ public final class ReplayActions extends EngineResource {
         Optional<String> logName = fields.text(SOURCE, "the name of the VPN's replay log");
         fields.problems().throwIfAny();
         requireLog(call, logName);
-        ReplicationGroupMsgId copy = replay.copy(call.managementCaller(), message.orElseThrow(), call.kind(), call.name());
+        ReplicationGroupMsgId copy =
+                replay.copy(call.managementCaller(), message.orElseThrow(), call.kind(), call.name());
         return SempResponses.done(call.semp(), Map.of(MESSAGE, copy.format()));
     }
 

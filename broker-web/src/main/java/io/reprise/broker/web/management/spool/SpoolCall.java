@@ -42,7 +42,8 @@ public class SpoolCall extends VpnCall {
     }
 
     <S> Spool.Stored<S> requireStored(Spool<S> spool) {
-        return spool.find().orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, description() + " does not exist"));
+        return spool.find()
+                .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, description() + " does not exist"));
     }
 
     String kindText() {

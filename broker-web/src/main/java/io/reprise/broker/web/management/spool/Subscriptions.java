@@ -45,7 +45,8 @@ public final class Subscriptions extends EngineResource {
     @Path(READ)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam SubscriptionCall call, @PathParam("api") String api) {
-        List<TopicFilter> filters = call.requireStored(call.spool(routing, replay)).filters();
+        List<TopicFilter> filters =
+                call.requireStored(call.spool(routing, replay)).filters();
         return ListQuery.respond(
                 call.semp(), new FilterListing(filters, call.columns(), filter -> call.row(api, filter)));
     }

@@ -6,9 +6,9 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ClientView;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.spi.AdministrationSpi;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.Spy;
+import io.reprise.broker.web.TestResponse;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +90,8 @@ class ClientsOverHttpTest {
 
     @Test
     void clientsCanBeFilteredAndPaged() {
-        TestResponse withRejections = server.as("operator").get(MONITOR + "clients?where=rejectedMsgs%3E0&select=clientName");
+        TestResponse withRejections =
+                server.as("operator").get(MONITOR + "clients?where=rejectedMsgs%3E0&select=clientName");
         TestResponse first = server.as("monitor").get(MONITOR + "clients?count=1");
 
         assertThat(withRejections.column("clientName")).containsExactly("http:alice");

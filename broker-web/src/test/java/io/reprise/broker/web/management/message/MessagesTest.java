@@ -11,10 +11,10 @@ import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.Call;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
+import io.reprise.broker.web.TestResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +114,8 @@ class MessagesTest {
 
     @Test
     void filtersMessagesByAttribute() {
-        TestResponse matching = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?where=topic==t1*,msgId%3E15");
+        TestResponse matching =
+                server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?where=topic==t1*,msgId%3E15");
         TestResponse none = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?where=state==held");
 
         assertThat(matching.column("topic")).containsExactly("t16", "t17", "t18", "t19");
@@ -165,7 +166,8 @@ class MessagesTest {
         server.vpn().messages(EndpointKind.QUEUE, "q").deadLetter("size <= 2");
         String deadLetterPath = DMQ_PATH + "/msgs/" + queue(DMQ).get(0).msgId();
 
-        for (String action : List.of(deadLetterPath + "/retry", "queues/q/msgs/5/delete", "topicEndpoints/q/msgs/6/release")) {
+        for (String action :
+                List.of(deadLetterPath + "/retry", "queues/q/msgs/5/delete", "topicEndpoints/q/msgs/6/release")) {
             assertThat(putAction(action, "{}").status()).as(action).isEqualTo(200);
         }
 

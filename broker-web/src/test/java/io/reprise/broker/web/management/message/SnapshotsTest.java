@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -121,7 +121,8 @@ class ConfigObjectsTest {
             PUT    | aclProfiles/sensors/clientConnectExceptions/10.0.0.0%2F33 | {}                       | 11 INVALID_PARAMETER | 10.0.0.0/33
             DELETE | aclProfiles/none                           | {}                                     | 6 NOT_FOUND           | ACL profile 'none'
             """)
-    void invalidRequestGetsASpecificErrorAndChangesNothing(String method, String path, String body, String error, String text) {
+    void invalidRequestGetsASpecificErrorAndChangesNothing(
+            String method, String path, String body, String error, String text) {
         String before = storedObjects();
 
         TestResponse answer = server.as("admin").json(method, VPN + path, body);

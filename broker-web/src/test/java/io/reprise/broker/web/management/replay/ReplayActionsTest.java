@@ -13,10 +13,10 @@ import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.Call;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
+import io.reprise.broker.web.TestResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -308,7 +308,8 @@ class ReplayActionsTest {
     void operatorMayReplayANonExclusiveEndpoint() {
         server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/default/queues/all", "{'accessType':'non-exclusive'}");
 
-        assertThat(putAction("operator", "queues/all/startReplay", "{}").status()).isEqualTo(200);
+        assertThat(putAction("operator", "queues/all/startReplay", "{}").status())
+                .isEqualTo(200);
     }
 
     @ParameterizedTest
@@ -332,12 +333,14 @@ class ReplayActionsTest {
 
     @Test
     void cancelWithoutARunningReplayIsNotAllowed() {
-        assertThat(putAction("operator", QUEUE + "/cancelReplay", "{}").sempError()).isEqualTo("89 NOT_ALLOWED");
+        assertThat(putAction("operator", QUEUE + "/cancelReplay", "{}").sempError())
+                .isEqualTo("89 NOT_ALLOWED");
     }
 
     @Test
     void copiesAMessageOfTheLog() {
-        TestResponse answer = putAction("operator", QUEUE + "/copyMsgFromReplayLog", "{'replicationGroupMsgId':'" + id + "'}");
+        TestResponse answer =
+                putAction("operator", QUEUE + "/copyMsgFromReplayLog", "{'replicationGroupMsgId':'" + id + "'}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(engine.actions())

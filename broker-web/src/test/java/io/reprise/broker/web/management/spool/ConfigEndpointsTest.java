@@ -6,8 +6,8 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.VpnEndpoints;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -166,7 +166,8 @@ class ConfigEndpointsTest {
 
     @Test
     void patchChangesOnlyTheGivenAttributes() {
-        TestResponse first = server.as("admin").json("POST", QUEUES, "{'queueName':'q','maxBindCount':7,'maxMsgSize':100}");
+        TestResponse first =
+                server.as("admin").json("POST", QUEUES, "{'queueName':'q','maxBindCount':7,'maxMsgSize':100}");
 
         TestResponse answer = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':8,'queueName':'q'}");
 
@@ -244,8 +245,10 @@ class ConfigEndpointsTest {
         TestResponse first = server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
         server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':2}", "If-Match", first.etag());
 
-        TestResponse patch = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", first.etag());
-        TestResponse put = server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", first.etag());
+        TestResponse patch =
+                server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", first.etag());
+        TestResponse put =
+                server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", first.etag());
         TestResponse delete = server.as("admin").delete(QUEUES + "/q", "If-Match", first.etag());
         TestResponse putMissing = server.as("admin").json("PUT", QUEUES + "/r", "{}", "If-Match", first.etag());
 
@@ -285,7 +288,8 @@ class ConfigEndpointsTest {
     void putWithIfNoneMatchDoesNotReplaceAnExistingQueue() {
         server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
 
-        TestResponse existing = server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':3}", "If-None-Match", "*");
+        TestResponse existing =
+                server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':3}", "If-None-Match", "*");
         TestResponse missing = server.as("admin").json("PUT", QUEUES + "/r", "{}", "If-None-Match", "*");
 
         assertThat(existing.status()).isEqualTo(412);

@@ -7,8 +7,8 @@ import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -99,7 +99,8 @@ class ConfigReplayLogsTest {
             PUT   | /all | {'maxMsgSpoolUsage':1}                       | 11 INVALID_PARAMETER  | only attributes of a replay log
             PATCH | /no  | {}                                           | 6 NOT_FOUND           | replay log 'no' of VPN 'default'
             """)
-    void invalidBodyGetsASpecificErrorAndChangesNothing(String method, String path, String body, String error, String text) {
+    void invalidBodyGetsASpecificErrorAndChangesNothing(
+            String method, String path, String body, String error, String text) {
         create();
         ReplayLogView before = view();
 

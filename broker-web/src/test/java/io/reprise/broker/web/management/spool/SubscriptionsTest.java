@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
+import io.reprise.broker.web.TestResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

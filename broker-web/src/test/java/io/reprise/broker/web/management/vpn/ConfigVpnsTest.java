@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.spi.AdministrationSpi;
-import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,7 +135,8 @@ class ConfigVpnsTest {
     void putReplacesAllSettingsOrCreates() {
         server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':7}");
 
-        TestResponse replaced = server.as("admin").json("PUT", VPN, "{'rejectMsgToSenderOnNoSubscriptionMatchEnabled':true}");
+        TestResponse replaced =
+                server.as("admin").json("PUT", VPN, "{'rejectMsgToSenderOnNoSubscriptionMatchEnabled':true}");
         TestResponse created = server.as("admin").json("PUT", VPNS + "/new", "{'maxMsgSpoolUsage':3}");
         TestResponse refused = server.as("admin").json("PUT", VPNS + "/newer", "{}", "If-Match", "\"17\"");
 

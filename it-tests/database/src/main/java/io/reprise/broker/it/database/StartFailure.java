@@ -53,7 +53,9 @@ final class StartFailure {
 
     static String folderInUse(Path folder) {
         return "The data folder " + folder + " is in use by another running MariaDB"
-                + PidFile.runningPid(folder).map(pid -> " (process " + pid + ")").orElse("");
+                + PidFile.runningPid(folder)
+                        .map(pid -> " (process " + pid + ")")
+                        .orElse("");
     }
 
     private static Optional<String> firstError(List<String> output) {

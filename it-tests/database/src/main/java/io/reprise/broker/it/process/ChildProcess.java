@@ -47,9 +47,8 @@ public final class ChildProcess {
     public static ChildProcess start(ProcessSpec spec) {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$0\" \"$@\""));
         command.addAll(spec.command());
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(spec.directory().toFile())
-                .redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(spec.directory().toFile()).redirectErrorStream(true);
         builder.environment().putAll(spec.environment());
         try {
             Files.createDirectories(spec.directory());

@@ -51,7 +51,8 @@ public final class WildFlyServer implements AutoCloseable {
     static WildFlyServer create(ServerSettings settings, List<String> commands) {
         try {
             FileTree.delete(settings.baseDirectory());
-            BaseDirectoryCache.copyTo(settings.home(), settings.configuration().script(commands), settings.baseDirectory());
+            BaseDirectoryCache.copyTo(
+                    settings.home(), settings.configuration().script(commands), settings.baseDirectory());
             DriverModule.add(settings.baseDirectory());
             PropertiesFile.write(settings.baseDirectory(), settings.properties());
             writeUsers(settings);

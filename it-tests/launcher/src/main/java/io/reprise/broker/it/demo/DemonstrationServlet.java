@@ -56,7 +56,8 @@ public class DemonstrationServlet extends HttpServlet {
         Future<Integer> published = executor.submit(() -> publisher.publish(run));
         while (true) {
             // After the last expected message, wait briefly to detect unexpected ones.
-            @Nullable Receipt receipt = receipts.next(isComplete(published, counter) ? QUIET_MILLIS : RECEIVE_TIMEOUT_MILLIS);
+            @Nullable
+            Receipt receipt = receipts.next(isComplete(published, counter) ? QUIET_MILLIS : RECEIVE_TIMEOUT_MILLIS);
             if (receipt == null) {
                 return result(published.isDone() ? published.get() : -1, counter);
             }

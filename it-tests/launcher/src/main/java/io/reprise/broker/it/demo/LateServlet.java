@@ -30,7 +30,9 @@ public class LateServlet extends HttpServlet {
         try {
             streamReceipts(counter, Integer.parseInt(request.getParameter("count")), response.getWriter());
             response.getWriter()
-                    .println(new LateResult(counter.countFor(LateJoiner.QUEUE), counter.inOrder(), counter.ofEarlierRuns()).line());
+                    .println(new LateResult(
+                                    counter.countFor(LateJoiner.QUEUE), counter.inOrder(), counter.ofEarlierRuns())
+                            .line());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -43,7 +45,8 @@ public class LateServlet extends HttpServlet {
                 out.println(receipt.line());
             }
             // After the last expected message, wait briefly to detect unexpected ones.
-            receipt = receipts.next(counter.countFor(LateJoiner.QUEUE) >= count ? QUIET_MILLIS : RECEIVE_TIMEOUT_MILLIS);
+            receipt =
+                    receipts.next(counter.countFor(LateJoiner.QUEUE) >= count ? QUIET_MILLIS : RECEIVE_TIMEOUT_MILLIS);
         }
     }
 }

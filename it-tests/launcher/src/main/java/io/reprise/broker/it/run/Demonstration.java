@@ -48,7 +48,9 @@ final class Demonstration {
         Step.run("show the stock prices", () -> stocks.run(counts));
         counts.print(out);
         out.println(
-                counts.allMatch() ? "Demonstration: every count matches" : "Demonstration: FAILED, see the counts above");
+                counts.allMatch()
+                        ? "Demonstration: every count matches"
+                        : "Demonstration: FAILED, see the counts above");
         return counts.allMatch();
     }
 }

@@ -59,7 +59,9 @@ final class LateJoinerStep {
     private LateResult receive(String run, int count) {
         AtomicInteger lineNumber = new AtomicInteger();
         String last = calls.call(
-                "GET", "/late/received?run=" + run + "&count=" + count, line -> show(line, lineNumber.incrementAndGet()));
+                "GET",
+                "/late/received?run=" + run + "&count=" + count,
+                line -> show(line, lineNumber.incrementAndGet()));
         return LateResult.parse(last);
     }
 

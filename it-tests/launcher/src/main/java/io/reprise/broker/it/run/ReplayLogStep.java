@@ -27,7 +27,8 @@ final class ReplayLogStep {
         if (existing.isPresent()) {
             client.changeReplayLog(
                     existing.get(), Map.of("ingressEnabled", true, "egressEnabled", true, "topicFilterEnabled", false));
-            out.println("Replay log: '" + existing.get() + "' is enabled; messages from earlier runs will be replayed too");
+            out.println(
+                    "Replay log: '" + existing.get() + "' is enabled; messages from earlier runs will be replayed too");
         } else {
             client.createReplayLog(NAME, Map.of("maxSpoolUsage", QUOTA_MB));
             out.println("Replay log: '" + NAME + "' created with a quota of " + QUOTA_MB + " MB");

@@ -41,8 +41,8 @@ final class SubscriptionCorrectionStep {
 
     void run(Counts counts) {
         counts.add("matched by " + MISSPELT, client.depth(QUEUE), 0);
-        out.println("Correction: " + QUEUE + " now subscribes to " + CORRECT + "; replaying the messages published since "
-                + since);
+        out.println("Correction: " + QUEUE + " now subscribes to " + CORRECT
+                + "; replaying the messages published since " + since);
         client.unsubscribe(QUEUE, MISSPELT);
         client.subscribe(QUEUE, CORRECT);
         long predicted = client.startReplay(QUEUE, Map.of("fromTime", since, "dryRun", true))

@@ -12,7 +12,7 @@ import jakarta.jms.Topic;
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Topic"),
-            @ActivationConfigProperty(propertyName = "destination", propertyValue = "it/seam/*"),
+            @ActivationConfigProperty(propertyName = "destination", propertyValue = "it/continuity/*"),
             @ActivationConfigProperty(propertyName = "useJNDI", propertyValue = "false"),
             @ActivationConfigProperty(propertyName = "topicDelivery", propertyValue = "direct")
         })
@@ -25,7 +25,8 @@ public class LiveSequenceBean implements MessageListener {
             long number = guaranteed
                     ? message.getLongProperty("JMS_Reprise_Seq")
                     : Long.parseLong(((TextMessage) message).getText());
-            LiveSequenceChecker.record(subject, message.getStringProperty("JMS_Reprise_MessageType"), number, guaranteed);
+            LiveSequenceChecker.record(
+                    subject, message.getStringProperty("JMS_Reprise_MessageType"), number, guaranteed);
         } catch (JMSException e) {
             throw new IllegalStateException(e);
         }

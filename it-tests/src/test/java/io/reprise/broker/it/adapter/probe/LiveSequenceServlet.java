@@ -36,8 +36,8 @@ public class LiveSequenceServlet extends HttpServlet {
         int count = Integer.parseInt(request.getParameter("count"));
         try (JMSContext context = factory.createContext()) {
             JMSProducer producer = context.createProducer();
-            Topic guaranteed = context.createTopic("it/seam/guaranteed");
-            Topic direct = context.createTopic("it/seam/direct");
+            Topic guaranteed = context.createTopic("it/continuity/guaranteed");
+            Topic direct = context.createTopic("it/continuity/direct");
             for (int i = 1; i <= count; i++) {
                 producer.send(guaranteed, message(context, i, false));
                 producer.send(direct, message(context, i, true));

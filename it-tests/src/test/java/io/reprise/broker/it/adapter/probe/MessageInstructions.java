@@ -58,7 +58,8 @@ public final class MessageInstructions {
     public void execute() {
         String port = instructions.get("call");
         if (port != null) {
-            TestCallback.reportAndFollowInstruction(Integer.parseInt(port), name + " #" + deliveryCount + (redelivered ? " again" : ""));
+            TestCallback.reportAndFollowInstruction(
+                    Integer.parseInt(port), name + " #" + deliveryCount + (redelivered ? " again" : ""));
         }
         String gate = instructions.get("gate");
         if (gate != null && !ProbeLog.awaitGate(gate)) {

@@ -36,7 +36,8 @@ public final class TestCallback {
             OutputStream out = socket.getOutputStream();
             out.write((report + "\n").getBytes(StandardCharsets.UTF_8));
             out.flush();
-            String instruction = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
+            String instruction = new BufferedReader(
+                            new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
                     .readLine();
             return instruction == null ? "throw" : instruction;
         } catch (IOException failure) {

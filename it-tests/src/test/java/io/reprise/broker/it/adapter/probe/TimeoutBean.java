@@ -37,7 +37,8 @@ public class TimeoutBean implements MessageListener {
 
         @Override
         public void afterCompletion(int status) {
-            ProbeLog.add("timeout " + name + (status == Status.STATUS_ROLLEDBACK ? " rolled back" : " status " + status));
+            ProbeLog.add(
+                    "timeout " + name + (status == Status.STATUS_ROLLEDBACK ? " rolled back" : " status " + status));
         }
     }
 }

@@ -1,0 +1,94 @@
+package io.reprise.broker.engine.maintenance;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.state.CheckpointCopier;
+import io.reprise.broker.engine.state.HistoryChanges;
+import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.store.CheckpointBatch;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Writes the state that has changed since the last checkpoint, in batches and oldest first [LOG.md L15]. */
+public final class Checkpointer implements BackgroundTask {
+    private static final int MAX_BATCHES_PER_RUN = 64;
+
+    private final VpnCore core;
+    private final String vpn;
+    private final AtomicLong durableTailFrom;
+    private boolean written;
+
+    /** Takes effect in the entry index only when a checkpoint has stored its floor [LOG.md L28]. */
+    private HistoryChanges history = new HistoryChanges();
+
+    /** Stored, but perhaps not applied because the committer did not answer. Applying it twice is harmless. */
+    private HistoryChanges unapplied = new HistoryChanges();
+
+    /**
+     * @param durableTailFrom set after each stored checkpoint to the first entry that recovery needs
+     */
+    public Checkpointer(VpnCore core, AtomicLong durableTailFrom) {
+        this.core = core;
+        this.vpn = core.store().vpn();
+        this.durableTailFrom = durableTailFrom;
+    }
+
+    @Override
+    public void runOnce() {
+        HistoryChanges pending = unapplied;
+        if (!pending.isEmpty()) {
+            core.callOnCommitter(state -> {
+                new CheckpointCopier(vpn, state).historyWritten(pending);
+                return true;
+            });
+            unapplied = new HistoryChanges();
+        }
+        for (int batches = 0; batches < MAX_BATCHES_PER_RUN; batches++) {
+            history.addAll(core.takeHistoryChanges());
+            boolean required = !written || !history.isEmpty();
+            Optional<CheckpointBatch> batch = core.callOnCommitter(state -> copy(state, required));
+            if (batch.isEmpty() || !write(batch.get())) {
+                return;
+            }
+        }
+    }
+
+    private Optional<CheckpointBatch> copy(VpnState state, boolean required) {
+        CheckpointCopier checkpointing = new CheckpointCopier(vpn, state);
+        boolean upToDate =
+                !required && checkpointing.pendingRows() == 0 && checkpointing.tailFrom() == durableTailFrom.get();
+        return upToDate ? Optional.empty() : Optional.of(checkpointing.copy());
+    }
+
+    /** Writes a batch, and returns whether it was full, so that another should follow immediately. */
+    private boolean write(CheckpointBatch batch) {
+        // After the copy, so that the changes cover every entry below the batch's tail_from.
+        history.addAll(core.takeHistoryChanges());
+        batch.checkpoint().historyFloor(history.floorMsgId());
+
+        boolean done = false;
+        try {
+            core.store().writeCheckpoint(batch);
+            done = true;
+            unapplied = history;
+            history = new HistoryChanges();
+        } finally {
+            boolean success = done;
+            HistoryChanges changes = unapplied;
+            core.callOnCommitter(state -> {
+                CheckpointCopier checkpointing = new CheckpointCopier(vpn, state);
+                if (success) {
+                    checkpointing.batchWritten();
+                    checkpointing.historyWritten(changes);
+                } else {
+                    checkpointing.batchFailed();
+                }
+                return success;
+            });
+        }
+        durableTailFrom.set(batch.checkpoint().tailFrom());
+        unapplied = new HistoryChanges();
+        written = true;
+        int rows = batch.upserts().size() + batch.deletes().size();
+        return rows >= CheckpointCopier.MAX_ROWS;
+    }
+}

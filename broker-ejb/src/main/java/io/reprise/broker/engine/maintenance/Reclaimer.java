@@ -1,0 +1,89 @@
+package io.reprise.broker.engine.maintenance;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.Effect.BranchPrepared;
+import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.UploadRef;
+import io.reprise.broker.engine.state.CheckpointCopier;
+import io.reprise.broker.model.store.LogEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Deletes entries that no message, branch or recovery needs, and the uploads that went with them [LOG.md L15]. */
+public final class Reclaimer implements BackgroundTask {
+    private static final int BATCH = 1_000;
+    private static final int MAX_BATCHES_PER_RUN = 100;
+
+    private final VpnCore core;
+    private final AtomicLong durableTailFrom;
+
+    public Reclaimer(VpnCore core, AtomicLong durableTailFrom) {
+        this.core = core;
+        this.durableTailFrom = durableTailFrom;
+    }
+
+    @Override
+    public void runOnce() {
+        while (core.callOnCommitter(state -> state.releaseDropped(BATCH * 10))) {
+            // Works in batches, so that the committer can write entries in between.
+        }
+        for (int batches = 0; batches < MAX_BATCHES_PER_RUN; batches++) {
+            // The store keeps the last entry, which the compactor empties.
+            List<Long> unreferenced = core.callOnCommitter(state -> state.entries()
+                    .unreferenced(
+                            Math.min(core.firstRetainedCommitNo(durableTailFrom.get()), state.lastCommitNo()), BATCH));
+            if (unreferenced.isEmpty()) {
+                return;
+            }
+            deleteUploads(unreferenced);
+            core.store().deleteEntries(unreferenced);
+            core.callOnCommitter(state -> {
+                new CheckpointCopier(core.store().vpn(), state).entriesDeleted(unreferenced);
+                return true;
+            });
+        }
+    }
+
+    /**
+     * Uploads are deleted before their entries, so that after a crash in between the entry is found and reclaimed
+     * again.
+     */
+    private void deleteUploads(List<Long> unreferenced) {
+        List<UploadRef> uploads = new ArrayList<>();
+        List<Long> withUploads = core.callOnCommitter(state ->
+                unreferenced.stream().filter(state.entries()::hasUploads).toList());
+        for (long commitNo : withUploads) {
+            for (LogEntry entry : core.store().readHeads(commitNo, commitNo)) {
+                // The uploads of a damaged entry are left to the sweep after the next start.
+                if (EntryCodec.isIntact(entry.head())) {
+                    collect(EntryCodec.decode(entry.head()), uploads);
+                }
+            }
+        }
+        if (!uploads.isEmpty()) {
+            core.store().deleteUploads(uploads);
+        }
+    }
+
+    static void collect(EntryHead head, List<UploadRef> uploads) {
+        collect(head.messages(), uploads);
+        for (Effect effect : head.effects()) {
+            if (effect instanceof BranchPrepared prepared) {
+                collect(prepared.work().messages(), uploads);
+            }
+        }
+    }
+
+    static void collect(List<MessageSlot> slots, List<UploadRef> uploads) {
+        for (MessageSlot slot : slots) {
+            UploadRef upload = slot.body().upload();
+            if (upload != null && !uploads.contains(upload)) {
+                uploads.add(upload);
+            }
+        }
+    }
+}

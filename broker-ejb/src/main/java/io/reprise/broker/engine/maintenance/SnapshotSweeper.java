@@ -1,0 +1,98 @@
+package io.reprise.broker.engine.maintenance;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.DelayedSlots;
+import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.publish.CommitOutcome.Stored;
+import io.reprise.broker.model.publish.PendingOutcome;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Deletes expired snapshots, and evicts subjects that have neither a snapshot nor history. Readers never see an expired
+ * snapshot, even before it is deleted. Ids increase with time, so the sweep starts at the lowest id. Runs must not
+ * overlap.
+ */
+public final class SnapshotSweeper implements BackgroundTask {
+    private static final int BATCH = 1_000;
+
+    /** A subject's sequence number is kept at least this long after its last message. */
+    private static final long MIN_SUBJECT_RETENTION_MILLIS = 600_000;
+
+    /** Eviction makes the committer scan every subject, so it is not done in every run. */
+    private static final long EVICTION_INTERVAL_MILLIS = 60_000;
+
+    private final VpnCore core;
+    private final InstantSource clock;
+    private long lastEvictionMillis;
+
+    public SnapshotSweeper(VpnCore core, InstantSource clock) {
+        this.core = core;
+        this.clock = clock;
+    }
+
+    @Override
+    public void runOnce() {
+        VpnSettings settings = core.directory().vpn().settings();
+        long nowMillis = clock.millis();
+        if (Math.abs(nowMillis - lastEvictionMillis) >= EVICTION_INTERVAL_MILLIS) {
+            lastEvictionMillis = nowMillis;
+            core.forgetSubjectsOlderThan(nowMillis
+                    - Math.max(
+                            MIN_SUBJECT_RETENTION_MILLIS,
+                            settings.cacheExpireTime().toMillis()));
+        }
+        boolean more = !settings.snapshotExpireTime().isZero();
+        while (more) {
+            more = sweep(nowMillis - settings.snapshotExpireTime().toMillis());
+        }
+    }
+
+    /** Deletes one batch of snapshots spooled up to the cutoff, and returns whether there may be more. */
+    private boolean sweep(long cutoffMillis) {
+        List<Long> oldest = core.callOnCommitter(state -> {
+            List<Long> ids = new ArrayList<>();
+            for (int lane : state.snapshots().laneNumbers()) {
+                if (lane != DelayedSlots.LANE) {
+                    state.snapshots().forEachInLane(lane, 0, msgId -> ids.add(msgId) && ids.size() < BATCH);
+                }
+            }
+            return ids;
+        });
+        List<MessageSlot> expired = new ArrayList<>();
+        for (long msgId : oldest) {
+            MessageSlot slot = core.reader().slot(msgId);
+            if (slot != null && slot.spooledTimeMillis() > cutoffMillis) {
+                break;
+            }
+            // A snapshot that was removed meanwhile, or whose head is corrupt, must not block the others.
+            if (slot != null) {
+                expired.add(slot);
+            }
+        }
+        return !expired.isEmpty()
+                && expireSnapshots(expired).await() instanceof Stored
+                && expired.size() == oldest.size()
+                && oldest.size() == BATCH;
+    }
+
+    private PendingOutcome expireSnapshots(List<MessageSlot> expired) {
+        return core.writeAndCount(0, draft -> {
+            int removed = 0;
+            for (MessageSlot slot : expired) {
+                int generation = draft.state().snapshots().generationOf(slot.msgId());
+                AckRef ref = new AckRef(VpnState.SNAPSHOTS, generation, slot.msgId(), slot.sizeBytes());
+                if (draft.isOnEndpoint(ref)) {
+                    draft.remove(ref, Removal.EXPIRED);
+                    removed++;
+                }
+            }
+            return removed;
+        });
+    }
+}

@@ -1,0 +1,57 @@
+package io.reprise.broker.engine.maintenance;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.log.UploadRef;
+import io.reprise.broker.engine.state.UnusedUploads;
+import io.reprise.broker.model.store.LogEntry;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+
+/** Deletes the uploads that no entry refers to: those of this owner in every run, and those of former owners once [LOG.md L4]. */
+public final class UploadSweeper implements BackgroundTask {
+    private final VpnCore core;
+    private boolean swept;
+
+    public UploadSweeper(VpnCore core) {
+        this.core = core;
+    }
+
+    @Override
+    public void runOnce() {
+        UnusedUploads uploads = core.uploads();
+        List<UploadRef> decided = uploads.decided();
+        if (!decided.isEmpty()) {
+            // Fails if an entry that may refer to them has an unknown outcome.
+            core.write(draft -> {}).await().orThrow();
+            uploads.settled(decided);
+        }
+        List<UploadRef> unused = uploads.unused();
+        core.store().deleteUploads(unused);
+        uploads.deleted(unused);
+
+        if (!swept) {
+            sweepFormerOwners();
+        }
+    }
+
+    private void sweepFormerOwners() {
+        List<UploadRef> referenced = new ArrayList<>();
+        // After a log repair, only the checkpoint may know a branch's uploads.
+        core.callOnCommitter(state -> List.copyOf(state.branches()))
+                .forEach(branch -> Reclaimer.collect(branch.work().messages(), referenced));
+        for (long commitNo : core.callOnCommitter(state -> state.entries().withUploads())) {
+            for (LogEntry entry : core.store().readHeads(commitNo, commitNo)) {
+                if (!EntryCodec.isIntact(entry.head())) {
+                    // Any upload could belong to this entry, whose head may yet be restored.
+                    swept = true;
+                    return;
+                }
+                Reclaimer.collect(EntryCodec.decode(entry.head()), referenced);
+            }
+        }
+        core.store().sweepUploads(new HashSet<>(referenced));
+        swept = true;
+    }
+}

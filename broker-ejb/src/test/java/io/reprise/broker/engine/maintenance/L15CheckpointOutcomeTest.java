@@ -1,0 +1,91 @@
+package io.reprise.broker.engine.maintenance;
+
+import static io.reprise.broker.engine.vpn.TestVpn.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** L15: a checkpoint row stays dirty until its write is confirmed, whatever the outcome of its batch. */
+class L15CheckpointOutcomeTest {
+    private static final int BLOCK = 512;
+
+    private TestVpn broker = TestVpn.start(settings -> settings.withPublishTimeout(Duration.ofSeconds(1)));
+
+    @BeforeEach
+    void fill() {
+        broker.createQueue("q", "q");
+        for (int i = 0; i < 10; i++) {
+            broker.publish("q", "m" + i).orThrow();
+        }
+    }
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    private void assertNothingIsLostByARestart() {
+        for (int i = 0; i < 2 * BLOCK; i++) {
+            broker.publish("nobody's", "x").orThrow();
+        }
+        broker.backgroundTasks.runAll();
+        broker.backgroundTasks.runAll();
+        assertThat(broker.administration.statistics().tailFromCommitNo()).isGreaterThan(BLOCK);
+        broker = broker.restarted();
+        assertThat(broker.drain(broker.consume("q"))).hasSize(10);
+    }
+
+    /**
+     * The committer copies the batch after the checkpointer has timed out. The rows are never written, so they must
+     * stay dirty.
+     */
+    @Test
+    void l15_batchCopiedAfterItsCallerTimedOutIsNotLost() throws Exception {
+        ScriptedStore.Gate first = broker.holdCommitter();
+        PendingOutcome second = broker.vpn.submit(WorkUnit.publishing(message("nobody's", "x")));
+        Future<Boolean> checkpoint = broker.inBackground(() -> {
+            broker.backgroundTasks.runCheckpoint();
+            return true;
+        });
+        broker.awaitQueuedOperations(2);
+        ScriptedStore.Gate copyGate = broker.script.holdAppends();
+        first.open();
+        copyGate.awaitReached();
+        assertThat(checkpoint.get(20, TimeUnit.SECONDS)).isTrue();
+        broker.script.stopIntercepting();
+        copyGate.open();
+        broker.awaitCommitter();
+        assertThat(second).isNotNull();
+
+        assertNothingIsLostByARestart();
+    }
+
+    @Test
+    void l15_aBatchThatWasNotWrittenIsWrittenLater() {
+        for (InMemoryVpnStore.Fault fault : InMemoryVpnStore.Fault.values()) {
+            broker.rows().failNext(InMemoryVpnStore.Call.WRITE_CHECKPOINT, fault);
+            broker.backgroundTasks.runAll();
+        }
+
+        assertNothingIsLostByARestart();
+    }
+
+    @Test
+    void l15_rowsChangedAfterACheckpointBecomeDirtyAgain() {
+        broker.backgroundTasks.runAll();
+        broker.acknowledge(TestVpn.next(broker.consume("q")));
+        broker.publish("q", "one more").orThrow();
+
+        assertNothingIsLostByARestart();
+    }
+}

@@ -1,0 +1,133 @@
+package io.reprise.broker.it.continuity;
+
+import jakarta.json.JsonObject;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Checks the events of a live subscriber (see docs/snapshots.md). For each subject, it must receive a snapshot or the
+ * messages that it missed, then every later guaranteed message once and in order. It must never receive an older
+ * message, and losses of direct messages must be reported. Not thread-safe.
+ */
+final class StreamCheck {
+    private final String subscriberName;
+    private final Map<String, State> subjects = new HashMap<>();
+
+    private boolean recovering;
+    private int snapshots;
+    private int recovered;
+
+    /** Reported discards that no gap has used up yet. The broker reports them per stream, not per subject. */
+    private long discards;
+
+    /** The subscriber's progress on one subject. */
+    private static final class State {
+        private long epoch;
+        private long seq;
+        /** The publisher's number of the last message. */
+        private int number;
+        /**
+         * Whether the subscriber has been receiving updates since the last message, so that any gap must be reported.
+         */
+        private boolean isContinuous;
+    }
+
+    StreamCheck(String subscriberName) {
+        this.subscriberName = subscriberName;
+    }
+
+    /** Records a new connection, which either recovers from the last position or starts afresh. */
+    void onConnect(boolean recover) {
+        recovering = recover;
+        discards = 0;
+        if (recover) {
+            subjects.values().forEach(state -> state.isContinuous = false);
+        } else {
+            subjects.clear();
+        }
+    }
+
+    void onStatus(String status) {
+        if (status.equals("DATA_SYNC") || status.equals("DATA_RESYNC")) {
+            require(recovering, "unasked " + status);
+            recovering = false;
+        }
+    }
+
+    void onMessage(JsonObject message) {
+        String subject = message.getString("subject");
+        String type = message.getString("message_type");
+        long epoch = message.getJsonNumber("epoch").longValue();
+        long seq = message.getJsonNumber("seq").longValue();
+        int number = Integer.parseInt(message.getString("content"));
+        boolean guaranteed = message.getString("qos").equals("GUARANTEED");
+        State previous = subjects.get(subject);
+        State state = previous == null ? new State() : previous;
+        switch (type) {
+            case "SNAPSHOT" -> {
+                snapshots++;
+                long headEpoch = message.containsKey("head_epoch")
+                        ? message.getJsonNumber("head_epoch").longValue()
+                        : epoch;
+                long headSeq = message.containsKey("head_seq")
+                        ? message.getJsonNumber("head_seq").longValue()
+                        : seq;
+                require(previous == null || recovering, "a second snapshot " + message);
+                require(
+                        previous == null || headEpoch > state.epoch || headEpoch == state.epoch && headSeq >= state.seq,
+                        "back behind " + state.seq + ": " + message);
+                state.epoch = headEpoch;
+                state.seq = headSeq;
+                state.isContinuous = false;
+            }
+            case "RECOVERED" -> {
+                recovered++;
+                require(guaranteed && recovering, "not to be recovered " + message);
+                requireNextSeq(previous, state, epoch, seq, message);
+            }
+            case "UPDATE" -> {
+                require(previous == null || number > state.number, "older than " + state.number + ": " + message);
+                if (guaranteed) {
+                    requireNextSeq(previous, state, epoch, seq, message);
+                }
+                discards += message.getInt("discarded_before", 0);
+                if (state.isContinuous) {
+                    discards -= number - state.number - 1;
+                    require(discards >= 0, "unreported loss after " + state.number + ": " + message);
+                }
+                state.isContinuous = true;
+            }
+            default -> require(false, "unknown " + message);
+        }
+        state.number = number;
+        subjects.put(subject, state);
+    }
+
+    private void requireNextSeq(State previous, State state, long epoch, long seq, JsonObject message) {
+        require(
+                previous == null || state.seq == 0 || epoch == state.epoch && seq == state.seq + 1,
+                "not after " + state.epoch + "/" + state.seq + ": " + message);
+        state.epoch = epoch;
+        state.seq = seq;
+    }
+
+    /** Returns the {@code seq} of the subject's last known guaranteed message, or 0 if there is none. */
+    long seq(String subject) {
+        State state = subjects.get(subject);
+        return state == null ? 0 : state.seq;
+    }
+
+    int snapshots() {
+        return snapshots;
+    }
+
+    int recovered() {
+        return recovered;
+    }
+
+    private void require(boolean condition, String fault) {
+        if (!condition) {
+            throw new AssertionError(subscriberName + " got what it must not: " + fault);
+        }
+    }
+}
