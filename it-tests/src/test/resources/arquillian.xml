@@ -7,7 +7,7 @@
     <container qualifier="wildfly" default="true">
       <configuration>
         <property name="jbossHome">${reprise.wildfly.home}</property>
-        <!-- The directory and the ports are made up by ManagedServerSession, anew for each run -->
+        <!-- ManagedServerSession chooses the directory and the ports for each run -->
         <property name="modulePath">${reprise.wildfly.home}/modules:${reprise.suite.base}/modules</property>
         <property name="serverConfig">standalone-full.xml</property>
         <property name="jbossArguments">-P=${reprise.suite.base}/configuration/reprise.properties -Djboss.server.base.dir=${reprise.suite.base} -Djboss.http.port=${reprise.suite.http.port} -Djboss.management.http.port=${reprise.suite.management.port}</property>
@@ -17,7 +17,7 @@
         <property name="startupTimeoutInSeconds">120</property>
       </configuration>
     </container>
-    <!-- A stock standalone-full.xml, which ShippedServer lays out and the tests start -->
+    <!-- A stock standalone-full.xml, which ShippedServer prepares and the tests start -->
     <container qualifier="shipped" mode="manual">
       <configuration>
         <property name="jbossHome">${reprise.wildfly.home}</property>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <jboss-deployment-structure xmlns="urn:jboss:deployment-structure:1.3">
-  <!-- The adapter looks the engine up by the interfaces in lib/ alone and doesn't rely on seeing the EJB jar. -->
+  <!-- The adapter finds the engine only through the interfaces in lib/, and needs no access to the EJB jar. -->
   <ear-subdeployments-isolated>true</ear-subdeployments-isolated>
   <sub-deployment name="broker-ejb.jar">
     <!-- The engine must not depend on the default connection factory, which in replace mode is bound after it starts. -->
@@ -8,16 +8,16 @@
       <subsystem name="messaging-activemq"/>
     </exclude-subsystems>
     <dependencies>
-      <!-- The engine makes its EntityManagerFactory itself, from the server's Hibernate (LOG.md L29). -->
+      <!-- The engine creates its own EntityManagerFactory with the server's Hibernate (LOG.md L29). -->
       <module name="org.hibernate"/>
-      <!-- The transport of a cluster (JGroupsTransport). A single server does without. -->
+      <!-- The transport of a cluster (JGroupsTransport). A single server does not use it. -->
       <module name="org.jgroups" optional="true"/>
       <module name="org.wildfly.clustering.jgroups.api" optional="true"/>
     </dependencies>
   </sub-deployment>
   <sub-deployment name="broker-rar.rar">
     <dependencies>
-      <!-- Gives the branches of deliveries the name by which recovery finds them (NamedResource); the adapter does without. -->
+      <!-- Names the XA branches of deliveries for recovery (NamedResource). The adapter also works without it. -->
       <module name="org.jboss.jboss-transaction-spi" optional="true"/>
     </dependencies>
   </sub-deployment>
@@ -25,7 +25,7 @@
     <dependencies>
       <!-- UrlEscaper reads the HTTP listener's options. -->
       <module name="org.jboss.xnio"/>
-      <!-- Asks the application's security domain about users of beans (SecurityDomainCredentials). -->
+      <!-- Authenticates the users of beans in the application's security domain (SecurityDomainCredentials). -->
       <module name="org.wildfly.security.elytron"/>
       <!-- Finds the credential store and the HTTP host (ServerServices). -->
       <module name="org.jboss.msc"/>

@@ -3,7 +3,7 @@
              xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
              xsi:schemaLocation="https://jakarta.ee/xml/ns/persistence https://jakarta.ee/xml/ns/persistence/persistence_3_0.xsd"
              version="3.0">
-  <!-- Started and closed by the engine, not by the container, which would stop it while deliveries go on [LOG.md L29]. -->
+  <!-- Started and closed by the engine, not by the container, which would stop it while deliveries are still running [LOG.md L29]. -->
   <persistence-unit name="reprise" transaction-type="RESOURCE_LOCAL">
     <provider>org.hibernate.jpa.HibernatePersistenceProvider</provider>
     <class>io.reprise.broker.model.store.LogEntry</class>
@@ -29,7 +29,7 @@
       <property name="jboss.as.jpa.managed" value="false"/>
       <property name="hibernate.physical_naming_strategy"
                 value="org.hibernate.boot.model.naming.CamelCaseToUnderscoresNamingStrategy"/>
-      <!-- Else Hibernate takes any transaction manager that it finds on the class path for one to be used. -->
+      <!-- Otherwise Hibernate uses any transaction manager that it finds on the class path. -->
       <property name="hibernate.transaction.jta.platform"
                 value="org.hibernate.engine.transaction.jta.platform.internal.NoJtaPlatform"/>
       <property name="hibernate.hbm2ddl.auto" value="none"/>

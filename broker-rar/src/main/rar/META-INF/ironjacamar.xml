@@ -5,7 +5,7 @@
              xsi:schemaLocation="http://www.ironjacamar.org/doc/schema http://www.ironjacamar.org/doc/schema/ironjacamar_1_2.xsd">
   <transaction-support>XATransaction</transaction-support>
   <connection-definitions>
-    <!-- tracking=false: a connection made before a transaction lives on after it; IronJacamar would destroy it at the end. -->
+    <!-- tracking=false: a connection that was opened before a transaction must outlive it. IronJacamar would otherwise destroy it. -->
     <connection-definition jndi-name="java:/jms/RepriseConnectionFactory"
                            class-name="io.reprise.broker.ra.outbound.RepriseManagedConnectionFactory"
                            pool-name="RepriseConnectionFactory"
@@ -19,7 +19,7 @@
         <validate-on-match>true</validate-on-match>
       </validation>
       <recovery>
-        <!-- WildFly recovers only with a user; the adapter asks for none. -->
+        <!-- WildFly runs recovery only if a user is set, although the adapter needs none. -->
         <recover-credential>
           <user-name>recovery</user-name>
           <password>recovery</password>

@@ -5,7 +5,7 @@
          version="6.0" metadata-complete="false">
   <display-name>Reprise</display-name>
 
-  <!-- Roles are asked for where the work is done, by @RolesAllowed on each resource method. -->
+  <!-- Roles are checked by @RolesAllowed on each resource method. -->
   <context-param>
     <param-name>resteasy.role.based.security</param-name>
     <param-value>true</param-value>
@@ -14,11 +14,11 @@
   <listener>
     <listener-class>io.reprise.broker.web.broker.WebThreads</listener-class>
   </listener>
-  <!-- Users and passwords that beans and applications give are of this application's security domain. -->
+  <!-- The credentials that beans and applications supply are checked in this application's security domain. -->
   <listener>
     <listener-class>io.reprise.broker.web.security.SecurityDomainCredentials</listener-class>
   </listener>
-  <!-- The server's own PATCH for merge patches goes before ours, and fails: ours are merged by the resources themselves. -->
+  <!-- RESTEasy's merge-patch filter would run first and fail. The resources merge patches themselves. -->
   <context-param>
     <param-name>resteasy.patchfilter.disabled</param-name>
     <param-value>true</param-value>
@@ -31,15 +31,15 @@
     <listener-class>io.reprise.broker.web.undertow.UnavailableFilter</listener-class>
   </listener>
 
-  <!-- Live streams (spec 3.4): their servlet and WebSocket, on the server's executors. -->
+  <!-- Starts the servlet and WebSocket of live streams, on the server's executors. -->
   <listener>
     <listener-class>io.reprise.broker.web.live.LiveStreams</listener-class>
   </listener>
-  <!-- Consumers over HTTP (spec 5.2), likewise. -->
+  <!-- Starts the HTTP consumers. -->
   <listener>
     <listener-class>io.reprise.broker.web.receive.Receiving</listener-class>
   </listener>
-  <!-- REST delivery points (spec 5.2), likewise. -->
+  <!-- Starts the REST delivery points. -->
   <listener>
     <listener-class>io.reprise.broker.web.push.Pushing</listener-class>
   </listener>
@@ -93,7 +93,7 @@
     <tracking-mode>COOKIE</tracking-mode>
   </session-config>
 
-  <!-- Nothing is open without a password but liveness (spec 5.4) and the console's files and sign-in. -->
+  <!-- Only liveness and the console's files and sign-in are open without authentication. -->
   <security-constraint>
     <display-name>everything</display-name>
     <web-resource-collection>

@@ -45,7 +45,7 @@ public final class ManualTickExecutor extends ScheduledThreadPoolExecutor {
         String scheduleKey = initialDelay + " " + unit + ", " + period;
         if (!List.of(KEEP_ALIVE_SCHEDULE, CONSUMER_SCHEDULE).contains(scheduleKey)) {
             throw new AssertionError(
-                    "every " + scheduleKey + ": spec 3.4 says 15 s for live streams, consumers tick each second");
+                    "every " + scheduleKey + ": live streams tick every 15 s, and consumers every second");
         }
         periodic.put(scheduleKey, command);
         return schedule(() -> {}, 1, TimeUnit.DAYS);
