@@ -198,13 +198,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <excludes>
-                <!-- These suites repeat some of the tests that "linked" runs. -Pcampaign, which has no "linked", runs them. -->
-                <exclude>**/*OverLinkTest.java</exclude>
-                <exclude>**/*$*</exclude>
-              </excludes>
-            </configuration>
             <executions>
               <execution>
                 <id>linked</id>
