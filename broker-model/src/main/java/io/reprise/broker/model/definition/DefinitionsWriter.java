@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Converts definitions to a document. Equal definitions always give the same document. Only settings that differ from
@@ -44,7 +45,9 @@ public final class DefinitionsWriter {
                 json,
                 DefinitionNames.REPLAY_LOGS,
                 vpn.replayLogs().stream().map(DefinitionsWriter::replayLog).toList());
-        Map<ParentAndKind, List<ObjectDefinition>> objects = groupByParent(vpn.objects());
+        Map<ParentAndKind, List<ObjectDefinition>> objects = vpn.objects().stream()
+                .collect(Collectors.groupingBy(object ->
+                        new ParentAndKind(object.name().parent(), object.name().kind())));
         for (ObjectKind kind : ObjectKind.values()) {
             if (kind.parent().isEmpty()) {
                 putIfNotEmpty(json, kind.collection(), objects(objects, kind, ""));
@@ -54,14 +57,6 @@ public final class DefinitionsWriter {
     }
 
     private record ParentAndKind(String parent, ObjectKind kind) {}
-
-    private static Map<ParentAndKind, List<ObjectDefinition>> groupByParent(List<ObjectDefinition> all) {
-        Map<ParentAndKind, List<ObjectDefinition>> children = new LinkedHashMap<>();
-        all.forEach(object -> children.computeIfAbsent(
-                        new ParentAndKind(object.name().parent(), object.name().kind()), key -> new ArrayList<>())
-                .add(object));
-        return children;
-    }
 
     private static List<Map<String, Object>> objects(
             Map<ParentAndKind, List<ObjectDefinition>> all, ObjectKind kind, String parent) {

@@ -31,12 +31,8 @@ final class SettingsChange {
      * @throws InvalidSettingsException if any attribute is invalid
      */
     AttributeValues applyTo(AttributeValues values) {
-        Map<String, @Nullable Object> directAttributes = new LinkedHashMap<>();
-        change.forEach((name, json) -> {
-            if (!RedeliveryView.isDerivedAttribute(name)) {
-                directAttributes.put(name, json);
-            }
-        });
+        Map<String, @Nullable Object> directAttributes = new LinkedHashMap<>(change);
+        directAttributes.keySet().removeIf(RedeliveryView::isDerivedAttribute);
         AttributeValues changed = withRedeliveryView(values.with(directAttributes, problems));
         if (!problems.isEmpty()) {
             throw new InvalidSettingsException(kind.text(), problems);

@@ -16,10 +16,6 @@ final class TopicText {
         if (text.isEmpty() || text.length() > MAX_BYTES) {
             throw invalidTopic(label, text, text.length() + " characters", "1–" + MAX_BYTES + " bytes of UTF-8");
         }
-        requireWithinLimits(label, text);
-    }
-
-    private static void requireWithinLimits(String label, String text) {
         int bytes = utf8Length(label, text, 0);
         if (bytes > MAX_BYTES) {
             throw invalidTopic(label, text, bytes + " bytes of UTF-8", "1–" + MAX_BYTES);
