@@ -71,8 +71,7 @@ record DefinitionCommands(Session session) {
                     .sum();
             session.confirm(summary(plan) + " Messages to delete: " + messages + ".");
         }
-        // The tag makes the import fail if the configuration has changed since the confirmed plan. A proxy may weaken
-        // it.
+        // The ETag fails the import if the configuration changed after the plan. A proxy may weaken it.
         print(send(options.query(), document, current.etag().replaceFirst("^W/", "")));
     }
 

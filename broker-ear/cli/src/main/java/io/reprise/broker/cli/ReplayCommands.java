@@ -76,10 +76,7 @@ record ReplayCommands(Session session) {
         }
     }
 
-    /**
-     * Makes a dry run. The broker rejects a start before the log was created, so in that case this removes the start
-     * from the request.
-     */
+    /** Makes a dry run. Removes from the request a start before the log's creation, which the broker rejects. */
     private JsonObject plan(String queue, Map<String, Object> request, @Nullable Duration age) {
         Map<String, Object> dryRun = new HashMap<>(request);
         dryRun.put("dryRun", true);

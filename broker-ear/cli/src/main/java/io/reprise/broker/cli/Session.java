@@ -78,10 +78,7 @@ final class Session implements AutoCloseable {
         return new Semp(http(), vpn());
     }
 
-    /**
-     * Returns the connection. The first call prompts for credentials that the options and the environment do not
-     * provide.
-     */
+    /** Returns the connection. The first call prompts for missing credentials. */
     BrokerHttp http() {
         if (http == null) {
             String address = setting(url, "REPRISE_URL")

@@ -36,9 +36,7 @@ final class Terminal {
         this.console = console;
     }
 
-    /**
-     * Escapes control characters in JSON notation, so that names and payloads cannot inject terminal escape sequences.
-     */
+    /** Escapes control characters as in JSON, so that names and payloads cannot control the terminal. */
     static String escape(String text) {
         return CONTROL.matcher(text)
                 .replaceAll(match -> Matcher.quoteReplacement(

@@ -7,7 +7,6 @@ import io.reprise.broker.model.settings.SempDefaults;
 
 /** Declares the settings of an ACL profile. {@code docs/object-settings.md} is generated from this class. */
 public final class AclProfileAttributes {
-    /** All ACL profile attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("ACL profile");
 
     public static final Attribute<DefaultAction> CONNECT = action(

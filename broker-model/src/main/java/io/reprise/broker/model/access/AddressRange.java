@@ -8,17 +8,11 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 
 /**
- * A CIDR address range, such as {@code 10.1.0.0/16} or {@code fd00::/8}. Without a prefix length it is a single
- * address. Never performs a DNS lookup. Immutable.
- *
- * @param text the original text of the range
+ * An immutable CIDR range, such as {@code 10.1.0.0/16} or {@code fd00::/8}, or a single address. Never performs a DNS
+ * lookup.
  */
 public record AddressRange(String text, byte[] start, int prefixBits) {
-    /**
-     * Parses a range.
-     *
-     * @throws BrokerException {@code INVALID_PARAMETER} if the text is not an address or a CIDR range
-     */
+    /** Parses an address or a CIDR range. Throws {@code INVALID_PARAMETER} for any other text. */
     public static AddressRange of(String text) {
         int slash = text.indexOf('/');
         byte[] start = parseAddress(slash < 0 ? text : text.substring(0, slash), text);
@@ -67,10 +61,7 @@ public record AddressRange(String text, byte[] start, int prefixBits) {
                 "an IPv4 or IPv6 address, or a CIDR range such as 10.1.0.0/16");
     }
 
-    /**
-     * Returns whether the range contains an address, ignoring its scope id (as in {@code fe80::1%eth0}). Returns false
-     * for an invalid address.
-     */
+    /** Ignores a scope id, as in {@code fe80::1%eth0}. Returns false for an invalid address. */
     public boolean contains(String address) {
         byte[] addressBytes;
         int scope = address.indexOf('%');

@@ -12,10 +12,7 @@ public record ClientIdentity(String username, String address, boolean administra
     /** The maximum length of a client username, in characters. */
     public static final int LONGEST_USERNAME = 189;
 
-    /**
-     * The client username of applications in this server that give no credentials. Also the name of the built-in ACL
-     * profile.
-     */
+    /** The username of local applications without credentials, and the name of the built-in ACL profile. */
     public static final String DEFAULT_USERNAME = "default";
 
     /** The address used for applications deployed in this server. */

@@ -7,7 +7,6 @@ import io.reprise.broker.model.settings.SempDefaults;
 
 /** Declares the settings of a client username. {@code docs/object-settings.md} is generated from this class. */
 public final class ClientUsernameAttributes {
-    /** All client username attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("client username");
 
     public static final Attribute<String> ACL_PROFILE = ALL.declare(

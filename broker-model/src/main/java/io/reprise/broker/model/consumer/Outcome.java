@@ -4,7 +4,7 @@ package io.reprise.broker.model.consumer;
 public enum Outcome {
     /** Acknowledges the message and removes it from its endpoint. */
     ACCEPT,
-    /** Returns the message without counting an attempt. */
+    /** Returns the message to its endpoint without counting an attempt. */
     RELEASE,
     /** Counts an attempt. The message is redelivered, or dead-lettered at its limit. */
     FAIL,

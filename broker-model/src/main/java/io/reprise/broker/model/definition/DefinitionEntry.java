@@ -23,8 +23,7 @@ final class DefinitionEntry {
     private boolean valid = true;
 
     /**
-     * @param location describes the object in error messages, e.g. {@code queue 'orders' of VPN 'default'}
-     * @param problems collects the problems of the whole document
+     * @param location names the object in errors, e.g. {@code queue 'orders' of VPN 'default'}
      */
     DefinitionEntry(String location, Map<?, ?> json, List<DefinitionProblem> problems) {
         this.location = location;
@@ -33,7 +32,6 @@ final class DefinitionEntry {
         json.forEach((name, value) -> remaining.put(String.valueOf(name), value));
     }
 
-    /** Returns whether no problem has been recorded for this entry. */
     boolean isValid() {
         return valid;
     }
@@ -113,7 +111,6 @@ final class DefinitionEntry {
         }
     }
 
-    /** Records a problem for each remaining attribute, because it is unknown. */
     void rejectUnknownAttributes() {
         remaining.forEach((name, value) -> addProblem(
                 ErrorCode.INVALID_PARAMETER,

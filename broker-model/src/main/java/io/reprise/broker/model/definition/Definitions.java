@@ -2,11 +2,7 @@ package io.reprise.broker.model.definition;
 
 import java.util.List;
 
-/**
- * The configuration of one or more VPNs; see docs/definitions.md.
- *
- * @param vpns sorted by name
- */
+/** The configuration of one or more VPNs, sorted by name; see docs/definitions.md. */
 public record Definitions(List<VpnDefinition> vpns) {
     /** The version of the document format. */
     public static final long VERSION = 1;

@@ -2,9 +2,5 @@ package io.reprise.broker.model.definition;
 
 import java.util.List;
 
-/**
- * A parsed definitions document and its problems. It can be imported only if it has no problems.
- *
- * @param readable the definitions without the invalid entries
- */
+/** A parsed document, which can be imported only without problems. {@code readable} omits invalid entries. */
 public record DefinitionsDocument(Definitions readable, List<DefinitionProblem> problems) {}

@@ -5,10 +5,6 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 
-/**
- * An endpoint in a definitions document.
- *
- * @param subscriptions sorted, without duplicates
- */
+/** An endpoint in a definitions document. Its subscriptions are sorted and distinct. */
 public record EndpointDefinition(
         EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions) {}

@@ -1,7 +1,4 @@
-/**
- * The definitions document, which holds the configuration of VPNs: its model, reader, writer and import plan. See
- * docs/definitions.md.
- */
+/** The model, reader, writer and import plan of a definitions document; see docs/definitions.md. */
 @NullMarked
 package io.reprise.broker.model.definition;
 

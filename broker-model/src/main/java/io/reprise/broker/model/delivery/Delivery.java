@@ -1,8 +1,6 @@
 package io.reprise.broker.model.delivery;
 
-/**
- * One delivery of a message to a session, which the consumer must settle. Immutable. Only the engine creates instances.
- */
+/** One delivery of a message, which the consumer must settle. Immutable; only the engine creates it. */
 public interface Delivery extends StoredMessage {
 
     /** The token of a message that is on no endpoint and needs no acknowledgement. */
@@ -20,10 +18,7 @@ public interface Delivery extends StoredMessage {
     /** Reports what the consumer threw, before the delivery is settled. Does nothing for a message that is on no endpoint. */
     default void recordFailure(DeliveryFailure failure) {}
 
-    /**
-     * Returns the number of the endpoint's replay that produced this copy, starting at 1; 0 if the message was not
-     * replayed.
-     */
+    /** Returns which of the endpoint's replays produced this copy, counting from 1; 0 if none did. */
     default int replay() {
         return 0;
     }

@@ -5,8 +5,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of delivery. One thread at a time may receive; settling may come from any thread. What {@code receive} returns is
- * <em>presented</em>: from then on a failure counts [spec 4.3].
+ * An ordered sequence of deliveries from a flow. One thread at a time may receive, and any thread may settle. A message
+ * that {@code receive} returns is <em>presented</em>: from then on a failure counts as an attempt.
  *
  * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
  */

@@ -21,10 +21,7 @@ public interface Flow extends AutoCloseable {
         return reason.isEmpty() ? Optional.empty() : Optional.of(new FlowEnd(ErrorCode.CONSUMER_ENDED, reason));
     }
 
-    /**
-     * Returns whether this flow currently receives messages. On an exclusive endpoint one flow is active and the others
-     * stand by.
-     */
+    /** Returns whether this flow receives messages now. On an exclusive endpoint only one flow does. */
     boolean isActive();
 
     /**
@@ -40,10 +37,7 @@ public interface Flow extends AutoCloseable {
      */
     Optional<ReplayRange> startReplay(String replayId, ReplayRequest request);
 
-    /**
-     * Returns why the broker ended the flow, for example because the endpoint was deleted or the broker is stopping;
-     * otherwise empty.
-     */
+    /** Returns why the broker ended the flow, such as a deleted endpoint or a shutdown; otherwise empty. */
     String endReason();
 
     /**

@@ -5,7 +5,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import java.util.Optional;
 
 /**
- * Hands every call on to another flow: for those that add something to one of them. As thread-safe as that flow.
+ * A base class for decorators, which forwards every call to another flow. As thread-safe as that flow.
  *
  * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
  */

@@ -21,10 +21,7 @@ public interface StoredMessage {
     /** Returns when the message expires on this endpoint, in Unix milliseconds; 0 if never. */
     long expirationMillis();
 
-    /**
-     * Returns {@code JMSXDeliveryCount}, which is 1 at the first attempt. For a browsed message it is the number of the
-     * next attempt.
-     */
+    /** Returns {@code JMSXDeliveryCount}: 1 at the first attempt, and the next attempt's number when browsing. */
     int deliveryCount();
 
     /** Returns the dead-letter details; empty unless the message is on a dead message queue. */

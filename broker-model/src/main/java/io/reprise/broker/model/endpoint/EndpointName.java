@@ -30,11 +30,7 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
         }
     }
 
-    /**
-     * Validates an endpoint name, allowing reserved names.
-     *
-     * @throws BrokerException INVALID_PARAMETER
-     */
+    /** Validates an endpoint name, allowing reserved names. Throws {@code INVALID_PARAMETER} if it is invalid. */
     public static EndpointName of(String text) {
         return new EndpointName(text);
     }
@@ -57,7 +53,6 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
         return new EndpointName(TEMPORARY_PREFIX + suffix);
     }
 
-    /** Returns whether the name is that of a temporary endpoint. */
     public static boolean isTemporary(String text) {
         return text.startsWith(TEMPORARY_PREFIX);
     }

@@ -8,12 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The complete, validated settings of one endpoint, with typed accessors. {@link EndpointAttributes} declares the
- * settings. Immutable.
- *
- * @param values the values of the attributes for this endpoint kind
- */
+/** The complete, validated {@linkplain EndpointAttributes settings} of one endpoint. Immutable. */
 public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     /** The number of times that a {@link #standard} endpoint delivers a message before dead-lettering it. */
     public static final int STANDARD_DELIVERIES = 10;
@@ -94,11 +89,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return new EndpointSettings(kind, new SettingsChange(kind, change).applyTo(values));
     }
 
-    /**
-     * Returns a copy with one attribute changed.
-     *
-     * @throws InvalidSettingsException if the attribute is unknown or the value is invalid
-     */
+    /** Returns a copy with one attribute changed, or throws {@link InvalidSettingsException}. */
     public <T> EndpointSettings with(EndpointAttribute<T> attribute, T value) {
         Attribute<T> kindAttribute = attribute.on(kind);
         return kindAttribute == null

@@ -33,10 +33,7 @@ final class RedeliveryView {
         return maxRedelivery <= 1 ? 0 : maxRedelivery - 1;
     }
 
-    /**
-     * Returns the {@code maxRedelivery} that results from a change, or the current value if the change sets neither
-     * derived attribute.
-     */
+    /** Returns {@code maxRedelivery} after a change; unchanged if neither derived attribute is set. */
     static long applyChange(long current, Map<String, ?> change, List<AttributeProblem> problems) {
         Boolean enabled = read(change, ENABLED, ENABLED_TYPE, problems);
         Long count = read(change, COUNT, COUNT_TYPE, problems);

@@ -25,11 +25,7 @@ final class SettingsChange {
         this.change = change;
     }
 
-    /**
-     * Returns the values after the change.
-     *
-     * @throws InvalidSettingsException if any attribute is invalid
-     */
+    /** Returns the values after the change, or throws {@link InvalidSettingsException}. */
     AttributeValues applyTo(AttributeValues values) {
         Map<String, @Nullable Object> directAttributes = new LinkedHashMap<>(change);
         directAttributes.keySet().removeIf(RedeliveryView::isDerivedAttribute);

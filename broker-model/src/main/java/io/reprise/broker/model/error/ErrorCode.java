@@ -404,10 +404,7 @@ public enum ErrorCode {
         return httpStatus;
     }
 
-    /**
-     * Returns the HTTP status used in the management API. As in SEMP, most client errors are 400, including a missing
-     * object.
-     */
+    /** Returns the management API's HTTP status. As in SEMP, most client errors, even not-found, are 400. */
     public int sempHttpStatus() {
         return switch (httpStatus) {
             case 401, 403, 412 -> httpStatus;

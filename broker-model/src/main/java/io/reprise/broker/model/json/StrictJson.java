@@ -61,12 +61,7 @@ public final class StrictJson {
 
     private StrictJson() {}
 
-    /**
-     * Parses a single JSON object from UTF-8.
-     *
-     * @param source describes the input in error messages
-     * @throws BrokerException PARSE_ERROR if the input is anything else
-     */
+    /** Parses one JSON object from UTF-8, or throws a {@code PARSE_ERROR} that names {@code source}. */
     public static JsonObject parse(byte[] utf8, String source) {
         return parse(decode(utf8, source), source);
     }
@@ -126,7 +121,6 @@ public final class StrictJson {
         return result;
     }
 
-    /** Creates the exception for input that cannot be parsed. */
     public static BrokerException unreadable(String source, @Nullable String reason) {
         return BrokerException.refused(
                 ErrorCode.PARSE_ERROR, source, String.valueOf(reason), "one JSON object in UTF-8");

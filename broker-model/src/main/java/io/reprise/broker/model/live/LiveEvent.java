@@ -2,10 +2,7 @@ package io.reprise.broker.model.live;
 
 import java.util.OptionalLong;
 
-/**
- * An event in a live subscription. A subscriber sees its initial messages, then {@link Begun}, then live messages.
- * Immutable.
- */
+/** An immutable event of a live subscription: initial messages, then {@link Begun}, then live messages. */
 public sealed interface LiveEvent {
     /**
      * A message.
@@ -26,10 +23,6 @@ public sealed interface LiveEvent {
      */
     record Recovered(boolean complete) implements LiveEvent {}
 
-    /**
-     * Ends the initial messages. All later messages are live.
-     *
-     * @param covers as in {@link Received}
-     */
+    /** Ends the initial messages, so all later ones are live. For {@code covers}, see {@link Received}. */
     record Begun(long covers) implements LiveEvent {}
 }

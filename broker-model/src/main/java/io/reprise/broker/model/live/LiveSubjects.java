@@ -18,11 +18,7 @@ public interface LiveSubjects {
      */
     LiveSubscription subscribe(LiveRequest request, Runnable ready);
 
-    /**
-     * Opens a tap without filters.
-     *
-     * @param ready as for {@link #subscribe}
-     */
+    /** Opens a tap without filters. {@code ready} is called as for {@link #subscribe}. */
     default LiveTap openTap(String clientName, Runnable ready) {
         throw new UnsupportedOperationException("This implementation has no taps");
     }
@@ -38,10 +34,7 @@ public interface LiveSubjects {
      */
     void publish(Message direct);
 
-    /**
-     * Returns a subject's newest retained message; empty if there is none or it has expired. May read from the
-     * database.
-     */
+    /** Returns a subject's newest retained message, unless it has expired. May read from the database. */
     Optional<LiveMessage> snapshot(TopicName subject);
 
     /**

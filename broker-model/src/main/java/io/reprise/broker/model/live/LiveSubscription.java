@@ -12,10 +12,7 @@ public interface LiveSubscription extends AutoCloseable {
     @Nullable
     LiveEvent poll();
 
-    /**
-     * Returns whether the broker has ended the subscription and all its events have been polled. After that, {@link
-     * #poll} always returns null.
-     */
+    /** Returns whether the broker ended the subscription and {@link #poll} will never return an event again. */
     boolean isEnded();
 
     /** Returns why the broker ended the subscription; otherwise empty. */

@@ -42,9 +42,7 @@ public interface EndpointMessages {
     @Forwarded(QUERY)
     long count();
 
-    /**
-     * Moves matching dead messages back to their source endpoints. Their delivery count and time to live start again.
-     */
+    /** Moves matching dead messages back to their sources, restarting their delivery count and time to live. */
     @Forwarded(CHANGE)
     RetryResult retry(String selector);
 

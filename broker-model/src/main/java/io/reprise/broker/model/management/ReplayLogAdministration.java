@@ -55,10 +55,7 @@ public interface ReplayLogAdministration {
     @Forwarded(CHANGE)
     void removeReplayLogFilter(String name, TopicFilter filter);
 
-    /**
-     * Returns access to the replay log's content. If the VPN has no replay log, the returned object's methods throw
-     * {@code NOT_FOUND}.
-     */
+    /** Returns access to the log's content. Its methods throw {@code NOT_FOUND} if the VPN has no replay log. */
     @Forwarded(HANDLE)
     ReplayLog replayLog();
 }

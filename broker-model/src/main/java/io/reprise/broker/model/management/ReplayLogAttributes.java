@@ -6,7 +6,6 @@ import io.reprise.broker.model.settings.AttributeType;
 
 /** Declares the settings of a replay log. {@code docs/replay-log-settings.md} is generated from this class. */
 public final class ReplayLogAttributes {
-    /** All replay log attributes. */
     public static final AttributeList ALL = new AttributeList("replay log");
 
     public static final Attribute<Boolean> INGRESS_ENABLED = ALL.declare(

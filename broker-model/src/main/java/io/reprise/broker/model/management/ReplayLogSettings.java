@@ -4,11 +4,7 @@ import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
 import java.util.Map;
 
-/**
- * The complete, validated settings of a replay log. Immutable.
- *
- * @param values the values of the {@link ReplayLogAttributes}
- */
+/** The complete, validated {@linkplain ReplayLogAttributes settings} of a replay log. Immutable. */
 public record ReplayLogSettings(AttributeValues values) {
     private static final long BYTES_PER_MB = 1_000_000;
 
@@ -45,7 +41,6 @@ public record ReplayLogSettings(AttributeValues values) {
         return values.get(ReplayLogAttributes.EGRESS_ENABLED);
     }
 
-    /** Returns the quota. */
     public long maxSpoolBytes() {
         return values.get(ReplayLogAttributes.MAX_SPOOL_USAGE) * BYTES_PER_MB;
     }

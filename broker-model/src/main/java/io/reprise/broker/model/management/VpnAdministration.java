@@ -35,10 +35,7 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
      */
     VpnView changeVpn(VpnSettings settings, long expectedVersion);
 
-    /**
-     * Returns access to an endpoint's messages. If the endpoint does not exist, the returned object's methods throw
-     * {@code NOT_FOUND}.
-     */
+    /** Returns access to an endpoint's messages. Its methods throw {@code NOT_FOUND} if there is no endpoint. */
     EndpointMessages messages(EndpointKind kind, String name);
 
     @Override

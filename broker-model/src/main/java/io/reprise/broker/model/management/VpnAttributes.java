@@ -7,7 +7,6 @@ import io.reprise.broker.model.settings.SempDefaults;
 
 /** Declares the settings of a VPN. {@code docs/vpn-settings.md} is generated from this class. */
 public final class VpnAttributes {
-    /** All VPN attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("VPN");
 
     public static final Attribute<Boolean> ENABLED = ALL.declare(

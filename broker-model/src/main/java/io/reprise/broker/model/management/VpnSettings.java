@@ -5,11 +5,7 @@ import io.reprise.broker.model.settings.AttributeValues;
 import java.time.Duration;
 import java.util.Map;
 
-/**
- * The complete, validated settings of a VPN. Immutable.
- *
- * @param values the values of the {@link VpnAttributes}
- */
+/** The complete, validated {@linkplain VpnAttributes settings} of a VPN. Immutable. */
 public record VpnSettings(AttributeValues values) {
     private static final long BYTES_PER_MB = 1_000_000;
 

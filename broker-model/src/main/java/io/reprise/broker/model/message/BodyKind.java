@@ -29,11 +29,7 @@ public enum BodyKind {
         return code;
     }
 
-    /**
-     * Returns the kind for a stored code.
-     *
-     * @throws MalformedWireException if the code is unknown
-     */
+    /** Returns the kind for a stored code, or throws {@link MalformedWireException} if the code is unknown. */
     public static BodyKind ofCode(int code) {
         return switch (code) {
             case 0 -> NONE;

@@ -143,7 +143,6 @@ public record Message(
         return retained && !topic.isQueueTopic() && !topic.isTemporaryDestination();
     }
 
-    /** Returns a copy with another delivery mode. */
     public Message withDeliveryMode(DeliveryMode mode) {
         return copyWith(mode, publisher);
     }

@@ -113,7 +113,6 @@ public final class MessageBuilder {
         return this;
     }
 
-    /** Adds one user property. */
     public MessageBuilder property(String name, Object value) {
         if (properties.isEmpty()) {
             properties = new LinkedHashMap<>();
@@ -122,10 +121,7 @@ public final class MessageBuilder {
         return this;
     }
 
-    /**
-     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} if the text has an unpaired
-     *     surrogate
-     */
+    /** Sets a text body. Throws {@code INVALID_PARAMETER} if the text has an unpaired surrogate. */
     public MessageBuilder text(String value) {
         return body(BodyKind.TEXT, Utf8Text.encode(value));
     }

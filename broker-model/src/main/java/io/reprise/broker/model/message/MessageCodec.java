@@ -56,11 +56,7 @@ public final class MessageCodec {
         return out.writeVarInt(message.body().length).toByteArray(message.body());
     }
 
-    /**
-     * Decodes the output of {@link #encode}.
-     *
-     * @throws MalformedWireException if the bytes are corrupt or have an unknown version
-     */
+    /** Throws {@link MalformedWireException} if the bytes are corrupt or have an unknown version. */
     public static Message decode(byte[] encoded) {
         WireReader in = new WireReader(encoded);
         int version = in.readByte();

@@ -18,11 +18,7 @@ public record ReplicationGroupMsgId(long origin, long msgId) {
     private static final Pattern TEXT =
             Pattern.compile(PREFIX + "(\\p{XDigit}{5})-(\\p{XDigit}{11})-(\\p{XDigit}{8})-(\\p{XDigit}{8})");
 
-    /**
-     * Parses the text form, accepting hex digits in either case.
-     *
-     * @throws BrokerException INVALID_PARAMETER if it is malformed
-     */
+    /** Parses the text form, with hex digits in either case. Throws {@code INVALID_PARAMETER} if malformed. */
     public static ReplicationGroupMsgId parse(String text) {
         Matcher matcher = TEXT.matcher(text);
         if (!matcher.matches()) {

@@ -33,13 +33,11 @@ public final class TypedValues {
         return result;
     }
 
-    /** Writes a list's values in order. */
     public static void writeList(WireWriter out, List<? extends @Nullable Object> values) {
         out.writeVarInt(values.size());
         values.forEach(value -> write(out, value));
     }
 
-    /** Reads the output of {@link #writeList}. */
     public static List<@Nullable Object> readList(WireReader in) {
         int count = in.readCount();
         List<@Nullable Object> result = new ArrayList<>();

@@ -5,21 +5,13 @@ import io.reprise.broker.model.error.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/**
- * Strict UTF-8 encoding and decoding. It rejects the input for which the JDK would substitute a replacement character.
- * Stateless.
- */
+/** Strict UTF-8 coding, which rejects input for which the JDK would substitute a replacement character. */
 public final class Utf8Text {
     private static final char REPLACEMENT = '\uFFFD';
 
     private Utf8Text() {}
 
-    /**
-     * Encodes text as UTF-8.
-     *
-     * @throws BrokerException {@code INVALID_PARAMETER} if it has an unpaired surrogate, which would be stored as a
-     *     different character
-     */
+    /** Throws {@code INVALID_PARAMETER} for an unpaired surrogate, which would be stored as another character. */
     public static byte[] encode(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
@@ -42,11 +34,7 @@ public final class Utf8Text {
         return first + 1;
     }
 
-    /**
-     * Decodes a range of bytes.
-     *
-     * @throws MalformedWireException if they are not valid UTF-8
-     */
+    /** Throws {@link MalformedWireException} if the bytes are not valid UTF-8. */
     static String decode(byte[] bytes, int offset, int length) {
         String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
         if (text.indexOf(REPLACEMENT) >= 0) {

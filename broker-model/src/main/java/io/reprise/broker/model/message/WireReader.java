@@ -2,9 +2,7 @@ package io.reprise.broker.model.message;
 
 import java.util.Arrays;
 
-/**
- * Reads the output of {@link WireWriter}, and throws {@link MalformedWireException} for invalid input. Not thread-safe.
- */
+/** Reads {@link WireWriter}'s output, or throws {@link MalformedWireException}. Not thread-safe. */
 public final class WireReader {
     /** The shift of a varint's tenth byte, in which only one bit may be set. */
     private static final int LAST_SHIFT = 63;
@@ -61,10 +59,7 @@ public final class WireReader {
         return (int) value;
     }
 
-    /**
-     * Reads an item count. A count above the number of remaining bytes is rejected, so that corrupt input cannot cause
-     * a huge allocation.
-     */
+    /** Rejects a count above the remaining bytes, so that corrupt input cannot cause a huge allocation. */
     public int readCount() {
         int count = readVarInt();
         if (count < 0 || count > end - position) {

@@ -77,12 +77,7 @@ public final class WireWriter {
         return this;
     }
 
-    /**
-     * Writes a varint length followed by the text in UTF-8.
-     *
-     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} if the text has an unpaired
-     *     surrogate
-     */
+    /** Writes a varint length and the UTF-8 text. Throws {@code INVALID_PARAMETER} for an unpaired surrogate. */
     public WireWriter writeString(String value) {
         return writeBytes(Utf8Text.encode(value));
     }

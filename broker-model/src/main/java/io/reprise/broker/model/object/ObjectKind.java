@@ -109,7 +109,6 @@ public enum ObjectKind {
         return Optional.ofNullable(parent);
     }
 
-    /** Returns the kinds whose parent is this kind. */
     public List<ObjectKind> children() {
         return Arrays.stream(values()).filter(kind -> kind.parent == this).toList();
     }
@@ -129,15 +128,11 @@ public enum ObjectKind {
         return nameAttribute;
     }
 
-    /**
-     * Returns the JSON attribute that declares the topic syntax of the name, whose value is always {@link #SYNTAX};
-     * empty if there is none.
-     */
+    /** Returns the JSON attribute that holds the name's topic {@link #SYNTAX}; empty if there is none. */
     public String syntaxAttribute() {
         return syntaxAttribute;
     }
 
-    /** Returns the settings of this kind. */
     public AttributeList attributes() {
         return attributes;
     }

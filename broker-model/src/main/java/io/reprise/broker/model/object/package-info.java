@@ -1,7 +1,4 @@
-/**
- * A VPN's named configuration objects other than endpoints and the replay log: ACL profiles, client usernames and REST
- * delivery points.
- */
+/** A VPN's named configuration objects: ACL profiles, client usernames and REST delivery points. */
 @NullMarked
 package io.reprise.broker.model.object;
 

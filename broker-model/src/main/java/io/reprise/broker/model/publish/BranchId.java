@@ -8,10 +8,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import javax.transaction.xa.Xid;
 
-/**
- * An immutable copy of an {@link Xid} with value equality, so that ids from different {@code Xid} implementations can
- * be compared.
- */
+/** An immutable {@link Xid} with value equality, so that ids of different implementations can be compared. */
 public final class BranchId implements Xid {
     private static final int NARAYANA_FORMAT = 131077;
     private static final int NARAYANA_UID_BYTES = 28;
@@ -32,11 +29,7 @@ public final class BranchId implements Xid {
                 : new BranchId(xid.getFormatId(), xid.getGlobalTransactionId(), xid.getBranchQualifier());
     }
 
-    /**
-     * Parses the format of {@link #toString}.
-     *
-     * @throws BrokerException {@code INVALID_PARAMETER} if the text is malformed
-     */
+    /** Parses the format of {@link #toString}. Throws {@code INVALID_PARAMETER} if the text is malformed. */
     public static BranchId parse(String text) {
         String[] parts = text.split(":", -1);
         if (parts.length != 3) {

@@ -8,10 +8,7 @@ package io.reprise.broker.model.publish;
  * @param sequence even, and rising within the channel
  */
 public record CommitTicket(long channel, long sequence) {
-    /**
-     * Returns the channel's next ticket. Sequences are derived from the clock, so that those of different channels are
-     * comparable.
-     */
+    /** Returns the channel's next ticket. Sequences follow the clock, so they are comparable across channels. */
     public CommitTicket next(long nowMillis) {
         return new CommitTicket(channel, Math.max(sequence + 2, 2 * nowMillis));
     }

@@ -2,7 +2,6 @@ package io.reprise.broker.model.push;
 
 /** How a REST consumer authenticates its requests to the target. */
 public enum AuthenticationScheme {
-    /** No authentication. */
     NONE("none"),
     /** Username and password [RFC 7617]. */
     HTTP_BASIC("http-basic"),

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
  * docs/object-settings.md} is generated from this class.
  */
 public final class QueueBindingAttributes {
-    /** All queue binding attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("queue binding");
 
     /** Matches the path and query of an HTTP request line [RFC 9112 §3.2.1]. */

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
  * follow SEMP. {@code docs/object-settings.md} is generated from this class.
  */
 public final class RestConsumerAttributes {
-    /** All REST consumer attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("REST consumer");
 
     private static final Pattern HOST = Pattern.compile(

@@ -7,7 +7,6 @@ import io.reprise.broker.model.settings.SempDefaults;
 
 /** Declares the settings of a REST delivery point. {@code docs/object-settings.md} is generated from this class. */
 public final class RestDeliveryPointAttributes {
-    /** All REST delivery point attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("REST delivery point");
 
     public static final Attribute<Boolean> ENABLED = ALL.declare(

@@ -39,12 +39,7 @@ public sealed interface ReplayLocation {
     /** Converts this location to a start for the engine, resolving a relative time against the clock. */
     ReplayStart start(InstantSource clock);
 
-    /**
-     * Parses a location.
-     *
-     * @param parameter the parameter's name, for the error message
-     * @throws BrokerException INVALID_PARAMETER if it is malformed
-     */
+    /** Parses a location, or throws {@code INVALID_PARAMETER} with a message that names {@code parameter}. */
     static ReplayLocation parse(String parameter, String text) {
         if (text.equalsIgnoreCase(BEGINNING)) {
             return new Beginning();

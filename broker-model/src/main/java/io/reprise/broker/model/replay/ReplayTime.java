@@ -38,7 +38,6 @@ public sealed interface ReplayTime {
         }
     }
 
-    /** Resolves this time against the given clock. */
     Instant resolve(InstantSource clock);
 
     /**

@@ -5,9 +5,9 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.Map;
 
 /**
- * The replays of a VPN's endpoints, for administrators [spec 2.3]; clients ask by {@link io.reprise.broker.model.delivery.Flow}. Thread-safe;
- * blocks for the database. A call that throws has changed nothing: it throws {@link io.reprise.broker.model.error.BrokerException}
- * {@code NOT_FOUND} if the endpoint does not exist.
+ * Lets administrators replay a VPN's endpoints; clients use {@link io.reprise.broker.model.delivery.Flow}. Thread-safe;
+ * calls may block on the database. A call that throws has changed nothing. Calls throw {@link
+ * io.reprise.broker.model.error.BrokerException} {@code NOT_FOUND} if the endpoint does not exist.
  *
  * @deprecated use the {@code Replay} singleton
  */

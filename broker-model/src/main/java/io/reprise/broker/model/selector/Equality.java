@@ -1,10 +1,6 @@
 package io.reprise.broker.model.selector;
 
-/**
- * A field together with a value, as a key for indexes of selectors.
- *
- * @param value a String, a Boolean or a Double
- */
+/** A field and its value (a String, Boolean or Double), as a key for indexes of selectors. */
 public record Equality(String field, Object value) {
     /** Numbers that a selector finds equal become the same key, unless one of them is a Float. */
     public Equality {

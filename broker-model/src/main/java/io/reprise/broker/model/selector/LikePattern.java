@@ -19,10 +19,8 @@ final class LikePattern {
     }
 
     /**
-     * Compiles a pattern.
-     *
-     * @param escape the escape character; empty for none
-     * @throws IllegalArgumentException if the escape is longer than one character, or the pattern ends with it
+     * Compiles a pattern; {@code escape} is empty for none. Throws if it is longer than one character or ends the
+     * pattern.
      */
     static LikePattern of(String pattern, String escape) {
         if (escape.length() > 1) {

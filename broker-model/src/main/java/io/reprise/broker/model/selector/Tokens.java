@@ -6,10 +6,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Splits a selector into tokens, one at a time. Keywords are case-insensitive, and SQL comments are skipped. Not
- * thread-safe.
- */
+/** Splits a selector into tokens. Keywords are case-insensitive; SQL comments are skipped. Not thread-safe. */
 final class Tokens {
     private static final Set<String> KEYWORDS =
             Set.of("NOT", "AND", "OR", "BETWEEN", "LIKE", "ESCAPE", "IN", "IS", "TRUE", "FALSE", "NULL");

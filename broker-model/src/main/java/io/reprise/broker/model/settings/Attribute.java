@@ -2,11 +2,7 @@ package io.reprise.broker.model.settings;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A setting of one kind of object, declared in an {@link AttributeList}. Immutable; compared by identity.
- *
- * @param <T> the type of its values
- */
+/** A setting with values of type T, declared in an {@link AttributeList}. Immutable; compared by identity. */
 public final class Attribute<T> {
     private final int index;
     private final String name;

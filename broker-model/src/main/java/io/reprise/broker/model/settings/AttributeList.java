@@ -67,7 +67,6 @@ public final class AttributeList {
         return objectType;
     }
 
-    /** Returns the default values of all attributes. */
     public AttributeValues defaults() {
         return new AttributeValues(
                 this, byName.values().stream().map(Attribute::defaultValue).toArray());

@@ -7,10 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The type of an attribute. It validates values, converts them to and from JSON, and describes the allowed ones.
- * Stateless.
- */
+/** Validates an attribute's values, converts them to and from JSON, and describes them. Stateless. */
 public interface AttributeType<T> {
     /** Converts a JSON value (Boolean, Number or String). Returns null if it is not an allowed value. */
     @Nullable
@@ -71,11 +68,7 @@ public interface AttributeType<T> {
         }
     }
 
-    /**
-     * One of an enum's values.
-     *
-     * @param word maps a value to its JSON name
-     */
+    /** One of an enum's values. {@code word} maps a value to its JSON name. */
     record Choice<E extends Enum<E>>(Class<E> type, Function<E, String> word) implements AttributeType<E> {
         @Override
         public @Nullable E read(@Nullable Object json) {
@@ -114,12 +107,7 @@ public interface AttributeType<T> {
         }
     }
 
-    /**
-     * Text that matches a pattern.
-     *
-     * @param form the pattern that the whole text must match, which also decides whether it may be empty
-     * @param allowed describes the pattern in error messages
-     */
+    /** Text that matches {@code form} as a whole, even if empty. {@code allowed} describes it in errors. */
     record Form(Pattern form, String allowed) implements AttributeType<String> {
         @Override
         public @Nullable String read(@Nullable Object json) {
@@ -135,8 +123,6 @@ public interface AttributeType<T> {
     /**
      * Write-only text, which never appears in a response, export, log line or error message. Replacing an object
      * without giving this attribute keeps its value.
-     *
-     * @param form the pattern of the text
      */
     record Secret(Form form) implements AttributeType<String> {
         @Override

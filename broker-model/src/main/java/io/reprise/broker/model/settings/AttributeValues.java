@@ -69,11 +69,7 @@ public final class AttributeValues {
         return new AttributeProblem(ErrorCode.INVALID_PARAMETER, name, displayedValue, allowed);
     }
 
-    /**
-     * Returns a copy with one attribute changed.
-     *
-     * @throws InvalidSettingsException if the value is out of range
-     */
+    /** Returns a copy with one attribute changed. Throws {@link InvalidSettingsException} if it is out of range. */
     public <T> AttributeValues with(Attribute<T> attribute, T value) {
         return with(Map.of(attribute.name(), attribute.write(value)));
     }

@@ -11,10 +11,7 @@ public final class InvalidSettingsException extends BrokerException {
 
     private final transient List<AttributeProblem> problems;
 
-    /**
-     * @param objectType the kind of object, for the error message
-     * @param problems at least one
-     */
+    /** Requires at least one problem. {@code objectType} names the kind of object in the message. */
     public InvalidSettingsException(String objectType, List<AttributeProblem> problems) {
         super(overallCode(problems), formatMessage(objectType, problems));
         this.problems = List.copyOf(problems);
@@ -25,7 +22,6 @@ public final class InvalidSettingsException extends BrokerException {
         return problems;
     }
 
-    /** Returns NOT_SUPPORTED only if all problems have that code. */
     private static ErrorCode overallCode(List<AttributeProblem> problems) {
         return problems.stream().allMatch(problem -> problem.code() == ErrorCode.NOT_SUPPORTED)
                 ? ErrorCode.NOT_SUPPORTED

@@ -30,7 +30,6 @@ public record NameRule(String label, int maxCharacters) {
         }
     }
 
-    /** Creates the exception for an invalid name. */
     public BrokerException invalidName(String text, String actual, String allowed) {
         return BrokerException.refused(
                 ErrorCode.INVALID_PARAMETER, label + " '" + text.replace('\0', '?') + "'", actual, allowed);

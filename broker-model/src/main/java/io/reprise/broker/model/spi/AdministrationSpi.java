@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The administration of a VPN, apart from what the singletons offer. Thread-safe. The methods have the contracts of their namesakes in
- * {@link VpnAdministration}.
+ * Administers a VPN, apart from what the singletons offer. Thread-safe. For the contracts, see {@link
+ * VpnAdministration}.
  */
 public interface AdministrationSpi {
     @Forwarded(STATUS)

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The broker of this server. Thread-safe. The methods have the contracts of their namesakes in {@link Broker}. */
+/** The broker of this server. Thread-safe. For the methods' contracts, see {@link Broker}. */
 public interface BrokerSpi extends Singletons {
     VpnSpi vpn(String name);
 

@@ -22,10 +22,7 @@ public interface ClusterSpi extends Cluster {
          */
         Move handOver(String vpnName, String node);
 
-        /**
-         * Moves as few VPNs as possible, until the members' VPN counts differ by at most one. Stops at the first
-         * failure.
-         */
+        /** Evens out the members' VPN counts to within one, with the fewest moves. Stops at the first failure. */
         List<Move> rebalance();
     }
 }

@@ -5,7 +5,7 @@ import io.reprise.broker.model.vpn.Coordination;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** Lets the adapters of a cluster act as one broker. The methods have the contracts of their namesakes in {@link Coordination}. */
+/** Lets the adapters of a cluster act as one broker. For the contracts, see {@link Coordination}. */
 public interface CoordinationSpi {
     Optional<LockSpi> tryLock(String vpnName, String name, String demand, ClusterLock.Holder holder);
 

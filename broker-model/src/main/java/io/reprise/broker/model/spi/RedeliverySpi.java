@@ -8,7 +8,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Redelivery;
 
-/** The internal view of the Redelivery singleton. Methods without a comment have the contracts of their namesakes in {@link Redelivery}. */
+/** The internal view of the Redelivery singleton. For the contracts, see {@link Redelivery}. */
 public interface RedeliverySpi {
     String JNDI_NAME = Redelivery.JNDI_NAME + "!io.reprise.broker.model.spi.RedeliverySpi";
 

@@ -9,7 +9,7 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Routing;
 import java.util.Set;
 
-/** The internal view of the Routing singleton. Methods without a comment have the contracts of their namesakes in {@link Routing}. */
+/** The internal view of the Routing singleton. For the contracts, see {@link Routing}. */
 public interface RoutingSpi {
     String JNDI_NAME = Routing.JNDI_NAME + "!io.reprise.broker.model.spi.RoutingSpi";
 

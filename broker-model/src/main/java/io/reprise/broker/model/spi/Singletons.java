@@ -2,7 +2,7 @@ package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.vpn.Replay;
 
-/** Access to the three singletons. Ask at each use: the reference of a stopped container is replaced by a plain object. */
+/** The three singletons. Do not cache them: plain objects replace the EJBs when the container stops. */
 public interface Singletons {
     RoutingSpi routing();
 

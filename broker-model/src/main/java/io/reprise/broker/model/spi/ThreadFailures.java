@@ -16,7 +16,6 @@ public final class ThreadFailures {
     private final AtomicLong restarts = new AtomicLong();
     private volatile @Nullable String lostWork;
 
-    /** Returns a broker's instance. */
     public static ThreadFailures of(BrokerSpi broker) {
         return broker.shared(ThreadFailures.class, ThreadFailures::new);
     }

@@ -15,11 +15,7 @@ public final class VpnEndListeners {
     private final Map<Consumer<BrokerException>, String> vpnByListener = new ConcurrentHashMap<>();
     private volatile boolean stopped;
 
-    /**
-     * Registers a listener, which is called at most once and must not block or throw.
-     *
-     * @return the action that removes it
-     */
+    /** Adds a listener, which runs at most once and must not block or throw. The result removes it. */
     public Runnable add(String vpnName, Consumer<BrokerException> listener) {
         vpnByListener.put(listener, vpnName);
         return () -> vpnByListener.remove(listener);

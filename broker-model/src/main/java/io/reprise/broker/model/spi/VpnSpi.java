@@ -14,10 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import javax.transaction.xa.Xid;
 
-/**
- * A caller's connection to a VPN, for publishing and settling. Thread-safe. Methods without a comment have the contracts of their
- * namesakes in {@link MessageVpn}.
- */
+/** A caller's thread-safe connection to a VPN. For the methods' contracts, see {@link MessageVpn}. */
 public interface VpnSpi extends DeliverySettler {
     String name();
 

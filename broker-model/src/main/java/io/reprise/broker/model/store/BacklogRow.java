@@ -96,6 +96,5 @@ public class BacklogRow extends CheckpointRow {
         return bits;
     }
 
-    /** The primary key. */
     public record Key(String vpn, long endpointId, long generation, int lane, long base) implements Serializable {}
 }

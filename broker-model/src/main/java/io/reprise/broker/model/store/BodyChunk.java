@@ -42,6 +42,5 @@ public class BodyChunk extends VpnRow {
         return epoch;
     }
 
-    /** The primary key. */
     public record Key(String vpn, long epoch, long upload, int chunkNo) implements Serializable {}
 }

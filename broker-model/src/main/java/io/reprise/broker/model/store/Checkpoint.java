@@ -61,10 +61,7 @@ public class Checkpoint extends CheckpointRow {
         this.newestLoggedMsgId = newestLoggedMsgId;
     }
 
-    /**
-     * Returns the oldest commit that is not yet reflected in every checkpoint row. Only earlier entries may be
-     * reclaimed.
-     */
+    /** Returns the oldest commit that some checkpoint row lacks. Only earlier entries may be reclaimed. */
     public long tailFrom() {
         return tailFrom;
     }
@@ -114,10 +111,7 @@ public class Checkpoint extends CheckpointRow {
         return newestLoggedMsgId;
     }
 
-    /**
-     * Returns the history floor. If a subject's newest message has a higher id, that message is still in the log
-     * [LOG.md L28].
-     */
+    /** If a subject's newest message has an id above this floor, it is still in the log [LOG.md L28]. */
     public long historyFloor() {
         return historyFloor;
     }

@@ -35,6 +35,5 @@ public class ClientSessionRow extends VpnRow {
         return content;
     }
 
-    /** The primary key. */
     public record Key(String vpn, String sessionId) implements Serializable {}
 }

@@ -89,10 +89,7 @@ public class DeliveryNote extends CheckpointRow {
         return originalMsgId;
     }
 
-    /**
-     * Returns when a replayed copy expires, in Unix milliseconds; 0 if it never does, or if the message is not a
-     * replayed copy.
-     */
+    /** Returns when a replayed copy expires, in Unix milliseconds; 0 if never, or if it is not such a copy. */
     public long expiration() {
         return expiration;
     }
@@ -110,12 +107,10 @@ public class DeliveryNote extends CheckpointRow {
         return doubt;
     }
 
-    /** Sets {@link #doubt} and returns this row. */
     public DeliveryNote doubt(int value) {
         doubt = value;
         return this;
     }
 
-    /** The primary key. */
     public record Key(String vpn, long endpointId, long generation, long msgId) implements Serializable {}
 }

@@ -45,6 +45,5 @@ public class EndpointEntity extends SettingsRow {
         return name;
     }
 
-    /** The primary key. */
     public record Key(String vpn, long endpointId) implements Serializable {}
 }

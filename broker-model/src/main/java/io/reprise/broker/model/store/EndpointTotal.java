@@ -50,9 +50,7 @@ public class EndpointTotal extends CheckpointRow {
         return endpointId;
     }
 
-    /**
-     * Returns the generation of the backlog that holds the last replay's copies; 0 if the endpoint was never replayed.
-     */
+    /** Returns the generation of the backlog that holds the last replay's copies; 0 if never replayed. */
     public long generation() {
         return generation;
     }
@@ -62,10 +60,7 @@ public class EndpointTotal extends CheckpointRow {
         return sizeBytes;
     }
 
-    /**
-     * Returns the encoded horizons, which are the ids up to which messages may have been presented [LOG.md L24]; empty
-     * if there are none.
-     */
+    /** Returns the encoded ids up to which messages may have been presented [LOG.md L24]; empty if none. */
     public byte[] horizons() {
         return horizons;
     }
@@ -75,6 +70,5 @@ public class EndpointTotal extends CheckpointRow {
         return replay;
     }
 
-    /** The primary key. */
     public record Key(String vpn, long endpointId) implements Serializable {}
 }

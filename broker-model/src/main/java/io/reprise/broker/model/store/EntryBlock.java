@@ -6,10 +6,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/**
- * A block of the log's sparse index. It records how much of each entry in a range is still referenced [LOG.md L16,
- * L17].
- */
+/** A sparse index block: how much of each log entry in a range is still referenced [LOG.md L16, L17]. */
 @Entity
 @Table(name = "entry_block")
 @IdClass(EntryBlock.Key.class)
@@ -29,7 +26,6 @@ public class EntryBlock extends VpnRow {
         this.content = content;
     }
 
-    /** Returns the commit number of the first entry in the block. */
     public long firstCommitNo() {
         return firstCommitNo;
     }
@@ -39,6 +35,5 @@ public class EntryBlock extends VpnRow {
         return content;
     }
 
-    /** The primary key. */
     public record Key(String vpn, long firstCommitNo) implements Serializable {}
 }

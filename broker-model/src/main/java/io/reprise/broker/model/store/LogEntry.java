@@ -130,6 +130,5 @@ public class LogEntry extends VpnRow {
         return body;
     }
 
-    /** The primary key. */
     public record Key(String vpn, long commitNo) implements Serializable {}
 }

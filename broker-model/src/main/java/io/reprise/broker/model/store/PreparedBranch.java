@@ -65,7 +65,6 @@ public class PreparedBranch extends CheckpointRow {
         return content;
     }
 
-    /** The primary key. */
     public record Key(String vpn, int formatId, byte[] gtrid, byte[] bqual) implements Serializable {
         @Override
         public boolean equals(@Nullable Object other) {

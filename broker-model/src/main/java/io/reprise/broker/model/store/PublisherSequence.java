@@ -49,6 +49,5 @@ public class PublisherSequence extends CheckpointRow {
         return window;
     }
 
-    /** The primary key. */
     public record Key(String vpn, String publisherId) implements Serializable {}
 }

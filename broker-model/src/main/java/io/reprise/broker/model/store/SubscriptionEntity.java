@@ -31,14 +31,10 @@ public class SubscriptionEntity extends VpnRow {
         return endpointId;
     }
 
-    /**
-     * Returns the filter, including the leading {@code !} of an exception. It is case-sensitive, and has at most 251
-     * bytes.
-     */
+    /** Returns the case-sensitive filter of at most 251 bytes, including the {@code !} of an exception. */
     public String filter() {
         return filter;
     }
 
-    /** The primary key. */
     public record Key(String vpn, long endpointId, String filter) implements Serializable {}
 }

@@ -47,6 +47,5 @@ public class VpnObjectEntity extends SettingsRow {
         return name;
     }
 
-    /** The primary key. */
     public record Key(String vpn, String kind, String parent, String name) implements Serializable {}
 }

@@ -35,10 +35,7 @@ public class VpnOwner extends VpnRow {
         return epoch;
     }
 
-    /**
-     * Returns a counter that every fenced transaction increments. A decrease reveals that the database has lost commits
-     * [LOG.md L9].
-     */
+    /** Every fenced transaction increments this counter, so a decrease reveals lost commits [LOG.md L9]. */
     public long touch() {
         return touch;
     }

@@ -55,6 +55,5 @@ public class VpnTakeover extends VpnRow {
         return since;
     }
 
-    /** The primary key. */
     public record Key(String vpn, long epoch) implements Serializable {}
 }

@@ -40,7 +40,6 @@ public record TopicName(String text) implements Comparable<TopicName> {
         return new TopicName(TEMPORARY_PREFIX + suffix);
     }
 
-    /** Returns whether the text names a temporary topic. */
     public static boolean isTemporary(String text) {
         return text.startsWith(TEMPORARY_PREFIX);
     }
@@ -54,11 +53,7 @@ public record TopicName(String text) implements Comparable<TopicName> {
         return text.startsWith(QUEUE_PREFIX);
     }
 
-    /**
-     * Returns the name of the queue that this network topic addresses.
-     *
-     * @throws IllegalStateException if this is not a queue's network topic
-     */
+    /** Returns the queue that this network topic addresses, or throws {@link IllegalStateException}. */
     public String queueName() {
         if (!isQueueTopic()) {
             throw new IllegalStateException("topic '" + text + "' addresses no queue");

@@ -43,10 +43,7 @@ final class TopicText {
         return bytes;
     }
 
-    /**
-     * Returns the UTF-8 length of the UTF-16 unit at {@code i}. Each half of a surrogate pair counts as two of the
-     * pair's four bytes.
-     */
+    /** Returns the UTF-8 length of the char at {@code i}. Each half of a surrogate pair counts as two bytes. */
     private static int utf8Bytes(String label, String text, int i) {
         char c = text.charAt(i);
         if (c == 0) {

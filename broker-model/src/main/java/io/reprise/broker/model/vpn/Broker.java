@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * This server's broker: the entry point to its VPNs, health checks and metrics. It is a plain, thread-safe object
- * rather than an EJB.
- */
+/** This server's broker: the entry point to its VPNs, health and metrics. Thread-safe, and not an EJB. */
 public interface Broker {
     /** The name of the VPN that is created at the first start. */
     String DEFAULT_VPN = "default";
@@ -48,10 +45,7 @@ public interface Broker {
         vpn(vpnName);
     }
 
-    /**
-     * Returns the sorted names of all VPNs known to this server. Until the database has been reached, that is only the
-     * default VPN.
-     */
+    /** Returns the sorted names of the known VPNs; only the default VPN until the database has been reached. */
     List<String> vpnNames();
 
     /**
@@ -90,26 +84,17 @@ public interface Broker {
      */
     void deleteVpn(String name, long expectedVersion);
 
-    /**
-     * Returns the Routing singleton. Do not cache the result, because a plain object replaces the EJB reference when
-     * the container stops.
-     */
+    /** Returns the Routing singleton. Do not cache it: a plain object replaces it when the container stops. */
     default Routing routing() {
         throw new UnsupportedOperationException("This broker has no Routing singleton");
     }
 
-    /**
-     * Returns the Replay singleton. Do not cache the result, because a plain object replaces the EJB reference when the
-     * container stops.
-     */
+    /** Returns the Replay singleton. Do not cache it; see {@link #routing}. */
     default Replay replay() {
         throw new UnsupportedOperationException("This broker has no Replay singleton");
     }
 
-    /**
-     * Returns the Redelivery singleton. Do not cache the result, because a plain object replaces the EJB reference when
-     * the container stops.
-     */
+    /** Returns the Redelivery singleton. Do not cache it; see {@link #routing}. */
     default Redelivery redelivery() {
         throw new UnsupportedOperationException("This broker has no Redelivery singleton");
     }
@@ -122,10 +107,7 @@ public interface Broker {
         throw new UnsupportedOperationException("This broker has no view of its nodes");
     }
 
-    /**
-     * Returns one health check per required component. The results are at most one second old, and the call never
-     * accesses the database.
-     */
+    /** Returns one check per required component, at most one second old. Never accesses the database. */
     List<HealthCheck> health();
 
     /** Reports the health of the adapter or another component, replacing any earlier check of the same name. */

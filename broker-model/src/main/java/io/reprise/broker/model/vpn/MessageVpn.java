@@ -125,8 +125,8 @@ public interface MessageVpn extends Settler {
     /**
      * Binds a consumer to an endpoint.
      *
-     * @throws io.reprise.broker.model.error.BrokerException if the endpoint is missing, egress is off, the bind count is
-     *     reached, a permission lacks, or the request asks for what is not built; then nothing has changed
+     * @throws io.reprise.broker.model.error.BrokerException if the endpoint is missing, egress is disabled, the bind
+     *     limit is reached, a permission is missing, or the request is not supported; nothing has changed
      * @deprecated use {@link Redelivery#bind}
      */
     @Deprecated
@@ -138,20 +138,20 @@ public interface MessageVpn extends Settler {
     }
 
     /**
-     * Creates an endpoint that lives as long as its owner, or takes part in one that is shared. Blocks for the database.
+     * Creates an endpoint that lives as long as its owner, or joins a shared one. Blocks on the database.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_SELECTOR}, {@code INVALID_PARAMETER} (name), {@code
-     *     NOT_ALLOWED} if what is shared has another topic or selector, or the VPN is not served; then nothing has changed
+     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_SELECTOR}, {@code INVALID_PARAMETER} (name),
+     *     {@code NOT_ALLOWED} if the shared endpoint has another topic or selector, or if the VPN is not served;
+     *     nothing has changed
      * @deprecated use {@link Routing#createTemporary}
      */
     @Deprecated
     TemporaryEndpoint createTemporary(TemporaryRequest request);
 
     /**
-     * Begins to look at what is on an endpoint, from its first message on.
+     * Opens a cursor at an endpoint's first message. An empty selector matches all messages.
      *
-     * @param selector which messages; empty for all
-     * @throws io.reprise.broker.model.error.BrokerException if the endpoint is missing or the selector is none
+     * @throws io.reprise.broker.model.error.BrokerException if the endpoint is missing or the selector is invalid
      * @deprecated use {@link Redelivery#browse}
      */
     @Deprecated
@@ -184,7 +184,7 @@ public interface MessageVpn extends Settler {
     Predicate<Message> selector(String selector);
 
     /**
-     * Its durable endpoints, as far as who works with it may make, change and delete them.
+     * Returns the operations on the durable endpoints, restricted by this client's permissions.
      *
      * @deprecated use {@link Routing#endpoints}
      */

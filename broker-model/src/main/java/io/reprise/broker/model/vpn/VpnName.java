@@ -16,11 +16,7 @@ public record VpnName(String text) {
         text.codePoints().forEach(c -> requireAllowed(text, c));
     }
 
-    /**
-     * Validates a name.
-     *
-     * @throws BrokerException INVALID_PARAMETER
-     */
+    /** Validates a name. Throws {@code INVALID_PARAMETER} if it is invalid. */
     public static VpnName of(String text) {
         return new VpnName(text);
     }

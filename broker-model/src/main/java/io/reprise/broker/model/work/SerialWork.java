@@ -9,7 +9,6 @@ import java.util.concurrent.RejectedExecutionException;
  */
 public final class SerialWork {
     private enum State {
-        /** No run is pending. */
         IDLE,
         /** The task is scheduled or running. */
         BUSY,
@@ -23,11 +22,8 @@ public final class SerialWork {
     private State state = State.IDLE;
 
     /**
-     * Creates an idle instance.
-     *
-     * @param step the task; it runs again at the next signal even if it throws
-     * @param refused called on the submitting thread if the executor rejects the task, which happens when the server is
-     *     stopping
+     * Creates an idle instance. {@code step} runs again at the next signal even if it throws. {@code onRejected} runs
+     * on the submitting thread if the executor rejects the task, which happens when the server is stopping.
      */
     public SerialWork(Executor executor, Runnable step, Runnable refused) {
         this.executor = executor;

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class Credentials {
     private volatile @Nullable CredentialCheck check;
 
-    /** Sets the check that later logins use. */
     public void setCheck(CredentialCheck newCheck) {
         check = newCheck;
     }

@@ -4,8 +4,10 @@ package io.reprise.broker.model.spi.consumer;
 public enum ConnectionEnd {
     /** It closed in an orderly way. Open deliveries are released. */
     CLOSED,
-    /** It broke without an orderly close. Open deliveries return doubted. */
+    /** It broke without an orderly close. Open deliveries are requeued and marked as possibly seen. */
     LOST,
-    /** The broker dropped a healthy client, for example at shutdown. As {@link #LOST}, but no open delivery is struck or counted. */
+    /**
+     * The broker dropped a healthy client, as at shutdown. Like {@link #LOST}, but no delivery is blamed or counted.
+     */
     ABORTED
 }

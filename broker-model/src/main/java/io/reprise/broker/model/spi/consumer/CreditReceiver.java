@@ -18,18 +18,18 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one consumer loop: pushes the messages of a session to a {@link ConsumerHandler}, one per credit. It starts without credit and holds
- * no thread while it waits. Thread-safe; only presenting and {@link #requestOne} can block.
+ * Pushes the messages of a session to a {@link ConsumerHandler}, one per credit. It starts without credit and holds no
+ * thread while it waits. Thread-safe; only presenting and {@link #requestOne} can block.
  *
- * <p>Deliveries are settled by {@link Delivery#token}. To accept several atomically, or together with publishes, use a {@link WorkUnit}.
+ * <p>Deliveries are settled by {@link Delivery#token}. To accept several atomically, or together with publishes, use a
+ * {@link WorkUnit}.
  */
 public sealed class CreditReceiver implements AutoCloseable permits NetworkReceiver {
     /** After this many deliveries with credit to spare, other tasks of the executor get a turn. */
     private static final int BATCH_MESSAGES = 256;
 
     /**
-     * The minimum time for a selector's search. A non-blocking receive also drains or is overdue, and should still find
-     * its message in a moderate backlog.
+     * The minimum time for a selector's search, so that a non-blocking receive finds its message in a moderate backlog.
      */
     private static final long MIN_SEARCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -89,7 +89,6 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         return receiver;
     }
 
-    /** Returns the unused credit. */
     public int credit() {
         return credit.get();
     }

@@ -1,8 +1,8 @@
 package io.reprise.broker.model.spi.consumer;
 
-/** What a {@link ConsumerSession} can do with a delivery. A cluster link carries the ordinal, so add new constants at the end. */
+/** An action of a {@link ConsumerSession}. Cluster links carry the ordinal, so add constants at the end. */
 public enum DeliveryAction {
-    /** Returns the message without counting an attempt. */
+    /** Returns the message to its endpoint without counting an attempt. */
     RELEASE(true),
     /**
      * Counts an attempt, and offers the message again once that is stored. A delivery that was neither presented nor sent is only released.

@@ -44,7 +44,7 @@ public final class NetworkReceivers {
     /** Ends the connection and closes its receivers. Only the first call has an effect. */
     public synchronized void end(ConnectionEnd how) {
         ended = true;
-        // First, so that messages which were fetched from another node but never sent to the client are not doubted.
+        // Stop first, so that messages fetched from another node but never sent are not marked as possibly seen.
         receivers.forEach(NetworkReceiver::stop);
         connection.end(how);
         receivers.forEach(NetworkReceiver::close);

@@ -5,19 +5,13 @@ import java.util.Set;
 
 /** The state of a message-driven bean's activation; see docs/state-machine.md. */
 public enum ActivationState {
-    /**
-     * Retrying to bind to its endpoint. A resumed activation also stays here until its earlier deliveries have
-     * finished.
-     */
+    /** Retrying to bind. A resumed activation also stays here until its earlier deliveries have finished. */
     WAITING,
     /** Bound, and its sessions receive messages. */
     RUNNING,
     /** Paused after failures or by an administrator. It is unbound, so that another consumer can take over. */
     PAUSED,
-    /**
-     * No longer trying to bind, because {@code setupAttempts} is exhausted, its replay was rejected or its settings are
-     * invalid.
-     */
+    /** No longer binding: {@code setupAttempts} is used up, its replay was rejected or its settings are invalid. */
     GIVEN_UP,
     /** Deactivated. */
     STOPPED,

@@ -13,12 +13,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class Activations {
     private final ConcurrentSkipListMap<String, ManagedActivation> byName = new ConcurrentSkipListMap<>();
 
-    /**
-     * Registers an activation.
-     *
-     * @param name the preferred display name
-     * @return the registered name, which has a numeric suffix if another adapter already uses the preferred one
-     */
+    /** Registers an activation and returns its name, with a numeric suffix if {@code name} is already taken. */
     public String register(String name, ManagedActivation activation) {
         String uniqueName = name;
         for (int number = 2; byName.putIfAbsent(uniqueName, activation) != null; number++) {
@@ -27,7 +22,6 @@ public final class Activations {
         return uniqueName;
     }
 
-    /** Removes an activation that has been deactivated. */
     public void unregister(String registeredName) {
         byName.remove(registeredName);
     }
@@ -56,11 +50,7 @@ public final class Activations {
         return activation.view(name);
     }
 
-    /**
-     * Resumes an activation, regardless of why it was paused.
-     *
-     * @throws BrokerException {@code NOT_FOUND}
-     */
+    /** Resumes an activation, regardless of why it was paused. Throws {@code NOT_FOUND} if there is none. */
     public ActivationView resume(String name) {
         ManagedActivation activation = required(name);
         activation.resume();

@@ -37,7 +37,6 @@ public final class Alarms {
         }
     }
 
-    /** Clears an alarm, if it is active. */
     public synchronized void clear(AlarmCode code, String vpn, String subject, Instant now) {
         AlarmView previous = active.remove(new Key(code, vpn, subject));
         if (previous == null) {
@@ -51,11 +50,7 @@ public final class Alarms {
         LOG.log(System.Logger.Level.INFO, "[alarm {0}] VPN ''{1}'' {2}: cleared", code.slug(), vpn, subject);
     }
 
-    /**
-     * Replaces a VPN's active alarms of one code: raises the given ones and clears the others.
-     *
-     * @param details the detail text for each affected subject
-     */
+    /** Raises an alarm for each subject in {@code details}, and clears the VPN's other alarms of this code. */
     public synchronized void set(AlarmCode code, String vpn, Map<String, String> details, Instant now) {
         for (Key key : List.copyOf(active.keySet())) {
             if (key.code() == code && key.vpn().equals(vpn) && !details.containsKey(key.subject())) {
@@ -76,7 +71,6 @@ public final class Alarms {
         return all.stream().filter(alarm -> alarm.vpnName().equals(vpn)).toList();
     }
 
-    /** Returns the number of a VPN's active alarms with the given code. */
     public synchronized long activeCount(AlarmCode code, String vpn) {
         return active.keySet().stream()
                 .filter(key -> key.code() == code && key.vpn().equals(vpn))

@@ -2,10 +2,7 @@ package io.reprise.broker.model.spi.management;
 
 import java.util.Locale;
 
-/**
- * The events that the broker logs and counts. Their names never change. {@code docs/events.md} is generated from this
- * enum.
- */
+/** The events that are logged and counted. Their names never change. The source of {@code docs/events.md}. */
 public enum EventCode {
     MESSAGE_DEAD_LETTERED("Messages were moved to a dead message queue. Logged once per commit."),
     MESSAGE_RETRIED("Dead messages were returned to their source endpoints. Logged once per commit."),
@@ -32,7 +29,6 @@ public enum EventCode {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns a short description. */
     public String text() {
         return text;
     }

@@ -1,8 +1,6 @@
 package io.reprise.broker.model.spi.management;
 
-/**
- * The management interface that the adapter implements for each activation. Thread-safe; no call waits for a delivery.
- */
+/** The adapter's management interface for one activation. Thread-safe; no call waits for a delivery. */
 public interface ManagedActivation {
     /** Returns the activation's current status, labelled with its registered name. */
     ActivationView view(String registeredName);

@@ -35,7 +35,6 @@ public final class PushCounters {
         inFlight++;
     }
 
-    /** Counts a message that was posted and acknowledged. */
     public synchronized void recordAcked() {
         inFlight--;
         posted++;
@@ -56,7 +55,6 @@ public final class PushCounters {
         unreachable++;
     }
 
-    /** Counts an attempt that was skipped because the target is not on the allow list. */
     public synchronized void recordTargetNotAllowed() {
         targetNotAllowed++;
     }

@@ -17,12 +17,10 @@ public final class PushCountersRegistry {
 
     private record Key(String vpn, ObjectName name) {}
 
-    /** Returns an object's counters, creating them on first use. */
     public PushCounters countersFor(String vpn, ObjectName name) {
         return counters.computeIfAbsent(new Key(vpn, name), key -> new PushCounters());
     }
 
-    /** Returns a snapshot of an object's counters. */
     public PushStatistics statistics(String vpn, ObjectName name) {
         PushCounters found = counters.get(new Key(vpn, name));
         return (found == null ? new PushCounters() : found).snapshot();

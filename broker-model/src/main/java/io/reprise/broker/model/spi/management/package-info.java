@@ -1,4 +1,4 @@
-/** What the adapter and the web module report to each other and to the engine: activations, alarms, events and push statistics. */
+/** The activations, alarms, events and push statistics that the modules report to each other. */
 @NullMarked
 package io.reprise.broker.model.spi.management;
 

@@ -57,10 +57,7 @@ public final class MemoryBudget {
         }
     }
 
-    /**
-     * @param configuredBytes 0 for a quarter of the heap
-     * @param later runs a task on one of the broker's threads after a short delay
-     */
+    /** A limit of 0 means a quarter of the heap. The executor runs tasks on a broker thread after a short delay. */
     public MemoryBudget(long configuredBytes, Executor later) {
         this(configuredBytes, System::nanoTime, later);
     }
@@ -76,7 +73,6 @@ public final class MemoryBudget {
         }
     }
 
-    /** Returns a broker's budget. */
     public static MemoryBudget of(BrokerSpi broker) {
         return broker.shared(MemoryBudget.class, () -> {
             throw new IllegalStateException("The broker has no memory budget");
@@ -175,10 +171,7 @@ public final class MemoryBudget {
         return limitBytes() / 8 * 7;
     }
 
-    /**
-     * Clients are not shed because caches are over their share. They keep five eighths of the budget, however much work
-     * is queued.
-     */
+    /** Caches over their share never cause shedding, and queued work leaves clients five eighths of the budget. */
     private void shedClients() {
         long otherBytes = Math.min(usedBytes(MemoryUse.CACHE), cacheShareBytes()) + usedBytes(MemoryUse.QUEUED);
         long allowedBytes = Math.max(limitBytes() - otherBytes, limitBytes() / 8 * 5);

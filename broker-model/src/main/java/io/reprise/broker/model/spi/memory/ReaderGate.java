@@ -14,16 +14,10 @@ import java.util.concurrent.Executor;
 final class ReaderGate {
     private static final System.Logger LOG = SafeLogger.of(ReaderGate.class);
 
-    /**
-     * A reader that holds less than this may use the last quarter of the share, and others are shed to make room for
-     * it.
-     */
+    /** A reader below this size may use the last quarter of the share, and others are shed to make room for it. */
     private static final long SMALL_READER_BYTES = 1 << 20;
 
-    /**
-     * A reader that has been stalled for this multiple of the stall threshold is shed without waiting for others to
-     * make room.
-     */
+    /** A reader stalled for this many stall thresholds is shed without waiting for others to make room. */
     private static final int LONG_STALL_FACTOR = 10;
 
     private final MemoryBudget budget;

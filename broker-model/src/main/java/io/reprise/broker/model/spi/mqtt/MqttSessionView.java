@@ -21,10 +21,6 @@ public record MqttSessionView(
         String queueName,
         String willTopic,
         List<Filter> subscriptions) {
-    /**
-     * A subscription.
-     *
-     * @param queueName empty for an unshared subscription at QoS 0
-     */
+    /** A subscription. Its queue name is empty if it is unshared and at QoS 0. */
     public record Filter(String text, int qos, String queueName) {}
 }
