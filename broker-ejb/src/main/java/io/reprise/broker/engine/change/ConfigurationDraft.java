@@ -13,6 +13,7 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.store.Vpn;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -107,6 +108,22 @@ public final class ConfigurationDraft {
 
     String vpn() {
         return vpn;
+    }
+
+    BrokerException notFound(String label) {
+        return new BrokerException(ErrorCode.NOT_FOUND, label + " does not exist in VPN '" + vpn + "'");
+    }
+
+    BrokerException alreadyExists(String label) {
+        return new BrokerException(ErrorCode.ALREADY_EXISTS, label + " already exists in VPN '" + vpn + "'");
+    }
+
+    /** Throws {@code VERSION_CONFLICT} unless the expected version is the current one, or is -1 for any. */
+    static void requireVersion(String label, long version, long expectedVersion) {
+        if (expectedVersion >= 0 && version != expectedVersion) {
+            throw BrokerException.refused(
+                    ErrorCode.VERSION_CONFLICT, label, "version " + expectedVersion, "the current version, " + version);
+        }
     }
 
     long nowMillis() {

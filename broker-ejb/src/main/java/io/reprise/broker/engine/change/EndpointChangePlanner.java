@@ -12,7 +12,6 @@ import io.reprise.broker.engine.store.ConfigurationWrites;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.store.SubscriptionEntity;
 import io.reprise.broker.model.topic.TopicFilter;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -92,9 +91,7 @@ final class EndpointChangePlanner {
 
     private static List<TopicFilter> without(List<TopicFilter> all, List<TopicFilter> others) {
         Set<TopicFilter> excluded = new HashSet<>(others);
-        List<TopicFilter> remaining = new ArrayList<>(all);
-        remaining.removeIf(excluded::contains);
-        return remaining;
+        return all.stream().filter(filter -> !excluded.contains(filter)).toList();
     }
 
     private SubscriptionEntity row(EndpointConfig endpoint, TopicFilter filter) {

@@ -44,9 +44,7 @@ public final class EndpointSteps {
     EndpointConfig require(EndpointKind kind, String name) {
         EndpointConfig endpoint = draft.endpoint(kind, name);
         if (endpoint == null) {
-            throw new BrokerException(
-                    ErrorCode.NOT_FOUND,
-                    EndpointConfig.label(kind, name) + " does not exist in VPN '" + draft.vpn() + "'");
+            throw draft.notFound(EndpointConfig.label(kind, name));
         }
         return endpoint;
     }
@@ -54,22 +52,14 @@ public final class EndpointSteps {
     /** @param expectedVersion -1 for any */
     EndpointConfig requireAtVersion(EndpointKind kind, String name, long expectedVersion) {
         EndpointConfig endpoint = require(kind, name);
-        if (expectedVersion >= 0 && endpoint.version() != expectedVersion) {
-            throw BrokerException.refused(
-                    ErrorCode.VERSION_CONFLICT,
-                    endpoint.label(),
-                    "version " + expectedVersion,
-                    "the current version, " + endpoint.version());
-        }
+        ConfigurationDraft.requireVersion(endpoint.label(), endpoint.version(), expectedVersion);
         return endpoint;
     }
 
     public EndpointConfig create(
             EndpointKind kind, String name, EndpointSettings settings, Collection<TopicFilter> subscriptions) {
         if (draft.endpoint(kind, name) != null) {
-            throw new BrokerException(
-                    ErrorCode.ALREADY_EXISTS,
-                    EndpointConfig.label(kind, name) + " already exists in VPN '" + draft.vpn() + "'");
+            throw draft.alreadyExists(EndpointConfig.label(kind, name));
         }
         List<TopicFilter> filters = List.copyOf(new TreeSet<>(subscriptions));
         rejectSecondTopic(kind, name, filters);

@@ -2,7 +2,6 @@ package io.reprise.broker.engine.change;
 
 import io.reprise.broker.engine.object.ObjectReferences;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.settings.AttributeValues;
@@ -22,21 +21,14 @@ public final class ObjectSteps {
     private ObjectView require(ObjectName name) {
         ObjectView object = draft.objects().find(name);
         if (object == null) {
-            throw new BrokerException(
-                    ErrorCode.NOT_FOUND, name.label() + " does not exist in VPN '" + draft.vpn() + "'");
+            throw draft.notFound(name.label());
         }
         return object;
     }
 
     private ObjectView requireAtVersion(ObjectName name, long expectedVersion) {
         ObjectView object = require(name);
-        if (expectedVersion >= 0 && object.version() != expectedVersion) {
-            throw BrokerException.refused(
-                    ErrorCode.VERSION_CONFLICT,
-                    name.label(),
-                    "version " + expectedVersion,
-                    "the current version, " + object.version());
-        }
+        ConfigurationDraft.requireVersion(name.label(), object.version(), expectedVersion);
         return object;
     }
 
@@ -44,8 +36,7 @@ public final class ObjectSteps {
     public ObjectView create(ObjectName name, AttributeValues values) {
         name.kind().parent().ifPresent(parent -> require(name.owner()));
         if (draft.objects().find(name) != null) {
-            throw new BrokerException(
-                    ErrorCode.ALREADY_EXISTS, name.label() + " already exists in VPN '" + draft.vpn() + "'");
+            throw draft.alreadyExists(name.label());
         }
         return put(new ObjectView(name, values, FirstVersion.next(), draft.nowMillis()));
     }

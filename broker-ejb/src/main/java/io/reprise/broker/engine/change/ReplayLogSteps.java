@@ -44,21 +44,14 @@ public final class ReplayLogSteps {
     private ReplayLogConfig require(String name) {
         ReplayLogConfig log = draft.replayLog();
         if (log == null || !log.name().equals(name)) {
-            throw new BrokerException(
-                    ErrorCode.NOT_FOUND, ReplayLogConfig.label(name) + " does not exist in VPN '" + draft.vpn() + "'");
+            throw draft.notFound(ReplayLogConfig.label(name));
         }
         return log;
     }
 
     private ReplayLogConfig requireAtVersion(String name, long expectedVersion) {
         ReplayLogConfig log = require(name);
-        if (expectedVersion >= 0 && log.version() != expectedVersion) {
-            throw BrokerException.refused(
-                    ErrorCode.VERSION_CONFLICT,
-                    log.label(),
-                    "version " + expectedVersion,
-                    "the current version, " + log.version());
-        }
+        ConfigurationDraft.requireVersion(log.label(), log.version(), expectedVersion);
         return log;
     }
 
@@ -80,8 +73,7 @@ public final class ReplayLogSteps {
             return;
         }
         if (existing.name().equals(name)) {
-            throw new BrokerException(
-                    ErrorCode.ALREADY_EXISTS, existing.label() + " already exists in VPN '" + draft.vpn() + "'");
+            throw draft.alreadyExists(existing.label());
         }
         throw BrokerException.refused(
                 ErrorCode.NOT_ALLOWED,

@@ -4,8 +4,6 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.object.ObjectReferences;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnSettings;
 import java.util.List;
 
@@ -28,13 +26,8 @@ public final class VpnSteps {
 
     /** @param expectedVersion -1 for any */
     public static void requireVersion(VpnConfig vpn, long expectedVersion) {
-        if (expectedVersion >= 0 && vpn.row().version() != expectedVersion) {
-            throw BrokerException.refused(
-                    ErrorCode.VERSION_CONFLICT,
-                    "VPN '" + vpn.row().name() + "'",
-                    "version " + expectedVersion,
-                    "the current version, " + vpn.row().version());
-        }
+        ConfigurationDraft.requireVersion(
+                "VPN '" + vpn.row().name() + "'", vpn.row().version(), expectedVersion);
     }
 
     /** Creates the dead message queue and the access objects that every VPN has, where they are missing. */

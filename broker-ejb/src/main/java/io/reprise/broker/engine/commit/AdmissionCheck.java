@@ -61,7 +61,7 @@ public final class AdmissionCheck {
         // On a last-value queue, the message replaces the current content.
         long replacedBytes = settings.isLastValueQueue() ? state.sizeBytes() + addedBytes : 0;
         if (message.sizeBytes() - replacedBytes > vpnFreeBytes) {
-            return checkPublish(
+            return rejection(
                     endpoint,
                     ErrorCode.VPN_QUOTA_EXCEEDED,
                     "message of " + message.sizeBytes() + " B with " + Math.max(0, vpnFreeBytes) + " B left in the VPN",
@@ -73,7 +73,7 @@ public final class AdmissionCheck {
         if (settings.rejectLowPriorityMsgEnabled() && message.message().priority() < LOW_PRIORITY_BELOW) {
             long messages = state.messages() + state.reservedMessages() + addedMessages;
             if (messages >= settings.rejectLowPriorityMsgLimit()) {
-                return checkPublish(
+                return rejection(
                         endpoint,
                         ErrorCode.LOW_PRIORITY_REJECTED,
                         "message of priority " + message.message().priority() + " with a backlog of " + messages
@@ -94,10 +94,10 @@ public final class AdmissionCheck {
             EndpointConfig endpoint, EndpointState state, long addedBytes, long limitBytes, int sizeBytes) {
         EndpointSettings settings = endpoint.settings();
         if (!settings.ingressEnabled()) {
-            return checkPublish(endpoint, ErrorCode.INGRESS_DISABLED, "ingressEnabled=false", "ingressEnabled=true");
+            return rejection(endpoint, ErrorCode.INGRESS_DISABLED, "ingressEnabled=false", "ingressEnabled=true");
         }
         if (sizeBytes > settings.maxMsgSizeBytes()) {
-            return checkPublish(
+            return rejection(
                     endpoint,
                     ErrorCode.MESSAGE_TOO_BIG,
                     "message of " + sizeBytes + " B",
@@ -106,7 +106,7 @@ public final class AdmissionCheck {
         long usedBytes = state.sizeBytes() + state.reservedBytes() + addedBytes;
         // The endpoint's quota does not apply while a replay holds back new messages.
         if (!settings.isLastValueQueue() && !state.replay().state().holdsBack() && usedBytes + sizeBytes > limitBytes) {
-            return checkPublish(
+            return rejection(
                     endpoint,
                     ErrorCode.QUEUE_QUOTA_EXCEEDED,
                     "message of " + sizeBytes + " B on top of " + usedBytes + " B",
@@ -115,7 +115,7 @@ public final class AdmissionCheck {
         return null;
     }
 
-    private static Rejection checkPublish(EndpointConfig endpoint, ErrorCode code, String actual, String allowed) {
+    private static Rejection rejection(EndpointConfig endpoint, ErrorCode code, String actual, String allowed) {
         RejectToSender policy = endpoint.settings().rejectMsgToSender();
         boolean toSender = policy == RejectToSender.ALWAYS
                 || policy == RejectToSender.WHEN_ENABLED && code != ErrorCode.INGRESS_DISABLED;

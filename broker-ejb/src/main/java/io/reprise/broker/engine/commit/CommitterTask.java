@@ -1,11 +1,5 @@
 package io.reprise.broker.engine.commit;
 
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.publish.CommitOutcome;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-
 /**
  * Reads or copies state on the committer thread, between two entries. The task must be short, and must not run
  * application code.
@@ -20,30 +14,6 @@ final class CommitterTask extends Operation {
 
     void run() {
         task.run();
-    }
-
-    /** Holds the result of a task. */
-    static final class Result<T> {
-        private final Supplier<T> supplier;
-        private @Nullable T value;
-
-        Result(Supplier<T> supplier) {
-            this.supplier = supplier;
-        }
-
-        void compute() {
-            value = supplier.get();
-        }
-
-        /** Returns the value after the task has run, or throws the task's failure. */
-        T get(CommitOutcome outcome) {
-            outcome.orThrow();
-            T computed = value;
-            if (computed == null) {
-                throw new BrokerException(ErrorCode.VPN_DOWN, "not computed");
-            }
-            return computed;
-        }
     }
 
     /** Never shares an entry with other operations. */

@@ -88,13 +88,9 @@ public final class Draft {
         public long messages;
         public long bytes;
         /** The newest message that this draft places on a last-value queue, or {@code NONE}. */
-        MessageOnEndpoint lastValue = MessageOnEndpoint.NONE;
+        long lastValueMsgId;
 
         int lastValueBytes;
-    }
-
-    record MessageOnEndpoint(long endpointId, long msgId) {
-        static final MessageOnEndpoint NONE = new MessageOnEndpoint(0, 0);
     }
 
     /**

@@ -34,7 +34,7 @@ public final class MessagePlacer {
             return;
         }
         Draft.EndpointDelta added = draft.added(endpointId);
-        long previousMsgId = added.lastValue.msgId();
+        long previousMsgId = added.lastValueMsgId;
         int previousBytes = added.lastValueBytes;
         if (previousMsgId == 0) {
             boolean heldBack = endpoint.replay().state().holdsBack();
@@ -45,7 +45,7 @@ public final class MessagePlacer {
         if (previousMsgId != 0 && !draft.isRemoved(replaced)) {
             draft.remove(replaced, Removal.REPLACED);
         }
-        added.lastValue = new Draft.MessageOnEndpoint(endpointId, newest.msgId());
+        added.lastValueMsgId = newest.msgId();
         added.lastValueBytes = newest.sizeBytes();
     }
 }

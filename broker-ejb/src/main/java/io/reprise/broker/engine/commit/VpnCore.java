@@ -35,10 +35,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The running engine of a VPN during one ownership epoch: its state, routing, delivery and committer, with the methods
@@ -258,8 +260,7 @@ public final class VpnCore {
 
     /** Queues a configuration change. The {@code planner} runs on the committer thread. */
     public PendingOutcome configure(Function<VpnState, ConfigurationPlan> planner) {
-        return offer(
-                new ConfigurationOperation(planner, settings.publishTimeout().toMillis()));
+        return offer(new ConfigurationOperation(planner, timeoutMillis()));
     }
 
     /**
@@ -331,10 +332,13 @@ public final class VpnCore {
      * @throws io.reprise.broker.model.error.BrokerException if the committer has stopped
      */
     public <T> T callOnCommitter(Function<VpnState, T> task) {
-        CommitterTask.Result<T> result = new CommitterTask.Result<>(() -> task.apply(state));
-        return result.get(offer(new CommitterTask(
-                        result::compute, settings.publishTimeout().toMillis()))
-                .await());
+        AtomicReference<@Nullable T> result = new AtomicReference<>();
+        submitToCommitter(vpn -> result.set(task.apply(vpn))).await().orThrow();
+        T computed = result.get();
+        if (computed == null) {
+            throw new BrokerException(ErrorCode.VPN_DOWN, "not computed");
+        }
+        return computed;
     }
 
     /** Throws {@code DATABASE_UNAVAILABLE} during an outage, for callers that must not wait for its end. */

@@ -90,16 +90,7 @@ public final class DispatchCounters {
 
     DispatchCounters copy() {
         DispatchCounters copy = new DispatchCounters();
-        copy.accepted = accepted;
-        copy.acknowledged = acknowledged;
-        copy.redelivered = redelivered;
-        copy.expired = expired;
-        copy.undeliverable = undeliverable;
-        copy.consumerRejected = consumerRejected;
-        copy.overflowed = overflowed;
-        copy.retried = retried;
-        copy.discarded = discarded;
-        copy.rejected = rejected;
+        copy.add(this);
         return copy;
     }
 }

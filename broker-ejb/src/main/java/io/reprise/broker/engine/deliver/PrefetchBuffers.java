@@ -125,13 +125,7 @@ final class PrefetchBuffers {
 
     /** Returns the lowest prefetched id, or {@link FreeMessages#NONE}. */
     long oldest() {
-        long oldest = FreeMessages.NONE;
-        for (Set<Long> buffer : buffers.values()) {
-            for (long msgId : buffer) {
-                oldest = oldest == FreeMessages.NONE ? msgId : Math.min(oldest, msgId);
-            }
-        }
-        return oldest;
+        return ids().min(Long::compare).orElse(FreeMessages.NONE);
     }
 
     /** Removes a message from the buffer that holds it, and returns whether it was prefetched. */

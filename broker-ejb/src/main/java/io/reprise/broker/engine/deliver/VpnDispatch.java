@@ -92,7 +92,7 @@ public final class VpnDispatch {
 
     /** Adds a recovered endpoint. Called before clients are served. */
     public void load(EndpointConfig config, @Nullable EndpointState state, VpnState vpn) {
-        EndpointDispatch dispatch = put(config);
+        EndpointDispatch dispatch = added(config);
         if (state != null) {
             dispatch.storedSummary(EndpointSummary.of(state));
             dispatch.feed().load(state, inDoubtAcks(config.id(), vpn), vpn.lastMsgId());
@@ -114,10 +114,6 @@ public final class VpnDispatch {
 
     /** Adds a new endpoint. The caller must then call {@link #releaseHeld}. */
     public EndpointDispatch added(EndpointConfig config) {
-        return put(config);
-    }
-
-    private EndpointDispatch put(EndpointConfig config) {
         EndpointDispatch dispatch = new EndpointDispatch(context, config);
         endpoints.put(config.id(), dispatch);
         return dispatch;

@@ -98,11 +98,7 @@ public final class OwnerRoute {
                     throw e;
                 }
             }
-            BrokerException refusal = refusalSince(startNanos);
-            if (refusal != null) {
-                throw refusal;
-            }
-            pause();
+            pauseOrFail(startNanos);
         }
     }
 
@@ -114,11 +110,7 @@ public final class OwnerRoute {
             if (target != null && target.epochNumber() > epoch) {
                 return target;
             }
-            BrokerException refusal = refusalSince(startNanos);
-            if (refusal != null) {
-                throw refusal;
-            }
-            pause();
+            pauseOrFail(startNanos);
         }
     }
 
@@ -129,7 +121,11 @@ public final class OwnerRoute {
                 && own.epoch().isDeparting();
     }
 
-    private static void pause() {
+    private void pauseOrFail(long startNanos) {
+        BrokerException refusal = refusalSince(startNanos);
+        if (refusal != null) {
+            throw refusal;
+        }
         boolean interrupted = Thread.interrupted();
         LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         if (interrupted) {
