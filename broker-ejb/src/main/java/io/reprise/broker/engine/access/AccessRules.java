@@ -67,10 +67,7 @@ record AccessRules(
         return ObjectKind.CLIENT_USERNAME.attributes().defaults().with(ClientUsernameAttributes.ENABLED, true);
     }
 
-    /**
-     * Returns an object's settings. Falls back to the initial settings of a built-in object that has not been created
-     * yet, and then to the defaults.
-     */
+    /** Returns an object's settings, or else a built-in object's initial settings, or else the defaults. */
     private static AttributeValues settingsOf(ObjectDirectory objects, ObjectName name) {
         @Nullable ObjectView existing = objects.find(name);
         return existing != null
@@ -120,10 +117,7 @@ record AccessRules(
         }
     }
 
-    /**
-     * Returns whether the username can stand as a literal level. It must not form a reserved first level, which would
-     * address queues.
-     */
+    /** Returns whether the username can be a literal level. A reserved first level would address queues. */
     private static boolean isLiteral(String username, int level) {
         return !username.isEmpty()
                 && username.chars().noneMatch(c -> c == '/' || c == '*' || c == '>' || c == 0)

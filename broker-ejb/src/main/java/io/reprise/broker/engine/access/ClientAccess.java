@@ -12,10 +12,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks one client's actions against the VPN's current access rules. A change of the rules applies from the next call.
- * Thread-safe.
- */
+/** Checks each of a client's actions against the VPN's access rules at that time. Thread-safe. */
 public final class ClientAccess {
     /** Allows everything, also in a disabled VPN. */
     static final ClientAccess MANAGEMENT = new ClientAccess("", new ClientIdentity("", ClientIdentity.IN_SERVER, true));
@@ -83,8 +80,7 @@ public final class ClientAccess {
     }
 
     /**
-     * @throws BrokerException {@code ACCESS_DENIED} if the client may not connect, or {@code VPN_DOWN} if the VPN is
-     *     disabled
+     * @throws BrokerException {@code ACCESS_DENIED}, or {@code VPN_DOWN} if the VPN is disabled
      */
     public void requireConnect(EndpointDirectory directory) {
         requireConnectAndGetRules(directory);
@@ -150,8 +146,7 @@ public final class ClientAccess {
     }
 
     /**
-     * @throws BrokerException {@code ACCESS_DENIED} unless the client may subscribe to every topic that the filter
-     *     matches
+     * @throws BrokerException {@code ACCESS_DENIED} unless the client may subscribe to all matching topics
      */
     public void requireSubscribe(EndpointDirectory directory, TopicFilter filter) {
         AccessRules rules = requireConnectAndGetRules(directory);
@@ -165,10 +160,7 @@ public final class ClientAccess {
         }
     }
 
-    /**
-     * Reserved topics carry the messages sent to queues, so reading them would bypass endpoint permissions. No ACL
-     * profile allows it.
-     */
+    /** Reserved topics carry the messages sent to queues, so reading them would bypass endpoint permissions. */
     private void requireReservedTopicAccess(String text) {
         if (!client.administrator() && !TemporaryTopicNames.belongsTo(text, client.username())) {
             throw denied(
@@ -187,8 +179,7 @@ public final class ClientAccess {
     }
 
     /**
-     * @throws BrokerException {@code ACCESS_DENIED} unless the client has owner rights, or the endpoint grants the
-     *     permission to other clients
+     * @throws BrokerException {@code ACCESS_DENIED} unless the client has owner rights or this permission
      */
     public void requirePermission(EndpointDirectory directory, EndpointConfig endpoint, Permission required) {
         if (!hasOwnerRights(directory, endpoint)
@@ -201,8 +192,7 @@ public final class ClientAccess {
     }
 
     /**
-     * @throws BrokerException {@code ACCESS_DENIED} unless the client owns the endpoint, or has owner rights on all
-     *     endpoints
+     * @throws BrokerException {@code ACCESS_DENIED} unless the client has owner rights on the endpoint
      */
     public void requireOwner(EndpointDirectory directory, EndpointConfig endpoint) {
         if (!hasOwnerRights(directory, endpoint)) {

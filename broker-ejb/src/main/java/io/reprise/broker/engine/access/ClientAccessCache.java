@@ -5,10 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Caches the {@link ClientAccess} of each client of one VPN, so that its rules are not recomputed for every call.
- * Thread-safe.
- */
+/** Caches each client's {@link ClientAccess}, so that its rules are not recomputed per call. Thread-safe. */
 public final class ClientAccessCache {
     private static final int MAX_ENTRIES = 1_000;
 

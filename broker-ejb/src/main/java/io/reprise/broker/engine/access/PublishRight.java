@@ -20,10 +20,7 @@ public interface PublishRight {
         return ClientIdentity.DEFAULT_USERNAME;
     }
 
-    /**
-     * Returns the reason why publishing to the topic is no longer allowed, or null if it still is. Called on the
-     * committer thread.
-     */
+    /** Returns why publishing to the topic is no longer allowed, or null. Called on the committer thread. */
     @Nullable
     BrokerException recheck(EndpointDirectory directory, TopicName topic);
 }

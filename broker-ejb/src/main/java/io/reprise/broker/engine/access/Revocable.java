@@ -1,9 +1,6 @@
 package io.reprise.broker.engine.access;
 
-/**
- * A long-lived client resource, such as a flow or subscription, that is revoked when the client loses its permission.
- * Thread-safe.
- */
+/** A flow or subscription that is revoked when its client loses the permission. Thread-safe. */
 public interface Revocable {
     /** Returns whether the resource has ended, and so no longer needs checking. */
     boolean hasEnded();

@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The topics that a client may publish or subscribe to: a default action, and exceptions to it. Thread-safe; recent
- * results are cached.
- */
+/** The topics that a client may use: a default action, and exceptions that invert it. Thread-safe. */
 final class TopicRule {
     private static final int MAX_CACHED_RESULTS = 1_024;
 
@@ -18,17 +15,11 @@ final class TopicRule {
     private final List<TopicFilter> exceptions;
     private final Map<String, Boolean> resultCache = new ConcurrentHashMap<>();
 
-    /**
-     * Creates a rule.
-     *
-     * @param allowedByDefault the result for topics that match no exception; the other topics get the opposite result
-     */
     TopicRule(boolean allowedByDefault, List<TopicFilter> exceptions) {
         this.allowedByDefault = allowedByDefault;
         this.exceptions = List.copyOf(exceptions);
     }
 
-    /** Returns whether the topic is allowed. */
     boolean allows(TopicName topic) {
         if (exceptions.isEmpty()) {
             return allowedByDefault;

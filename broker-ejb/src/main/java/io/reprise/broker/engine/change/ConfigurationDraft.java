@@ -58,7 +58,6 @@ public final class ConfigurationDraft {
         this.nextEndpointId = state.nextEndpointId();
     }
 
-    /** Creates a draft over a VPN's current configuration. */
     public static ConfigurationDraft of(VpnCore core, VpnState state) {
         return new ConfigurationDraft(
                 core.store().vpn(),
@@ -68,10 +67,7 @@ public final class ConfigurationDraft {
                 core.clock().millis());
     }
 
-    /**
-     * Creates a draft over the initial configuration of a VPN that does not exist yet. It serves only for validation,
-     * and may be used on any thread.
-     */
+    /** Creates a draft for a VPN that does not exist yet. It only validates, and may be used on any thread. */
     public static ConfigurationDraft ofNewVpn(String vpn, InstantSource clock) {
         EndpointDirectory directory = new EndpointDirectory();
         long now = clock.millis();
@@ -144,10 +140,7 @@ public final class ConfigurationDraft {
         return objects;
     }
 
-    /**
-     * Returns an endpoint as it will be after the change, or null. Resolves the alias of the default dead message
-     * queue.
-     */
+    /** Returns an endpoint as it will be after the change, or null. Resolves the dead message queue's alias. */
     @Nullable
     EndpointConfig endpoint(EndpointKind kind, String name) {
         boolean isAlias = kind == EndpointKind.QUEUE && name.equals(EndpointName.UNDELIVERED);
@@ -172,10 +165,7 @@ public final class ConfigurationDraft {
                 key, new Difference<>(directory.byId(after.id()), after), (old, changed) -> old.withAfter(after));
     }
 
-    /**
-     * Removes an endpoint. It need not be in the directory, which omits temporary endpoints left over from an earlier
-     * ownership epoch.
-     */
+    /** The endpoint need not be in the directory, which omits temporary endpoints of earlier epochs. */
     void remove(EndpointConfig removed) {
         endpoints.put(new EndpointKey(removed.kind(), removed.name()), new Difference<>(removed, null));
     }
@@ -240,11 +230,7 @@ public final class ConfigurationDraft {
         return rows;
     }
 
-    /**
-     * Returns the plan that writes and applies the change.
-     *
-     * @throws BrokerException the first of its {@link #problems}
-     */
+    /** Returns the plan that writes and applies the change, or throws the first of its {@link #problems}. */
     public ConfigurationPlan plan(VpnCore core) {
         problems().stream().findFirst().ifPresent(problem -> {
             throw problem;

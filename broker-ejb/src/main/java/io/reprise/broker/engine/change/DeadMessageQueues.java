@@ -21,10 +21,7 @@ public final class DeadMessageQueues {
 
     private DeadMessageQueues() {}
 
-    /**
-     * Returns the initial settings of the default dead message queue. Ingress and egress are enabled, and it has no
-     * dead message queue of its own.
-     */
+    /** Returns the initial settings of the default dead message queue. */
     public static EndpointSettings defaultSettings() {
         return EndpointSettings.defaults(EndpointKind.QUEUE)
                 .with(EndpointAttributes.INGRESS_ENABLED, true)

@@ -16,10 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Plans the creation, change or deletion of one endpoint: its log effects, database writes and in-memory updates. Used
- * only by the committer thread.
- */
+/** Plans the creation, change or deletion of one endpoint. Used only by the committer thread. */
 final class EndpointChangePlanner {
     private final VpnCore core;
     private final String vpn;

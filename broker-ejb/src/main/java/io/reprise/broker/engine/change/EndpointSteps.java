@@ -111,10 +111,7 @@ public final class EndpointSteps {
         }
     }
 
-    /**
-     * A last-value queue holds one message. The broker does not choose which of several to keep, so the administrator
-     * must purge the queue first.
-     */
+    /** A last-value queue holds one message, and the broker does not choose which of several to keep. */
     private static void rejectLastValueQueueWithBacklog(
             EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
         boolean becomesLastValueQueue =
@@ -161,12 +158,10 @@ public final class EndpointSteps {
         replaceSubscriptions(before, filters);
     }
 
-    /** Replaces the subscriptions of a queue. */
     public void setSubscriptions(String queueName, Collection<TopicFilter> filters) {
         replaceSubscriptions(require(EndpointKind.QUEUE, queueName), new TreeSet<>(filters));
     }
 
-    /** Replaces an endpoint's subscriptions. */
     void replaceSubscriptions(EndpointConfig before, TreeSet<TopicFilter> filters) {
         rejectSecondTopic(before.kind(), before.name(), filters);
         draft.put(before.withSubscriptions(List.copyOf(filters)));

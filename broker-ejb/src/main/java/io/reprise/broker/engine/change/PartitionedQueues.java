@@ -30,10 +30,7 @@ final class PartitionedQueues {
         }
     }
 
-    /**
-     * Stored messages are already assigned to partitions. After a change of the count, one key's messages could be in
-     * two partitions.
-     */
+    /** Stored messages keep their partitions, so a new count could split one key's messages between two. */
     static void rejectChangeWithMessages(EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
         if (after.partitionCount() == before.settings().partitionCount() || state == null) {
             return;

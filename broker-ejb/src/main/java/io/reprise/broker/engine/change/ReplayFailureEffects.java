@@ -17,11 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplayFailureEffects {
     private ReplayFailureEffects() {}
 
-    /**
-     * Returns the effects that fail the replays which still need messages that are being trimmed.
-     *
-     * @param throughMsgId the last message id being trimmed
-     */
+    /** Returns the effects that fail the replays which still need messages up to {@code throughMsgId}. */
     public static List<Effect> logModified(VpnState state, long throughMsgId, long nowMillis) {
         List<Effect> effects = new ArrayList<>();
         for (EndpointState endpoint : state.endpoints()) {

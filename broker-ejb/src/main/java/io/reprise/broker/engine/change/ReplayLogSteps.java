@@ -24,10 +24,7 @@ public final class ReplayLogSteps {
         this.draft = draft;
     }
 
-    /**
-     * Runs the checks that need no VPN state. An enabled log needs a quota, because otherwise every publish would be
-     * rejected.
-     */
+    /** Runs the checks that need no VPN state. An enabled log without a quota would reject every publish. */
     public static void requireValid(String name, ReplayLogSettings settings) {
         ReplayLogName.of(name);
         boolean enabled = settings.ingressEnabled() || settings.egressEnabled();
@@ -114,7 +111,6 @@ public final class ReplayLogSteps {
         replaceFilters(before, filters);
     }
 
-    /** Replaces the log's filters. */
     void replaceFilters(ReplayLogConfig before, Collection<TopicFilter> filters) {
         draft.putReplayLog(before.withFilters(filters));
     }

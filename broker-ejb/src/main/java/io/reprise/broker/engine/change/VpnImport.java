@@ -35,11 +35,7 @@ public final class VpnImport {
         this.planBuilder = new ImportPlanBuilder(definition.name(), options.onConflict());
     }
 
-    /**
-     * Plans the import, and applies its steps to the draft.
-     *
-     * @param draft a draft of that VPN; discard it if the plan has problems
-     */
+    /** Plans the import, and applies its steps to the draft. Discard the draft if the plan has problems. */
     public static VpnImportPlan plan(ConfigurationDraft draft, VpnDefinition definition, ImportOptions options) {
         return new VpnImport(draft, definition, options).plan();
     }

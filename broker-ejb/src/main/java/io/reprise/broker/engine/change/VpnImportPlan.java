@@ -4,10 +4,5 @@ import io.reprise.broker.model.definition.DefinitionProblem;
 import io.reprise.broker.model.definition.PlannedChange;
 import java.util.List;
 
-/**
- * The planned import of one VPN.
- *
- * @param changes one per object
- * @param problems the reasons why the import cannot be applied; empty if it can
- */
+/** The planned import of one VPN, with one change per object. It can be applied only without problems. */
 public record VpnImportPlan(List<PlannedChange> changes, List<DefinitionProblem> problems) {}

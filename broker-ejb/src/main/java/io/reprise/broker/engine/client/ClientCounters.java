@@ -11,10 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * Counts the activity of one client since it was first seen. Thread-safe. It never blocks, so the committer and code
- * that holds a lock may call it.
- */
+/** Counts one client's activity. Thread-safe and non-blocking, so the committer and lock holders may call it. */
 public final class ClientCounters {
     /** The counters of all clients without a name. They are never displayed. */
     public static final ClientCounters ANONYMOUS = new ClientCounters("", InstantSource.system());
@@ -57,11 +54,7 @@ public final class ClientCounters {
         return username;
     }
 
-    /**
-     * Counts messages that were stored, or only admitted if their publisher does not wait for storage.
-     *
-     * @param duplicateCount the number of messages that were dropped as duplicates
-     */
+    /** Counts stored messages (admitted ones, if their publisher does not wait) and dropped duplicates. */
     public void stored(int messages, int duplicateCount) {
         published.add(messages);
         if (duplicateCount > 0) {

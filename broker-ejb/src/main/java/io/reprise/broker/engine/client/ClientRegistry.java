@@ -25,11 +25,7 @@ public final class ClientRegistry {
         this.clock = clock;
     }
 
-    /**
-     * Returns the counters of a client, registering it on first use.
-     *
-     * @param username the username that the client reports; empty if unknown
-     */
+    /** Returns the counters of a client, registering it on first use. The username is empty if unknown. */
     public ClientCounters client(String name, String username) {
         if (name.isBlank()) {
             return ClientCounters.ANONYMOUS;
@@ -68,11 +64,7 @@ public final class ClientRegistry {
         return byName.values().stream().map(ClientCounters::view).toList();
     }
 
-    /**
-     * Returns the statistics of a client.
-     *
-     * @throws BrokerException {@code NOT_FOUND} if the client is not registered
-     */
+    /** Returns the statistics of a client, or throws {@code NOT_FOUND}. */
     public ClientView view(String name) {
         ClientCounters counters = byName.get(name);
         if (counters == null) {

@@ -8,10 +8,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The operations that the cluster needs from this node's engine. Thread-safe; a method blocks only if its comment says
- * so.
- */
+/** The engine operations that the cluster needs. Thread-safe; a method blocks only if its comment says so. */
 public interface ClusterEngine {
 
     /** Returns the engine without routing. */

@@ -13,10 +13,7 @@ public interface OwnedEpoch {
     /** Returns whether the epoch has permanently stopped accepting work. */
     boolean isEnding();
 
-    /**
-     * Returns whether the epoch is ending, or is draining its deliveries before it ends. Work that it rejects in that
-     * state can go to the next owner.
-     */
+    /** Returns whether the epoch is ending or draining. Work that it then rejects can go to the next owner. */
     boolean isDeparting();
 
     /** Whether the VPN cannot be served because its data is damaged. */

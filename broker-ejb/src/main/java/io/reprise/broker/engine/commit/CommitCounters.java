@@ -16,10 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * Counts the committer's results since the broker started. The committer updates the counters, and any thread may read
- * them.
- */
+/** Counts the committer's results since the broker started. Any thread may read the counters. */
 public final class CommitCounters {
     private final Map<Long, Long> rejectedReplaysByEndpoint = new ConcurrentHashMap<>();
     final LongAdder published = new LongAdder();
@@ -100,10 +97,7 @@ public final class CommitCounters {
         return replayedMessages.sum();
     }
 
-    /**
-     * Returns the number of acknowledgements that were ignored because a replay had taken their messages off the
-     * endpoint.
-     */
+    /** Returns the number of acknowledgements ignored because a replay had removed their messages. */
     public long voidAcks() {
         return voidAcks.sum();
     }
@@ -132,26 +126,17 @@ public final class CommitCounters {
         return commits.sum();
     }
 
-    /**
-     * Returns the number of non-persistent messages that were confirmed on admission, but whose entry failed or has an
-     * unknown outcome.
-     */
+    /** Returns how many non-persistent messages were confirmed on admission but may not have been stored. */
     public long lost() {
         return lost.sum();
     }
 
-    /**
-     * Returns the number of direct messages that matched an endpoint or the replay log, but were discarded for lack of
-     * space.
-     */
+    /** Returns the number of direct messages not stored for an endpoint or the replay log for lack of space. */
     public long promotionDiscards() {
         return promotionDiscards.sum();
     }
 
-    /**
-     * Returns the number of messages that were rejected because the replay log was full ({@code
-     * discardReplayLogOverQuota}).
-     */
+    /** Returns the number of messages rejected by a full replay log ({@code discardReplayLogOverQuota}). */
     public long overQuota() {
         return overQuota.sum();
     }

@@ -8,29 +8,13 @@ import java.util.function.LongFunction;
  * must not block.
  */
 public interface CommitListener {
-    /**
-     * Called after an entry was written.
-     *
-     * @param nanos the duration of the database write
-     * @param operations the number of operations in the entry
-     * @param messages the number of messages in the entry
-     * @param bytes the size of the entry's head and body
-     */
+    /** Called after an entry was written, with the duration of the write and the size of its head and body. */
     void committed(long nanos, int operations, int messages, int bytes);
 
-    /**
-     * Called after an entry was stored and applied.
-     *
-     * @param endpoints returns the display name of an endpoint id
-     */
+    /** Called after an entry was stored and applied. {@code endpoints} maps ids to display names. */
     default void applied(EntryHead head, LongFunction<String> endpoints) {}
 
-    /**
-     * Called on any thread when a message is dead-lettered because its delivery count exceeds a limit that has been
-     * lowered.
-     *
-     * @param endpoint the endpoint's display name
-     */
+    /** Called on any thread when a lowered delivery limit causes a message to be dead-lettered. */
     default void deliveryLimitLowered(String endpoint, long msgId, int deliveries, int limit) {}
 
     /** Called after messages were rejected because the replay log is full. */

@@ -41,10 +41,7 @@ final class Committer implements Runnable {
 
     private static final long IDLE = 0;
 
-    /**
-     * Limits the rejections while a draft is filled, so that a flood of them cannot delay the operations already
-     * accepted.
-     */
+    /** Limits the rejections per draft, so that a flood of them cannot delay the accepted operations. */
     private static final int MAX_REJECTED_PER_ENTRY = 1_000;
 
     private final VpnStore store;
@@ -65,10 +62,7 @@ final class Committer implements Runnable {
     private volatile LiveFeed live = LiveFeed.NONE;
 
     private volatile CommitterStopReason stopReason = CommitterStopReason.CLOSED;
-    /**
-     * The {@link System#nanoTime} at which the current cycle began, or {@link #IDLE}. A start time never equals that
-     * value.
-     */
+    /** The {@link System#nanoTime} at which this cycle began (made odd), or {@link #IDLE} between cycles. */
     private volatile long busySinceNanos = IDLE;
 
     Committer(
@@ -146,10 +140,7 @@ final class Committer implements Runnable {
         return summary;
     }
 
-    /**
-     * Returns how long the committer has been working on the current entry, or 0 if it is idle. Thread-safe, and never
-     * blocks.
-     */
+    /** Returns the time spent on the current entry, or 0 if idle. Thread-safe, and never blocks. */
     long busyNanos() {
         long since = busySinceNanos;
         return since == IDLE ? 0 : Math.max(0, System.nanoTime() - since);
@@ -235,10 +226,7 @@ final class Committer implements Runnable {
         }
     }
 
-    /**
-     * Adds queued operations to the draft. Stops at a configuration change and returns it, because it needs an entry of
-     * its own.
-     */
+    /** Adds queued operations up to a configuration change, which it returns because that needs its own entry. */
     private @Nullable ConfigurationOperation fillDraft(Draft draft) {
         int decided = 0;
         while (draft.operationCount() < MAX_OPERATIONS && decided - draft.operationCount() < MAX_REJECTED_PER_ENTRY) {

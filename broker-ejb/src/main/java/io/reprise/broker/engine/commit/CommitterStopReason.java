@@ -6,9 +6,6 @@ public enum CommitterStopReason {
     CLOSED,
     /** Another owner took over. */
     FENCED,
-    /**
-     * The in-memory state may be wrong, or a write has an unknown outcome. The state must be rebuilt from the database
-     * [LOG.md L3].
-     */
+    /** The state in memory may differ from the database, and must be rebuilt from it [LOG.md L3]. */
     REBUILD
 }

@@ -1,9 +1,6 @@
 package io.reprise.broker.engine.commit;
 
-/**
- * Reads or copies state on the committer thread, between two entries. The task must be short, and must not run
- * application code.
- */
+/** A short read of state on the committer thread, between two entries. It must not run application code. */
 final class CommitterTask extends Operation {
     private final Runnable task;
 

@@ -5,10 +5,7 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 
-/**
- * Bounds the stored topic messages that wait for their delivery time. Used only by recovery, and then by the committer
- * thread.
- */
+/** Bounds the topic messages that await their delivery time. Used by recovery, then only by the committer. */
 final class DelayedQuota {
     static final long MAX_BYTES = 1_000_000_000;
 

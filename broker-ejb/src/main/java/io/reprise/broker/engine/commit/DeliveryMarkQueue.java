@@ -62,10 +62,7 @@ final class DeliveryMarkQueue {
         return waiting.isEmpty();
     }
 
-    /**
-     * Returns the time until a mark forces an entry, or {@link Long#MAX_VALUE} if none is pending. Called only by the
-     * committer.
-     */
+    /** Returns the time until a mark forces an entry, or {@link Long#MAX_VALUE}. Called only by the committer. */
     long nanosUntilForced(long nowNanos) {
         EngineDelivery oldest = waiting.peek();
         while (oldest != null && !oldest.isPresented()) {

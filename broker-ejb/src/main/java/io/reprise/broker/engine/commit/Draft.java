@@ -80,14 +80,11 @@ public final class Draft {
     /** An operation in the entry, and the outcome that it gets once the entry is stored. */
     private record Included(Operation operation, CommitOutcome outcome) {}
 
-    /**
-     * The draft's net change to one endpoint, on top of the committed state and its reservations. Negative if more was
-     * removed than added.
-     */
+    /** The draft's net change to one endpoint, on top of its committed state and reservations. May be negative. */
     public static final class EndpointDelta {
         public long messages;
         public long bytes;
-        /** The newest message that this draft places on a last-value queue, or {@code NONE}. */
+        /** The newest message that this draft places on a last-value queue, or 0. */
         long lastValueMsgId;
 
         int lastValueBytes;
@@ -191,10 +188,7 @@ public final class Draft {
         return failure != null;
     }
 
-    /**
-     * Returns the number of messages that were already confirmed to their senders, and are lost because the draft
-     * failed. Each is reported only once.
-     */
+    /** Returns how many confirmed messages are lost because the draft failed. Each is reported only once. */
     int lostMessages() {
         int lost = 0;
         if (isFailed()) {
@@ -250,19 +244,12 @@ public final class Draft {
         return loggedBytes;
     }
 
-    /**
-     * Returns the replay log space reserved by the branches that this draft prepares, minus the space released by those
-     * that it completes.
-     */
+    /** Returns the net replay log space reserved by the branches that this draft prepares or completes. */
     long reservedLogBytes() {
         return reservedLogBytes;
     }
 
-    /**
-     * Trims the oldest entries from the replay log. If called several times, the largest trim applies.
-     *
-     * @return the number of additional messages that this call trims
-     */
+    /** Trims the replay log; the largest of several trims applies. Returns how many more messages this trims. */
     public long trim(Cut cut) {
         long before = trimmed.messages();
         trimmed = cut.throughMsgId() > trimmed.throughMsgId() ? cut : trimmed;
@@ -318,10 +305,7 @@ public final class Draft {
         horizons.reserve(endpointId, priority, msgId);
     }
 
-    /**
-     * Returns whether the message is on its endpoint, and is neither acknowledged by a prepared branch nor removed by
-     * this draft.
-     */
+    /** Returns whether {@link #isOnEndpoint} holds and no prepared branch acknowledges the message. */
     public boolean isRemovable(AckRef ref) {
         return isOnEndpoint(ref) && !state.isInDoubt(ref) && !isPrepared(ref);
     }
@@ -374,10 +358,7 @@ public final class Draft {
         addBytes(ref.endpointId(), -ref.sizeBytes());
     }
 
-    /**
-     * Reserves quota for a message of a branch that is being prepared. The message gets its id and position only at
-     * commit.
-     */
+    /** Reserves quota for a message of a branch being prepared. It gets its id and position only at commit. */
     public void reserve(RoutingDecision.Accepted accepted) {
         reservedLogBytes += accepted.logged() ? accepted.message().sizeBytes() : 0;
         add(accepted.placements(), 1, accepted.message().sizeBytes());
@@ -418,10 +399,7 @@ public final class Draft {
         addEffect(sequence);
     }
 
-    /**
-     * Records a publisher sequence number in a branch that this draft prepares. It is accepted only if the branch
-     * commits.
-     */
+    /** Records a sequence number in a branch that this draft prepares. It is accepted only at commit. */
     public void addPreparedSequence(PublisherAccepted sequence) {
         preparedPublishers.add(sequence);
     }
@@ -470,7 +448,6 @@ public final class Draft {
         }
     }
 
-    /** Returns this draft's changes to subjects. */
     public DraftSubjects subjects() {
         return subjects;
     }

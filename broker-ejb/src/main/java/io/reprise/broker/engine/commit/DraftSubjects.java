@@ -14,10 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A draft's changes to subjects: the sequence numbers of guaranteed messages, and replaced snapshots. Used only by the
- * committer thread.
- */
+/** A draft's changes to the sequence numbers and snapshots of subjects. Used only by the committer thread. */
 public final class DraftSubjects {
     private static final Placement SNAPSHOT =
             new Placement(VpnState.SNAPSHOTS, Lanes.backlog(Message.DEFAULT_PRIORITY, 0), 0);
@@ -32,10 +29,7 @@ public final class DraftSubjects {
         this.state = state;
     }
 
-    /**
-     * Returns a message's placements on endpoints, plus a placement as its subject's snapshot if it is guaranteed and
-     * retained.
-     */
+    /** Returns a message's placements, including one as its subject's snapshot if guaranteed and retained. */
     public static List<Placement> placements(RoutingDecision.Accepted accepted) {
         Message message = accepted.message().message();
         if (!message.becomesSnapshot() || !message.deliveryMode().isGuaranteed()) {

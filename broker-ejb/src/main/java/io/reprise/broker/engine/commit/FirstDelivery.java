@@ -32,10 +32,7 @@ public final class FirstDelivery {
         }
     }
 
-    /**
-     * Returns the earliest delivery time of a message that arrives now, in epoch milliseconds, or 0 if it is not
-     * delayed.
-     */
+    /** Returns the earliest delivery time of a new message in epoch milliseconds, or 0 if it is not delayed. */
     public static long untilMillis(EndpointSettings settings, long senderDeliveryTimeMillis, long nowMillis) {
         long untilMillis = Math.max(
                 senderDeliveryTimeMillis, nowMillis + settings.deliveryDelay().toMillis());

@@ -104,10 +104,7 @@ public final class Intake {
         }
     }
 
-    /**
-     * Returns the next promoted message, or null if there is none or the draft may not take more. Called only by the
-     * committer.
-     */
+    /** Returns the next promoted message that the draft may take, or null. Called only by the committer. */
     @Nullable
     Operation pollPromoted(Draft draft) {
         return promotions.poll(draft, System.nanoTime());
@@ -127,10 +124,7 @@ public final class Intake {
         }
     }
 
-    /**
-     * Takes the next operation, which then can no longer be withdrawn; null if there is none. Called only by the
-     * committer.
-     */
+    /** Takes the next operation, so that it cannot be withdrawn, or returns null. Called only by the committer. */
     @Nullable
     Operation poll() {
         Operation retried = putBack.poll();
@@ -183,11 +177,7 @@ public final class Intake {
         marks.ignoreMinAge();
     }
 
-    /**
-     * Parks the committer until an operation arrives, a delivery mark is due, or the intake is closed.
-     *
-     * @param maxWaitNanos the maximum wait; {@link Long#MAX_VALUE} for no limit
-     */
+    /** Parks the committer until work is due or the intake closes. {@link Long#MAX_VALUE} means no time limit. */
     void awaitWork(long maxWaitNanos) {
         long startNanos = System.nanoTime();
         committer = Thread.currentThread();
@@ -271,7 +261,6 @@ public final class Intake {
         promotions.close(outcome);
     }
 
-    /** Returns the number of queued operations. */
     int size() {
         return queued.get();
     }

@@ -32,7 +32,6 @@ final class IntakeCapacity {
         return totalKib;
     }
 
-    /** Returns whether any capacity is left. */
     boolean isAvailable() {
         return availableKib.availablePermits() > 0 && !isOverBudget();
     }

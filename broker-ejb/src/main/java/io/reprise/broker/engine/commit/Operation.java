@@ -59,10 +59,7 @@ public abstract class Operation implements PendingOutcomeSpi {
         return false;
     }
 
-    /**
-     * Sets the deadline for waiting for space in the replay log. Later calls keep the first deadline. Called only by
-     * the committer.
-     */
+    /** Sets the deadline for waiting for replay log space, unless it is set. Called only by the committer. */
     final void startParkDeadline(long nanos) {
         if (!hasParkDeadline) {
             hasParkDeadline = true;
@@ -107,10 +104,7 @@ public abstract class Operation implements PendingOutcomeSpi {
     /** Called when the operation is settled, on the committer thread or the thread that withdraws it. */
     protected void onSettled(CommitOutcome result) {}
 
-    /**
-     * Called on the committer thread after the operation's draft was stored or discarded, even if the operation was
-     * settled earlier.
-     */
+    /** Called by the committer after the draft was stored or discarded, even if this was settled earlier. */
     protected void onDraftFinished() {}
 
     private void finish(CommitOutcome result) {

@@ -53,10 +53,7 @@ public final class ParkedPublishes {
     private record Parked(
             Operation operation, Set<Key> waitsFor, Set<Key> blocks, int messages, long logBytes, long bytes) {}
 
-    /**
-     * @param waitNanos the maximum time that an operation stays parked
-     * @param maxBytes the maximum total size of the parked operations
-     */
+    /** The limits are the time that one operation stays parked, and the total size of all parked operations. */
     ParkedPublishes(
             ReplayLogQuota logQuota,
             Intake intake,
@@ -174,10 +171,7 @@ public final class ParkedPublishes {
                 .forEach(key -> parkedByKey.computeIfPresent(key, (unused, count) -> count == 1 ? null : count - 1));
     }
 
-    /**
-     * Returns how long the committer may sleep: 0 if an operation is due now, and {@link Long#MAX_VALUE} if none is
-     * parked.
-     */
+    /** Returns how long the committer may sleep; {@link Long#MAX_VALUE} if no operation is parked. */
     long nanosUntilDue(long nowNanos) {
         if (parked.isEmpty()) {
             return Long.MAX_VALUE;

@@ -17,10 +17,7 @@ final class PromotionLane {
     /** The limit for promoted messages in an entry that they share with guaranteed messages. */
     private static final int MAX_SHARED_ENTRY_BYTES = 32 * 1024;
 
-    /**
-     * The limit for promoted messages in an entry of their own. It keeps the write short, in case a guaranteed message
-     * arrives meanwhile.
-     */
+    /** Keeps an entry of only promoted messages small, in case a guaranteed message arrives during its write. */
     private static final int MAX_OWN_ENTRY_BYTES = 256 * 1024;
 
     /** For this long after a guaranteed publish, promoted messages get no entry of their own. */
@@ -60,18 +57,12 @@ final class PromotionLane {
         ownEntryFromNanos = nowNanos + YIELD_NANOS;
     }
 
-    /**
-     * Returns how long the committer may sleep before it must serve this lane; {@link Long#MAX_VALUE} if the lane is
-     * empty.
-     */
+    /** Returns how long the committer may sleep; {@link Long#MAX_VALUE} if this lane is empty. */
     long nanosUntilDue(long nowNanos) {
         return waiting.isEmpty() ? Long.MAX_VALUE : ownEntryFromNanos - nowNanos;
     }
 
-    /**
-     * Takes the next operation, or returns null if there is none or the draft may not take more. Called only by the
-     * committer.
-     */
+    /** Takes the next operation if the draft may take more, or returns null. Called only by the committer. */
     @Nullable
     Operation poll(Draft draft, long nowNanos) {
         boolean ownEntryAllowed = ownEntryFromNanos - nowNanos <= 0;

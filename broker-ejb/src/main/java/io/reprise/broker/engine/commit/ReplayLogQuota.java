@@ -39,11 +39,7 @@ public final class ReplayLogQuota {
         return log != null && filter.accepts(log, topic);
     }
 
-    /**
-     * Checks whether a work unit's messages fit.
-     *
-     * @param unitBytes the size of the messages to be logged; 0 always fits
-     */
+    /** Checks whether a work unit's logged messages of this total size fit. A size of 0 always fits. */
     public Verdict check(long unitBytes, Draft draft) {
         boolean isFirstInDraft = draft.loggedBytes() == 0 && draft.reservedLogBytes() <= 0;
         Verdict verdict = check(
@@ -67,10 +63,7 @@ public final class ReplayLogQuota {
         return heldBytes + unitBytes <= limitBytes ? Verdict.FITS : Verdict.NOT_NOW;
     }
 
-    /**
-     * Returns whether a message of a committing branch still fits. The quota may have been lowered since the branch was
-     * prepared.
-     */
+    /** Returns whether a committing branch's message still fits, because the quota may have been lowered. */
     public boolean fitsReserved(int sizeBytes, Draft draft) {
 
         return directory.replayLog() != null && draft.loggedBytes() + sizeBytes <= quotaBytes();

@@ -16,10 +16,7 @@ public final class ReplayLogTrim {
         return quotaBytes - quotaBytes / 10;
     }
 
-    /**
-     * Returns the effects that trim the log to the threshold of a quota, counting the space reserved by prepared
-     * branches. Empty if the log is within the threshold.
-     */
+    /** Returns any effects needed to trim the log, with its reserved space, to the threshold of a quota. */
     public static List<Effect> toQuota(VpnState state, long quotaBytes) {
         long usedBytes = state.log().sizeBytes() + state.reservedLogBytes();
         long excessBytes = usedBytes - thresholdBytes(quotaBytes);

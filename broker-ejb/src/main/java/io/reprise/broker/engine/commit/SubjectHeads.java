@@ -65,10 +65,7 @@ public final class SubjectHeads {
         return !topic.startsWith(TopicName.QUEUE_PREFIX);
     }
 
-    /**
-     * Returns whether a message belongs to a subject: it was not sent to a queue, moved or copied, and is not still
-     * delayed.
-     */
+    /** Returns false if the message was sent to a queue, moved or copied, or is still delayed. */
     public static boolean isOnSubject(MessageSlot slot) {
         return slot.alias() == null && isSubject(slot.topic()) && !DelayedSlots.isDelayed(slot);
     }

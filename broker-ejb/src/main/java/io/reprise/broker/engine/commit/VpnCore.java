@@ -230,11 +230,7 @@ public final class VpnCore {
         return endpoint;
     }
 
-    /**
-     * Returns the dispatcher of an endpoint.
-     *
-     * @throws BrokerException {@code NOT_FOUND} if the endpoint has been deleted
-     */
+    /** Returns the dispatcher of an endpoint, or throws {@code NOT_FOUND} if the endpoint has been deleted. */
     public EndpointDispatch dispatchOf(EndpointConfig endpoint) {
         EndpointDispatch found = dispatch.endpoint(endpoint.id());
         if (found == null) {
@@ -295,10 +291,7 @@ public final class VpnCore {
         return state.uploads();
     }
 
-    /**
-     * Evicts the subjects that have no snapshot and no message since the given time. Their sequence numbers restart in
-     * a new epoch.
-     */
+    /** Evicts subjects with no snapshot and no message since then. Their sequences restart in a new epoch. */
     public void forgetSubjectsOlderThan(long millis) {
         callOnCommitter(vpn -> {
             heads.forgetOlderThan(millis, vpn);
@@ -311,10 +304,7 @@ public final class VpnCore {
         return replays;
     }
 
-    /**
-     * Records a clean shutdown with all deliveries settled, so that no message is suspect after the restart [LOG.md
-     * L24].
-     */
+    /** Records a shutdown with all deliveries settled, so that no message is suspect afterwards [LOG.md L24]. */
     public PendingOutcome recordCleanShutdown() {
         return write(draft -> draft.addEffect(new Quiesced()));
     }
@@ -361,10 +351,7 @@ public final class VpnCore {
         return operation;
     }
 
-    /**
-     * Queues a decision that follows the contract of {@link Operation#decide} and adds about {@code entryBytes} to an
-     * entry.
-     */
+    /** Queues a decision, as in {@link Operation#decide}, that adds about {@code entryBytes} to an entry. */
     public PendingOutcome decide(int entryBytes, BiPredicate<Operation, Draft> decision) {
         return offer(new FunctionOperation(64 + entryBytes, decision, timeoutMillis()));
     }

@@ -5,20 +5,9 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * The engine's settings.
+ * The engine's settings. {@link EngineKeys} documents the properties that they come from.
  *
  * @param node this server's name, which is reported to other servers that find it owning a VPN
- * @param publishTimeout how long a publish waits for its outcome
- * @param intakeKib the capacity for queued publishes, per VPN
- * @param promotionKib the capacity for direct messages that wait for promotion, per VPN
- * @param cacheBytes the size of the read cache, per VPN
- * @param checkpointInterval the interval between checkpoints
- * @param backgroundTaskInterval the interval of the expiry, reclaim and ownership tasks
- * @param leastMarkAge the age at which an unsettled delivery is recorded in the next entry
- * @param forcedMarkAge the age at which an entry is written just to record an unsettled delivery
- * @param replayLogWait how long a publish waits for space in the replay log
- * @param snapshotFlushInterval the interval at which retained direct messages are stored as snapshots
- * @param maxPublisherIds how many publisher ids each VPN keeps; 0 keeps all
  * @param memoryBytes the memory budget of the broker; 0 derives it from the heap
  */
 public record EngineSettings(

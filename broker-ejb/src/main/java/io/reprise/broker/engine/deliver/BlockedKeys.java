@@ -54,10 +54,7 @@ final class BlockedKeys {
         }
     }
 
-    /**
-     * Returns whether a claimed message may be delivered now. If not, it has joined its key's queue, and the caller
-     * must park it.
-     */
+    /** Returns false if a claimed message has joined its key's queue instead, and the caller must park it. */
     boolean admit(long claimedMsgId, int keyHash) {
         if (keyQueues.isEmpty()) {
             return true;

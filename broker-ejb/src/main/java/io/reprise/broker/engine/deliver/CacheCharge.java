@@ -25,10 +25,7 @@ final class CacheCharge {
         });
     }
 
-    /**
-     * Updates the charge after the cache has grown. Only caches are shrunk here, so the caller may hold any lock except
-     * that of a cache.
-     */
+    /** Updates the charge, and may shrink caches. The caller may hold any lock except that of a cache. */
     void grown() {
         MemoryAccount open = update();
         if (open != null) {

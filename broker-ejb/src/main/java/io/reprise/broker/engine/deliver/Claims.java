@@ -10,16 +10,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The messages that sessions have taken and not yet settled, whether or not they have been presented. Guarded by the
- * {@link DispatchMonitor}.
- */
+/** The messages that sessions have taken and not yet settled. Guarded by the {@link DispatchMonitor}. */
 final class Claims {
     private final Map<Long, Claim> inFlight = new HashMap<>();
-    /**
-     * Deliveries in prepared transactions whose sessions are open. They count as running, because a rollback would
-     * return them.
-     */
+    /** Prepared deliveries of open sessions. They count as running, because a rollback would return them. */
     private final Map<Long, Claim> prepared = new HashMap<>(0);
     /** The number of claims whose messages are being returned to the endpoint. */
     private int returningCount;
@@ -161,10 +155,7 @@ final class Claims {
         return claim != null;
     }
 
-    /**
-     * Returns whether all waiting sessions must be woken, for example after a message was returned, and resets that
-     * flag.
-     */
+    /** Returns whether all waiting sessions must be woken, and resets that flag. */
     boolean takeWakeAllPending() {
         boolean result = wakeAllPending;
         wakeAllPending = false;

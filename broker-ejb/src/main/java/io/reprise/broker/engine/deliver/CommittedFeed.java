@@ -41,11 +41,7 @@ final class CommittedFeed {
         timer.schedule();
     }
 
-    /**
-     * Adds a message that was placed on the endpoint.
-     *
-     * @param isDelayed whether the message is withheld until {@link #delayed} has set its delivery time
-     */
+    /** Adds a placed message. If {@code isDelayed}, it is withheld until {@link #delayed} sets its time. */
     void placed(int lane, long msgId, boolean isDelayed) {
         if (monitor.backlogs().holdsBack()) {
             countHeldBack();
@@ -72,11 +68,7 @@ final class CommittedFeed {
         });
     }
 
-    /**
-     * Offers a message again after its failed attempt was stored.
-     *
-     * @param delayedUntilMillis the earliest redelivery time, in epoch milliseconds; 0 for immediately
-     */
+    /** Offers a message again after its failed attempt was stored: at the given epoch time, or now if that is 0. */
     void attemptsStored(long msgId, int attempts, long delayedUntilMillis) {
         monitor.change(() -> failed(msgId, attempts, delayedUntilMillis));
     }

@@ -18,17 +18,10 @@ final class DelaySchedule {
 
     /** Rows of id and due time. {@link #NEVER} is stored as 0, which keeps the column narrow. */
     private final PackedTable dueById = new PackedTable(1);
-    /**
-     * The due times of the pending timers. There are few, because a timer is added only if it is earlier than all
-     * others.
-     */
+    /** The due times of pending timers. There are few, because only a new earliest timer is added. */
     private final TreeSet<Long> timers = new TreeSet<>();
 
-    /**
-     * Delays a message.
-     *
-     * @param dueMillis the due time, in epoch milliseconds
-     */
+    /** Delays a message until the given time, in epoch milliseconds. */
     void add(long msgId, long dueMillis) {
         remove(msgId);
         dueById.put(msgId, dueMillis == NEVER ? 0 : dueMillis);
@@ -68,7 +61,6 @@ final class DelaySchedule {
         return row == null ? NEVER : row[0];
     }
 
-    /** Returns whether any message is due. */
     boolean isDue(long nowMillis) {
         return earliestMillis() <= nowMillis;
     }

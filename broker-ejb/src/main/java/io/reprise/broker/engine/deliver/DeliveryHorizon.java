@@ -17,11 +17,7 @@ final class DeliveryHorizon {
     private final long[] suspectUpTo = new long[Lanes.PRIORITIES];
     private final long[] requested = new long[Lanes.PRIORITIES];
 
-    /**
-     * Loads the recovered horizons.
-     *
-     * @param lastMsgId the last id at recovery; later messages cannot have been presented before it
-     */
+    /** Loads the recovered horizons. No message after {@code lastMsgId} can have been presented before. */
     void load(EndpointState state, long lastMsgId) {
         for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
             reserved[priority] = state.horizon(priority);

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
 /**
- * The questions that dispatch asks about one consumer's delivery limit. {@code engine.redelivery.ConsumerPolicy} answers them. Any
- * thread may call, also under a lock; no method blocks.
+ * One consumer's delivery limit and backoff, implemented by {@code engine.redelivery.ConsumerPolicy}. Thread-safe and
+ * non-blocking, so it may be called under a lock.
  */
 public interface DeliveryPolicy {
     /** Returns the total number of deliveries that a message may have; {@link Integer#MAX_VALUE} if there is no limit. */

@@ -65,11 +65,7 @@ public final class DeliveryTokens {
         return entry == null ? null : entry.get();
     }
 
-    /**
-     * Fails or rejects a delivery.
-     *
-     * @throws BrokerException {@code DELIVERY_LOST} if it belongs to an earlier epoch
-     */
+    /** Fails or rejects a delivery, or throws {@code DELIVERY_LOST} if it belongs to an earlier epoch. */
     public PendingOutcome settle(Delivery delivery, Function<EngineDelivery, PendingOutcome> settlement) {
         EngineDelivery own = resolve(delivery);
         return own == null ? PendingOutcome.done() : settlement.apply(own);

@@ -74,7 +74,6 @@ public final class DispatchCounters {
         return rejected;
     }
 
-    /** Adds another endpoint's counters to these. */
     void add(DispatchCounters other) {
         accepted += other.accepted;
         acknowledged += other.acknowledged;

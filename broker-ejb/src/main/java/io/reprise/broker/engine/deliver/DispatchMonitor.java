@@ -47,10 +47,7 @@ final class DispatchMonitor {
         return config;
     }
 
-    /**
-     * Returns the backlog generations of the endpoint's messages, which the committer updates. Does not need the
-     * monitor.
-     */
+    /** Returns the backlog generations, which the committer updates. Does not need the monitor. */
     LiveBacklogs backlogs() {
         return backlogs;
     }
@@ -115,10 +112,7 @@ final class DispatchMonitor {
         messages.free().reassignPartitions();
     }
 
-    /**
-     * Returns whether the delivery belongs to the message's current backlog generation, which changes when a replay
-     * starts or fails.
-     */
+    /** Returns whether the delivery has the message's current generation, which a replay's start or failure changes. */
     boolean isCurrent(EngineDelivery delivery) {
         return isCurrent(delivery.ref());
     }
@@ -148,10 +142,7 @@ final class DispatchMonitor {
                         && messages.claims().isRunningElsewhere(session));
     }
 
-    /**
-     * Returns the sessions to signal after a change: all if a message was returned, and otherwise one that has a
-     * message available.
-     */
+    /** Returns all waiting sessions if a message was returned, and otherwise one that can take a message. */
     List<EngineSession> sessionsToWake() {
         if (messages.claims().takeWakeAllPending()) {
             return waiting.signalAll();
@@ -190,10 +181,7 @@ final class DispatchMonitor {
         return changed[0];
     }
 
-    /**
-     * Like {@link #change}, but signals all waiting sessions. Used for changes that affect several messages, or which
-     * sessions may receive.
-     */
+    /** Like {@link #change}, but signals all waiting sessions, as changes to several messages or sessions need. */
     void changeAndWakeAll(Runnable change) {
         List<EngineSession> sessions;
         synchronized (this) {
@@ -204,10 +192,7 @@ final class DispatchMonitor {
         sessions.forEach(EngineSession::signal);
     }
 
-    /**
-     * Waits until nothing is in flight, and returns false if the deadline passes first. Interrupts are restored
-     * afterwards.
-     */
+    /** Waits uninterruptibly until nothing is in flight. Returns false if the deadline passes first. */
     synchronized boolean awaitSettled(long deadlineNanos) {
         boolean interrupted = false;
         try {

@@ -158,11 +158,7 @@ public final class EndpointDispatch {
         }
     }
 
-    /**
-     * Ends all flows, because the endpoint was deleted or the broker is stopping.
-     *
-     * @param code the error for these flows and for later binds
-     */
+    /** Ends all flows and refuses later binds with this error, when the endpoint is deleted or the broker stops. */
     void end(ErrorCode code, String reason) {
         List<EngineFlow> ending;
         synchronized (monitor) {
@@ -171,10 +167,7 @@ public final class EndpointDispatch {
         ending.forEach(flow -> flow.end(code, reason));
     }
 
-    /**
-     * Waits until nothing is in flight, and returns false if the deadline passes first. Interrupts are restored
-     * afterwards.
-     */
+    /** See {@link DispatchMonitor#awaitSettled}. */
     boolean awaitSettled(long deadlineNanos) {
         return monitor.awaitSettled(deadlineNanos);
     }
@@ -284,7 +277,6 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Returns the number of held messages. */
     public int held() {
         synchronized (monitor) {
             return monitor.messages().undeliverable().heldCount();

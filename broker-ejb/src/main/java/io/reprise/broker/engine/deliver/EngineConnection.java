@@ -9,7 +9,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The links of one remote connection. Its monitor guards them; it is taken before a {@link DispatchMonitor}, and never held across I/O. */
+/**
+ * The consumer links of one remote connection. Its monitor guards them; it is taken before a {@link DispatchMonitor},
+ * and never held across I/O.
+ */
 public final class EngineConnection implements ConsumerConnection {
 
     private final ProbeGate gate = new ProbeGate(this);

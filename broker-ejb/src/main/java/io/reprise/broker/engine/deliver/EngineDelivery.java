@@ -29,7 +29,7 @@ public final class EngineDelivery implements Delivery {
         PRESENTED,
         /** Part of a submitted work unit whose outcome is pending. */
         SETTLING,
-        /** In a unit handed over, to fail if that is rejected. */
+        /** Failed while its work unit was pending. The failure takes effect only if that unit is rejected. */
         SETTLING_ELSE_FAIL,
         /** The attempt has failed. The count is being stored, and the message will then be offered again. */
         FAILING,
@@ -80,7 +80,7 @@ public final class EngineDelivery implements Delivery {
     private volatile boolean marked;
     /** Whether the consumer has rejected the message, so that it must not be redelivered. */
     private volatile boolean rejected;
-    /** It was failed or released. Set before the settlement moves, so that the loser of that race sees it. */
+    /** Whether it was failed or released. Set before the state changes, so that the loser of a race sees it. */
     private volatile boolean returned;
 
     private final AtomicReference<Settlement> settlement = new AtomicReference<>(Settlement.PRESENTED);
@@ -160,10 +160,7 @@ public final class EngineDelivery implements Delivery {
         return Optional.ofNullable(slot.deadLetter());
     }
 
-    /**
-     * Changes the settlement atomically, and returns false if another thread changed it first. An illegal transition is
-     * a bug.
-     */
+    /** Changes the settlement atomically, and returns false if another thread changed it first. */
     private boolean transition(Settlement from, Settlement to) {
         assert from.next().contains(to) : from + " to " + to;
         return settlement.compareAndSet(from, to);
@@ -254,10 +251,7 @@ public final class EngineDelivery implements Delivery {
         return claimInfo.suspect();
     }
 
-    /**
-     * Returns how often the message was the oldest open delivery of a link whose connection was lost; see
-     * docs/guarantees.md.
-     */
+    /** Returns how often the message was the oldest open delivery of a lost connection (docs/guarantees.md). */
     int strikes() {
         return claimInfo.strikes().orElse(0);
     }
@@ -281,10 +275,7 @@ public final class EngineDelivery implements Delivery {
         return strikesAfterLoss.isPresent() ? DeathReason.CONSUMER_LOST : DeathReason.REDELIVERY;
     }
 
-    /**
-     * Like {@link #beginSettling}, and also stops counting a remote delivery as open, even if the acknowledgement is
-     * void.
-     */
+    /** Like {@link #beginSettling}, but also ends a remote delivery's open state, even for a void acknowledgement. */
     boolean beginAcknowledging() {
         boolean begun = beginSettling();
         reportOutcome();
@@ -395,7 +386,7 @@ public final class EngineDelivery implements Delivery {
 
     /**
      * Fails the attempt, so that it is counted and the message is offered again. A delivery that was never presented is
-     * not counted. If a work unit with its acknowledgement is pending, the release takes effect only if that unit is
+     * not counted. If a work unit with its acknowledgement is pending, the failure takes effect only if that unit is
      * rejected. A second call does nothing.
      */
     public PendingOutcome fail() {
@@ -409,7 +400,7 @@ public final class EngineDelivery implements Delivery {
         }
     }
 
-    /** As {@link #fail}, and there is to be no further attempt. */
+    /** Like {@link #fail}, but prevents further attempts. */
     public PendingOutcome reject() {
         return end(true);
     }
@@ -442,7 +433,7 @@ public final class EngineDelivery implements Delivery {
 
     /**
      * Handles the rejection of the work unit that acknowledged this delivery. The application holds it again, unless it
-     * has released it meanwhile. Thread-safe.
+     * has failed it meanwhile. Thread-safe.
      */
     public void settlingFailed() {
         if (transition(Settlement.SETTLING, Settlement.PRESENTED)) {
@@ -456,10 +447,8 @@ public final class EngineDelivery implements Delivery {
     }
 
     /**
-     * Offers the message again although its failed attempt, or the withdrawal of its mark, could not be stored.
+     * Offers the message again after its failure ({@code counts}) or the withdrawal of its mark could not be stored.
      * Thread-safe.
-     *
-     * @param counts whether the attempt counts
      */
     public void returnNotStored(boolean counts) {
         session.returnUnstored(this, counts);

@@ -181,11 +181,7 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
         client.acknowledged();
     }
 
-    /**
-     * Returns the flow's view for the management API.
-     *
-     * @param buffered returns the number of messages prefetched for a session
-     */
+    /** Returns the flow's view. {@code buffered} gives the number of messages prefetched for a session. */
     FlowView view(EndpointConfig config, boolean active, ToIntFunction<EngineSession> buffered) {
         int prefetched = 0;
         for (EngineSession session : sessions) {

@@ -188,10 +188,7 @@ final class EngineSession implements ConsumerSession {
         return scan == null ? dispatcher.claim(this) : new SelectiveClaim(dispatch, this, scan).claim(timedOut);
     }
 
-    /**
-     * Reads a claimed message and creates its delivery. Returns null if it cannot be delivered, and the caller then
-     * tries the next.
-     */
+    /** Reads a claimed message and creates its delivery. Returns null if the caller must try the next message. */
     private @Nullable EngineDelivery take(long msgId) {
         boolean done = false;
         try {
@@ -242,10 +239,7 @@ final class EngineSession implements ConsumerSession {
         }
     }
 
-    /**
-     * Creates the delivery of a message that was read. A message that has expired or reached its delivery limit is
-     * dead-lettered instead.
-     */
+    /** Creates the delivery, or dead-letters a message that has expired or reached its delivery limit. */
     private @Nullable EngineDelivery take(StoredContent stored, Message message) {
         MessageSlot slot = stored.slot();
         Placement placement = dispatch.placement(slot);
@@ -339,10 +333,7 @@ final class EngineSession implements ConsumerSession {
         signal();
     }
 
-    /**
-     * Wakes the session, because a message may be available or its flow has ended. Any thread may call this, but never
-     * under the dispatch monitor.
-     */
+    /** Wakes the session for a message or its flow's end. Any thread may call it, outside the dispatch monitor. */
     void signal() {
         unpark();
         runWakeUp();
@@ -417,10 +408,7 @@ final class EngineSession implements ConsumerSession {
         }
     }
 
-    /**
-     * Handles a delivery whose acknowledgement was rejected. The application still holds it, so it must be marked in
-     * the log.
-     */
+    /** Handles a rejected acknowledgement. The application still holds the delivery, so it needs a log mark. */
     void presentedAgain(EngineDelivery delivery) {
         if (!delivery.wasSent()) {
             dispatch.context().sink().presented(delivery);

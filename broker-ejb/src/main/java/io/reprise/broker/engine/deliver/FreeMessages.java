@@ -167,10 +167,7 @@ final class FreeMessages {
         return Lanes.partition(laneOf(takenMsgId));
     }
 
-    /**
-     * Returns the first free message of a priority with a greater id, or {@link #NONE}, without taking it. Only for
-     * endpoints without partitions.
-     */
+    /** Returns the next free id of a priority, or {@link #NONE}. Only for endpoints without partitions. */
     long after(int priority, long msgId) {
         // Ids are often consecutive, and positioning an iterator costs far more than this test.
         if (contains(priority, msgId + 1)) {
@@ -180,10 +177,7 @@ final class FreeMessages {
         return ids.hasNext() ? ids.next() : NONE;
     }
 
-    /**
-     * Returns whether any message has had a non-default priority, so that delivery order may differ from log order.
-     * Thread-safe.
-     */
+    /** Returns whether a non-default priority may have made delivery order differ from log order. Thread-safe. */
     boolean hasPriorities() {
         return hasPriorities;
     }
@@ -328,11 +322,7 @@ final class FreeMessages {
         }
     }
 
-    /**
-     * Removes a message that has left the endpoint.
-     *
-     * @param taken whether the message was not free
-     */
+    /** Removes a message that has left the endpoint. {@code taken} means that it was not free. */
     void forget(long msgId, boolean taken) {
         if (!taken) {
             take(msgId);

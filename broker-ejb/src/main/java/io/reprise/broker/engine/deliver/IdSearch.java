@@ -50,11 +50,7 @@ public final class IdSearch {
         }
     }
 
-    /**
-     * Must be called for each message that the browser visits, in order.
-     *
-     * @param message null if it was excluded or is unreadable
-     */
+    /** Must be called for each visited message, in order. The message is null if excluded or unreadable. */
     public void visited(int lane, long msgId, @Nullable Message message) {
         synchronized (monitor) {
             indexedAll = indexedAll

@@ -14,10 +14,7 @@ public final class LoadedEntry {
     private final int bodyBytes;
     private final AtomicLong reads = new AtomicLong();
 
-    /**
-     * @param messages the message slots, in id order
-     * @param body must not be changed afterwards
-     */
+    /** The slots must be in id order, and the body must not be changed afterwards. */
     public LoadedEntry(List<MessageSlot> messages, byte[] body) {
         this(messages, body, body.length);
     }

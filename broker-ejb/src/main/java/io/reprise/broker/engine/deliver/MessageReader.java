@@ -159,10 +159,7 @@ public final class MessageReader {
         return entry;
     }
 
-    /**
-     * Returns the content of a message, given its slot and its entry's body. This also works for prepared messages,
-     * which have no id yet.
-     */
+    /** Returns a message's content, given its entry's body. Also works for prepared messages, which have no id. */
     public byte[] content(byte[] body, MessageSlot slot) {
         BodyLocation location = slot.body();
         UploadRef upload = location.upload();

@@ -55,11 +55,7 @@ final class MessageStateTable {
         assert transitions.check(msgId, deliveryState(msgId));
     }
 
-    /**
-     * Adds a replayed copy.
-     *
-     * @param expirationMillis its expiry time on this endpoint, in epoch milliseconds; 0 for never
-     */
+    /** Adds a replayed copy, with its expiry time on this endpoint in epoch milliseconds, or 0 for never. */
     void copied(int lane, long msgId, long expirationMillis, boolean isDelayed) {
         if (expirationMillis != 0) {
             expirations.put(msgId, expirationMillis);
@@ -119,10 +115,7 @@ final class MessageStateTable {
         assert transitions.check(msgId, finalState);
     }
 
-    /**
-     * Frees a message after a failed attempt, now or at {@code notBeforeMillis}, unless it was removed or has been
-     * claimed again.
-     */
+    /** Frees a failed message, now or at {@code notBeforeMillis}, unless it was removed or claimed again. */
     void failed(long msgId, int newAttempts, long notBeforeMillis, long nowMillis) {
         if (claims.isClaimedAndNotFailed(msgId)) {
             // The count is for a delivery that a restart interrupted, and a session claimed the message before that
@@ -138,7 +131,7 @@ final class MessageStateTable {
             }
             offer(msgId, notBeforeMillis, nowMillis);
         } else if (free.contains(msgId) || buffers.contains(msgId)) {
-            // The message was restored after a replay, and its earlier consumer has released it only now.
+            // The message was restored after a replay, and its earlier consumer has failed it only now.
             raiseAttempts(msgId, newAttempts);
         }
         assert transitions.check(msgId, deliveryState(msgId));
@@ -189,10 +182,7 @@ final class MessageStateTable {
 
     // ---- Session operations ----
 
-    /**
-     * Cleans up after a closed session. Its prepared deliveries stay in doubt, and from now on block only their own
-     * keys.
-     */
+    /** Cleans up after a closed session. Its prepared deliveries stay in doubt, blocking only their own keys. */
     void sessionClosed(EngineSession session) {
         buffers.giveBack(session);
         remoteHistory.forget(session);
@@ -206,10 +196,7 @@ final class MessageStateTable {
         assert transitions.check(claimedMsgId, deliveryState(claimedMsgId));
     }
 
-    /**
-     * Claims a session's next message. A partitioned queue does not prefetch, because that would pin partitions to the
-     * session.
-     */
+    /** Claims the next message. Partitioned queues do not prefetch, which would pin partitions to the session. */
     long claimNext(EngineSession session, int prefetch, int idleSessions) {
         long msgId = partitions.areUsed() ? free.takeNext(session) : buffers.next(session, prefetch, idleSessions);
         if (msgId != FreeMessages.NONE) {

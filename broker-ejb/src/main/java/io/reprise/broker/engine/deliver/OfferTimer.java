@@ -1,9 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
-/**
- * Frees delayed messages when they are due. Thread-safe; the {@link DispatchMonitor} guards the record of pending
- * timers.
- */
+/** Frees delayed messages when they are due. Thread-safe, by means of the {@link DispatchMonitor}. */
 final class OfferTimer {
     private final DispatchMonitor monitor;
 

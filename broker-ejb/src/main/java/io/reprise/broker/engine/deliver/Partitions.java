@@ -85,10 +85,7 @@ final class Partitions {
                 Arrays.stream(owners).filter(owner -> owner != null).distinct().count();
     }
 
-    /**
-     * Maps a stored partition number to one of this queue's partitions. The message may come from a queue with more
-     * partitions.
-     */
+    /** Maps a stored partition, which may come from a queue with more partitions, to one of this queue. */
     int effectivePartition(int partition) {
         return areUsed() ? partition % owners.length : 0;
     }

@@ -45,10 +45,7 @@ final class PrefetchBuffers {
         return takeFirst(session);
     }
 
-    /**
-     * Fills a buffer with free messages, taking only a fair share while other sessions are idle. If none are free,
-     * steals from the fullest buffer.
-     */
+    /** Takes free messages (a fair share if other sessions are idle), or else steals from the fullest buffer. */
     private void fill(EngineSession session, int maxMessages, int idleSessions) {
         long share =
                 idleSessions == 0 ? maxMessages : Math.min(maxMessages, 1 + (free.size() - 1) / (idleSessions + 1));

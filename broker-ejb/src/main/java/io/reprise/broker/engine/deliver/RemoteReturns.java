@@ -15,10 +15,7 @@ final class RemoteReturns {
         this.timer = timer;
     }
 
-    /**
-     * Returns a delivery that was open when its connection ended. The message is offered again once it is stored as
-     * doubted.
-     */
+    /** Returns a delivery that was open when its connection ended, and offers it once it is stored as doubted. */
     void returnDoubted(EngineDelivery delivery, boolean strike, boolean probe) {
         if (!delivery.isPresented()) {
             return;

@@ -43,10 +43,7 @@ public final class RemovalReservations {
         }
     }
 
-    /**
-     * Reserves a message, unless a replay has started or failed since the reference was obtained. The id may then
-     * denote another copy.
-     */
+    /** Reserves a message, unless a replay has since started or failed, so that the id may denote another copy. */
     public boolean reserveMessages(AckRef ref) {
         synchronized (monitor) {
             return monitor.isCurrent(ref) && monitor.messages().reserve(ref.msgId());
@@ -65,10 +62,7 @@ public final class RemovalReservations {
         return monitor.tryChange(() -> monitor.messages().reserveClaimed(session, msgId));
     }
 
-    /**
-     * Returns whether a message is still reserved. The start of a replay cancels all reservations, and the id may then
-     * denote a copy.
-     */
+    /** Returns whether a message is still reserved. A replay's start cancels reservations and reuses the ids. */
     public boolean isReserved(long msgId) {
         synchronized (monitor) {
             return monitor.messages().undeliverable().isReserved(msgId);

@@ -36,10 +36,7 @@ final class SelectiveClaim {
         this.scan = scan;
     }
 
-    /**
-     * Claims the next match, or returns {@link FreeMessages#NONE}. The search ends early once {@code timedOut} is true,
-     * and the next one continues from there.
-     */
+    /** Returns the claimed match or {@link FreeMessages#NONE}. After a timeout, the next call resumes the search. */
     long claim(BooleanSupplier timedOut) {
         for (long readCount = 0;
                 !session.isEnded() && (readCount < MIN_MESSAGES || !timedOut.getAsBoolean());

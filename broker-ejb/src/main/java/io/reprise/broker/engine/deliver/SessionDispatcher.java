@@ -87,10 +87,7 @@ final class SessionDispatcher {
         }
     }
 
-    /**
-     * Claims a message that matches the session's selector. Returns false if it is no longer available, or the session
-     * may not take one now.
-     */
+    /** Claims a matching message. Returns false if it is no longer free, or the session may not take one now. */
     boolean claimMatching(EngineSession session, SelectorScan scan, long msgId) {
         return monitor.tryChange(() -> {
             if (!monitor.mayTake(session)) {
@@ -109,10 +106,7 @@ final class SessionDispatcher {
         }
     }
 
-    /**
-     * Signals another session, because this session's selector did not match the message that it may have been woken
-     * for.
-     */
+    /** Signals another session, because this one may have been woken for a message that it does not match. */
     void forwardSignal() {
         monitor.change(() -> {});
     }
@@ -281,10 +275,7 @@ final class SessionDispatcher {
 
     // ---- Returning ----
 
-    /**
-     * Returns a delivery that was never presented, without counting it. If it is marked in the log, the mark is
-     * withdrawn first.
-     */
+    /** Returns a delivery without counting it. If it is marked in the log, the mark is withdrawn first. */
     void release(EngineDelivery delivery) {
         if (delivery.isMarked()) {
             beginReturn(delivery, DeliveryState.RETURNING);

@@ -5,10 +5,7 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 
-/**
- * Submits the delivery events that must be stored to the committer's intake. Thread-safe. It never blocks, so it may be
- * called under a lock.
- */
+/** Submits delivery events to the committer. Thread-safe and non-blocking, so it may be called under a lock. */
 public interface SettlementSink {
     /**
      * Counts a failed attempt, and then offers the message again or dead-letters it. The outcome reports one stored
@@ -25,10 +22,7 @@ public interface SettlementSink {
     /** Stores a delivery mark before a message is presented [LOG.md L24]. */
     PendingOutcome storeMark(PendingDeliveryMark mark);
 
-    /**
-     * Dead-letters messages that are reserved on {@code source}. Each is moved to a dead message queue, deleted or
-     * held.
-     */
+    /** Dead-letters messages reserved on {@code source}: moves each to a dead message queue, deletes or holds it. */
     PendingOutcome deadLetter(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason);
 
     /** Reports the time from a message's arrival to its first presentation. Not called for replayed copies. */

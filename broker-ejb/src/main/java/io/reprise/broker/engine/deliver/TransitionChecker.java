@@ -15,12 +15,7 @@ final class TransitionChecker {
         this.endpoint = endpoint;
     }
 
-    /**
-     * Records a message's new state.
-     *
-     * @return always true, for use in an {@code assert} statement
-     * @throws AssertionError if the transition is illegal
-     */
+    /** Records a message's new state, or throws if the transition is illegal. Returns true, for {@code assert}. */
     boolean check(long msgId, DeliveryState newState) {
         DeliveryState oldState = DeliveryState.values()[(int) states.getOrDefault(msgId, DeliveryState.FREE.ordinal())];
         if (newState != oldState && !oldState.next().contains(newState)) {

@@ -9,10 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The messages on an endpoint that cannot currently be delivered to any session. Guarded by the {@link
- * DispatchMonitor}.
- */
+/** The messages that no session can currently receive. Guarded by the {@link DispatchMonitor}. */
 final class UndeliverableMessages {
     /** Messages acknowledged in a prepared branch that is not yet committed or rolled back. */
     private final Set<Long> inDoubt = new HashSet<>();
@@ -41,11 +38,7 @@ final class UndeliverableMessages {
         return corrupt.add(msgId);
     }
 
-    /**
-     * Reserves a message for removal.
-     *
-     * @param dueMillis the due time of its delay; 0 if it was free
-     */
+    /** Reserves a message for removal, with the due time of its delay, or 0 if it was free. */
     boolean reserve(long msgId, long dueMillis) {
         return reserved.put(msgId, dueMillis) == null;
     }

@@ -41,10 +41,7 @@ final class UploadBlocks {
                 .build();
     }
 
-    /**
-     * Reads {@code length} bytes of an upload from {@code offset}. Returns fewer bytes, or null, if the upload does not
-     * contain them.
-     */
+    /** Reads a range of an upload. Returns fewer bytes, or null, if the upload does not contain it. */
     byte @Nullable [] read(UploadRef upload, int offset, int length) {
         if (length >= DIRECT_READ_BYTES || isSparse(new Key(upload, offset / BLOCK_BYTES))) {
             return store.readUpload(upload, offset, length);

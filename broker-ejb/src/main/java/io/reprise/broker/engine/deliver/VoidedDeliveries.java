@@ -18,10 +18,7 @@ final class VoidedDeliveries {
         presented.forEach(delivery -> deliveries.merge(delivery.ref(), delivery.deliveryCount(), Math::max));
     }
 
-    /**
-     * Passes the id and delivery count of each restored message to {@code action}. Keeps only the messages that are
-     * still set aside.
-     */
+    /** Passes each restored message's id and delivery count on, and keeps only those still set aside. */
     void restore(EndpointState state, BiConsumer<Long, Integer> action) {
         deliveries.entrySet().removeIf(entry -> {
             AckRef ref = entry.getKey();

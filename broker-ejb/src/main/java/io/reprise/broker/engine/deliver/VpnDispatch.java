@@ -154,10 +154,7 @@ public final class VpnDispatch {
         endpoints.values().forEach(EndpointDispatch::offerDue);
     }
 
-    /**
-     * Sets the listener that the committer calls when an endpoint's oldest messages must be discarded. Must be called
-     * before clients are served.
-     */
+    /** Sets the listener that the committer calls for an endpoint over its quota. Call it before serving clients. */
     public void onOverflow(LongConsumer listener) {
         overflowListener = listener;
     }
@@ -244,10 +241,7 @@ public final class VpnDispatch {
         return true;
     }
 
-    /**
-     * Updates the summaries of the endpoints that an entry changed, before any consumer or publisher learns of the
-     * entry.
-     */
+    /** Updates the summaries of changed endpoints, before any consumer or publisher learns of the entry. */
     private void updateSummaries(VpnState state) {
         state.reportChanged((endpointId, summary) -> {
             EndpointDispatch dispatch = endpoints.get(endpointId);
@@ -258,10 +252,7 @@ public final class VpnDispatch {
         });
     }
 
-    /**
-     * Dispatches an entry that is stored and applied: offers its messages, applies its removals and returns its failed
-     * deliveries.
-     */
+    /** Offers the messages of a stored and applied entry, applies its removals and returns its failed deliveries. */
     public void committed(EntryHead head, VpnState state) {
         synchronized (entryLock) {
             updateSummaries(state);

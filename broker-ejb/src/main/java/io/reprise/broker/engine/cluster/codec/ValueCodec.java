@@ -27,11 +27,7 @@ public final class ValueCodec<T> {
         this.reader = reader;
     }
 
-    /**
-     * Returns the codec of a class.
-     *
-     * @throws IllegalArgumentException if the class or one of its members cannot be encoded
-     */
+    /** Returns the codec of a class, or throws {@code IllegalArgumentException} if it cannot be encoded. */
     @SuppressWarnings("unchecked")
     public static <T> ValueCodec<T> of(Class<T> type) {
         return (ValueCodec<T>) ofType(type);
@@ -42,7 +38,6 @@ public final class ValueCodec<T> {
         return DerivedCodecs.of(type);
     }
 
-    /** Returns the codec for lists of this type. */
     public ValueCodec<List<T>> list() {
         return new ValueCodec<>(this::writeAll, in -> Collections.unmodifiableList(readAll(in)));
     }

@@ -53,7 +53,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private int batchSize;
     private int previousBatchSize;
 
-    /** What the owner is working on for an in-process consumer. */
+    /** The request that the owner is serving for an in-process consumer. */
     private enum Request {
         NONE,
         /** The owner answers immediately, with or without a message. */

@@ -54,11 +54,7 @@ public final class ClusterLink implements Link {
     private long sequence;
     private long lastRequestRead;
 
-    /**
-     * The result of the handshake.
-     *
-     * @param damaged whether the owner holds the VPN only so that it can be repaired
-     */
+    /** The result of the handshake. The owner holds a {@code damaged} VPN only so that it can be repaired. */
     public record Terms(NodeIdentity peer, long epoch, long openingCommitNo, boolean damaged) {}
 
     /** @param owned null except at the owner's end of a VPN's link */

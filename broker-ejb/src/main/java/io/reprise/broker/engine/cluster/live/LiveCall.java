@@ -14,10 +14,7 @@ import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request to the owner's live messaging engine. The caller assigns the ids of streams, and of a tap's snapshot
- * cursors.
- */
+/** A request to the owner's live messaging engine. The caller assigns the ids of streams and cursors. */
 sealed interface LiveCall {
     ValueCodec<LiveCall> CODEC = ValueCodec.of(LiveCall.class);
 

@@ -12,11 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * A server without a cluster configuration.
- *
- * @param served tests whether the engine serves the VPN with a given name
- */
+/** A server without a cluster configuration. {@code served} tests whether the engine serves a named VPN. */
 public record SingleNode(String localNode, Predicate<String> served, PushCountersRegistry pushes)
         implements ClusterSpi {
     @Override

@@ -48,7 +48,7 @@ public final class RoutedBroker implements BrokerSpi {
     private final RoutedRouting routing;
     private final ClusterSpi cluster;
 
-    /** Also makes the three singletons route their calls. */
+    /** Also makes the Routing, Redelivery and Replay singletons route their calls. */
     public RoutedBroker(ClusterRoutes routes, FeatureHost features) {
         this.routes = routes;
         this.features = features;

@@ -92,10 +92,7 @@ public final class SendQueue {
         return send;
     }
 
-    /**
-     * Returns the owner that all the deliveries came from; null if they came from different owners or that owner is
-     * gone.
-     */
+    /** Returns the owner that all the deliveries came from; null if their owners differ or it is gone. */
     private @Nullable Target originOf(List<LinkedDelivery> linked, boolean anyLocal) {
         Target target = route.target();
         if (target instanceof Target.Remote owner) {

@@ -10,11 +10,7 @@ import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.spi.BrokerSpi;
 import java.time.Duration;
 
-/**
- * Runs other nodes' work units and XA steps at the owner.
- *
- * @param timeout how long a request may wait behind those before it
- */
+/** Runs other nodes' work units and XA steps at the owner. A request stays queued for at most the timeout. */
 public record SendService(ClusterEngine engine, Duration timeout) implements LinkService {
     @Override
     public ServiceId id() {
