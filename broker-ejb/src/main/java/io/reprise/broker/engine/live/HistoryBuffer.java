@@ -1,7 +1,5 @@
 package io.reprise.broker.engine.live;
 
-import java.util.Arrays;
-
 /** A circular buffer of one subject's newest messages, oldest first and without gaps. Used only by the live loop. */
 final class HistoryBuffer {
     /**
@@ -71,18 +69,11 @@ final class HistoryBuffer {
     }
 
     private void resize(int newCapacity) {
-        long[] old = cells;
         long[] resized = new long[newCapacity * COLUMNS];
         int untilEnd = Math.min(size, capacity() - first) * COLUMNS;
-        System.arraycopy(old, first * COLUMNS, resized, 0, untilEnd);
-        System.arraycopy(old, 0, resized, untilEnd, size * COLUMNS - untilEnd);
+        System.arraycopy(cells, first * COLUMNS, resized, 0, untilEnd);
+        System.arraycopy(cells, 0, resized, untilEnd, size * COLUMNS - untilEnd);
         cells = resized;
         first = 0;
-    }
-
-    @Override
-    public String toString() {
-        return Arrays.toString(
-                java.util.stream.IntStream.range(0, size).mapToLong(this::msgId).toArray());
     }
 }

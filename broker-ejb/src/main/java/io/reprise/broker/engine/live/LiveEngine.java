@@ -140,7 +140,7 @@ public final class LiveEngine implements LiveFeed {
 
     private static boolean concernsSubjects(EntryHead head) {
         for (MessageSlot slot : head.messages()) {
-            if (Subjects.isSequenced(slot) || LiveState.isSnapshot(slot)) {
+            if (Subjects.isSequenced(slot) || DelayedSlots.isSnapshot(slot)) {
                 return true;
             }
         }
@@ -303,16 +303,16 @@ public final class LiveEngine implements LiveFeed {
         for (int attempt = 0; attempt < SNAPSHOT_ATTEMPTS; attempt++) {
             Optional<InitialMessages.Snapshot> found =
                     loop.call(() -> Optional.ofNullable(state.snapshot(subject.text())));
-            LiveMessage message = found.isEmpty() ? null : eventReader.readSnapshot(found.get());
-            if (message != null && !eventReader.isDeliverable(message)) {
-                return Optional.empty();
+            if (found.isEmpty()) {
+                break;
             }
+            LiveMessage message = eventReader.readSnapshot(found.get());
             if (message != null) {
+                if (!eventReader.isDeliverable(message)) {
+                    break;
+                }
                 counters.snapshotsServed.increment();
                 return Optional.of(message);
-            }
-            if (found.isEmpty()) {
-                return Optional.empty();
             }
         }
         return Optional.empty();

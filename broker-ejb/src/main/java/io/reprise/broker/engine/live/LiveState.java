@@ -115,7 +115,7 @@ final class LiveState {
     private void onCommitted(MessageSlot slot, LoopEvent.Entry entry, LiveLimits limits, long now) {
         if (Subjects.isSequenced(slot)) {
             onPublished(slot, entry, limits, now);
-        } else if (slot.direct() && isSnapshot(slot)) {
+        } else if (slot.direct() && DelayedSlots.isSnapshot(slot)) {
             onSnapshotStored(slot, limits);
         }
     }
@@ -123,7 +123,7 @@ final class LiveState {
     private void onPublished(MessageSlot slot, LoopEvent.Entry entry, LiveLimits limits, long now) {
         Subject subject = subjects.find(slot.topic());
         EndpointIds receivers = receivers(slot.topic(), subject);
-        boolean isSnapshot = isSnapshot(slot);
+        boolean isSnapshot = DelayedSlots.isSnapshot(slot);
         Content content = receivers.isEmpty() && !isSnapshot ? null : Content.committed(slot, entry.body());
         if (isSnapshot && subject != null) {
             unwritten.remove(subject);
@@ -160,10 +160,6 @@ final class LiveState {
     private static boolean removesSnapshots(Effect.Removed removed) {
         return removed.endpointId() == VpnState.SNAPSHOTS
                 && (removed.reason() == Removal.EXPIRED || removed.reason() == Removal.PURGED);
-    }
-
-    static boolean isSnapshot(MessageSlot slot) {
-        return DelayedSlots.isSnapshot(slot);
     }
 
     // ---- direct messages ----

@@ -67,10 +67,6 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         return request.start();
     }
 
-    String clientName() {
-        return request.clientName();
-    }
-
     @Override
     boolean wantsRetransmissions() {
         return start() instanceof LiveStart.Nothing;
@@ -268,7 +264,6 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
             }
         }
         if (next == size + 1) {
-            next++;
             replaceInitial(new InitialMessages(List.of(), null, 0));
             next = 2;
             return new LiveEvent.Begun(current.throughMsgId());

@@ -49,7 +49,7 @@ final class SnapshotIds {
         }
         subjects[hole] = null;
         if (ids.length > MIN_CAPACITY && size < ids.length / 8) {
-            resize(ids.length / 4 < MIN_CAPACITY ? MIN_CAPACITY : ids.length / 4);
+            resize(Math.max(MIN_CAPACITY, ids.length / 4));
         }
     }
 

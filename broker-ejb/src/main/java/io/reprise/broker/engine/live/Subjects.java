@@ -120,14 +120,12 @@ final class Subjects {
      * @param content the snapshot's content, if it is in memory
      * @return the subject, or null if it is not tracked
      */
-    @Nullable
-    Subject committed(
-            MessageSlot slot, boolean isSnapshot, @Nullable Content content, LiveLimits limits, long nowMillis) {
+    void committed(MessageSlot slot, boolean isSnapshot, @Nullable Content content, LiveLimits limits, long nowMillis) {
         Subject subject = byTopic.get(slot.topic());
         if (subject == null) {
             if (!isSnapshot && limits.isHistoryDisabled()) {
                 forget(slot.msgId());
-                return null;
+                return;
             }
             subject = getOrCreate(slot.topic());
         }
@@ -137,7 +135,6 @@ final class Subjects {
         }
         advance(subject, slot, limits, nowMillis);
         removeIfUnused(subject);
-        return subject;
     }
 
     private void advance(Subject subject, MessageSlot slot, LiveLimits limits, long nowMillis) {

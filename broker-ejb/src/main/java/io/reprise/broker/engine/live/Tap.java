@@ -277,11 +277,9 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     private final class Cursor implements Snapshots {
         private final Deque<InitialMessages.Snapshot> remaining;
         private final InitialMessages initial;
-        private final long throughMsgId;
         private final long order;
 
         Cursor(InitialMessages initial, long order) {
-            this.throughMsgId = initial.throughMsgId();
             this.initial = initial;
             this.order = order;
             this.remaining = initial.messages().stream()
@@ -292,7 +290,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
 
         @Override
         public long throughMsgId() {
-            return throughMsgId;
+            return initial.throughMsgId();
         }
 
         @Override

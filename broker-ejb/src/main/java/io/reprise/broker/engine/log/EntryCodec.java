@@ -30,6 +30,7 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.session.SessionChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
@@ -118,11 +119,7 @@ public final class EntryCodec {
         long loggedCount = in.readVarLong();
         long loggedBytes = in.readVarLong();
         List<MessageSlot> messages = SlotCodec.readAll(in);
-        int count = in.readCount();
-        List<Effect> effects = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            effects.add(readEffect(in));
-        }
+        List<Effect> effects = readList(in, EntryCodec::readEffect);
         in.requireEnd();
         return new EntryHead(lastMsgId, lastTimeMillis, loggedCount, loggedBytes, messages, effects);
     }
@@ -303,16 +300,29 @@ public final class EntryCodec {
         return stored == 1;
     }
 
+    static <E> E readEnum(WireReader in, E[] values, String label) {
+        int ordinal = in.readByte();
+        if (ordinal >= values.length) {
+            throw new MalformedWireException(label + " " + ordinal + ", allowed 0-" + (values.length - 1));
+        }
+        return values[ordinal];
+    }
+
+    static <T> List<T> readList(WireReader in, Function<WireReader, T> readElement) {
+        int count = in.readCount();
+        List<T> elements = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            elements.add(readElement.apply(in));
+        }
+        return elements;
+    }
+
     private static Removed readRemoved(WireReader in) {
         long endpointId = in.readVarLong();
         int generation = in.readVarInt();
-        Removal[] reasons = Removal.values();
-        int reason = in.readByte();
-        if (reason >= reasons.length) {
-            throw new MalformedWireException("removal " + reason + ", allowed 0-" + (reasons.length - 1));
-        }
+        Removal reason = readEnum(in, Removal.values(), "removal");
         long sizeBytes = in.readVarLong();
-        return new Removed(endpointId, generation, reasons[reason], readIds(in), sizeBytes);
+        return new Removed(endpointId, generation, reason, readIds(in), sizeBytes);
     }
 
     private static void writeWork(WireWriter out, PreparedWork work) {
@@ -338,12 +348,7 @@ public final class EntryCodec {
             acks.add(new AckRef(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt()));
         }
         List<MessageSlot> messages = SlotCodec.readAll(in);
-        int publisherCount = in.readCount();
-        List<PublisherAccepted> publishers = new ArrayList<>(publisherCount);
-        for (int i = 0; i < publisherCount; i++) {
-            publishers.add(readPublisher(in));
-        }
-        return new PreparedWork(acks, messages, publishers, batch);
+        return new PreparedWork(acks, messages, readList(in, EntryCodec::readPublisher), batch);
     }
 
     private static void writePublisher(WireWriter out, PublisherAccepted publisher) {

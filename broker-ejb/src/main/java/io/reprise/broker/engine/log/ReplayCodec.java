@@ -9,7 +9,6 @@ import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.replay.ReplayFailure;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -36,20 +35,12 @@ final class ReplayCodec {
         int generation = in.readVarInt();
         int heldBack = in.readVarInt();
         long heldFromMsgId = in.readVarLong();
-        int emptiedCount = in.readCount();
-        List<Integer> emptied = new ArrayList<>(emptiedCount);
-        for (int i = 0; i < emptiedCount; i++) {
-            emptied.add(in.readVarInt());
-        }
+        List<Integer> emptied = EntryCodec.readList(in, WireReader::readVarInt);
         String replayId = in.readString();
         long fromMsgId = in.readVarLong();
         long throughMsgId = in.readVarLong();
         int ratePerSecond = in.readVarInt();
-        int filterCount = in.readCount();
-        List<String> filters = new ArrayList<>(filterCount);
-        for (int i = 0; i < filterCount; i++) {
-            filters.add(in.readString());
-        }
+        List<String> filters = EntryCodec.readList(in, WireReader::readString);
         return new ReplayStarted(
                 endpointId,
                 generation,
@@ -129,12 +120,8 @@ final class ReplayCodec {
     static ReplayEnded readEnded(WireReader in) {
         long endpointId = in.readVarLong();
         int generation = in.readVarInt();
-        int failure = in.readByte();
-        ReplayFailure[] failures = ReplayFailure.values();
-        if (failure >= failures.length) {
-            throw new MalformedWireException("replay failure " + failure + ", allowed 0-" + (failures.length - 1));
-        }
-        return new ReplayEnded(endpointId, generation, failures[failure], in.readVarLong());
+        ReplayFailure failure = EntryCodec.readEnum(in, ReplayFailure.values(), "replay failure");
+        return new ReplayEnded(endpointId, generation, failure, in.readVarLong());
     }
 
     static void write(WireWriter out, ReplaySkipped skipped) {

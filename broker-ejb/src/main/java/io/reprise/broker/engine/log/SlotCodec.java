@@ -37,9 +37,6 @@ final class SlotCodec {
 
     static void writeAll(WireWriter out, List<MessageSlot> slots) {
         out.writeVarInt(slots.size());
-        if (slots.isEmpty()) {
-            return;
-        }
         long previousId = 0;
         long previousTime = 0;
         for (MessageSlot slot : slots) {
@@ -170,13 +167,8 @@ final class SlotCodec {
         if (kind == COPY) {
             return new Alias(rootMsgId, false, sourceId, sourceName, null);
         }
-        int reason = in.readByte();
-        DeathReason[] reasons = DeathReason.values();
-        if (reason >= reasons.length) {
-            throw new MalformedWireException("death reason " + reason + ", allowed 0-" + (reasons.length - 1));
-        }
-        DeadLetterEvent firstDeath =
-                new DeadLetterEvent(reasons[reason], in.readString(), in.readVarLong(), in.readVarInt());
+        DeathReason reason = EntryCodec.readEnum(in, DeathReason.values(), "death reason");
+        DeadLetterEvent firstDeath = new DeadLetterEvent(reason, in.readString(), in.readVarLong(), in.readVarInt());
         DeliveryFailure failure =
                 kind == DEAD_WITH_FAILURE ? new DeliveryFailure(in.readString(), in.readString()) : null;
         return new Alias(

@@ -13,14 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The metrics of the AMQP and MQTT listeners. They have no VPN label, because a socket has no VPN before login. */
-final class WireMetrics {
-    private final PrometheusRegistry registry;
-    private final WireRegistry wire;
-
-    WireMetrics(PrometheusRegistry registry, WireRegistry wire) {
-        this.registry = registry;
-        this.wire = wire;
-    }
+record WireMetrics(PrometheusRegistry registry, WireRegistry wire) {
 
     void register() {
         GaugeWithCallback.builder()
