@@ -44,10 +44,7 @@ public record EndpointConfig(
         return isTemporary() || EndpointName.isMqtt(name);
     }
 
-    /**
-     * Returns whether the endpoint stores direct messages. An MQTT session receives them live, so its own queue does
-     * not.
-     */
+    /** Returns whether it stores direct messages. An MQTT session's queue does not, as they arrive live. */
     public boolean acceptsDirect() {
         return !EndpointName.isMqtt(name) || name.startsWith(EndpointName.MQTT_SHARE_PREFIX);
     }

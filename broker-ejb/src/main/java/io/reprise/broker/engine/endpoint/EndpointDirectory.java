@@ -60,9 +60,7 @@ public final class EndpointDirectory {
         return replayLog;
     }
 
-    /**
-     * @param changed null if the replay log was deleted
-     */
+    /** Sets the replay log's configuration; null if the log was deleted. */
     public void putReplayLog(@Nullable ReplayLogConfig changed) {
         replayLog = changed;
     }
@@ -77,10 +75,7 @@ public final class EndpointDirectory {
         return byId.get(id);
     }
 
-    /**
-     * Returns the endpoint with the name, or null. The default dead message queue is also found by its alternative
-     * name.
-     */
+    /** Returns the named endpoint, or null. The default dead message queue is also found by its alias. */
     public @Nullable EndpointConfig byName(EndpointKind kind, String name) {
         boolean undelivered = kind == EndpointKind.QUEUE && name.equals(EndpointName.UNDELIVERED);
         return names(kind).get(undelivered ? EndpointName.DEAD_MESSAGE_QUEUE.text() : name);

@@ -16,17 +16,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Converts between endpoint configurations and JPA entities. Settings are stored in the JSON format of the management
- * API.
- */
+/** Converts endpoint configurations to and from JPA entities, with settings in the management API's JSON. */
 public final class EndpointEntities {
     private EndpointEntities() {}
 
-    /**
-     * Fills the directory and the routing table from stored entities, which may be in any order: the VPN, its replay
-     * log, objects, endpoints, subscriptions and filters.
-     */
+    /** Fills the directory and the routing table from a VPN's stored entities, which may be in any order. */
     public static void load(List<Object> entities, EndpointDirectory directory, RoutingTable routing) {
         Map<Long, List<TopicFilter>> filters = new HashMap<>();
         List<TopicFilter> logFilters = new ArrayList<>();

@@ -2,10 +2,7 @@ package io.reprise.broker.engine.live;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Thrown when a live stream must end because one of its messages is unavailable. The subscriber sees the exception's
- * message.
- */
+/** Ends a live stream because a message is unavailable. The subscriber sees this exception's text. */
 final class BrokenStreamException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -13,9 +10,7 @@ final class BrokenStreamException extends RuntimeException {
         super(reason, cause);
     }
 
-    /**
-     * Returns the log level. Without a cause, the subscriber was merely too slow, which needs no operator's attention.
-     */
+    /** Returns the log level. Without a cause, the subscriber was only too slow, which needs no attention. */
     System.Logger.Level level() {
         return getCause() == null ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING;
     }

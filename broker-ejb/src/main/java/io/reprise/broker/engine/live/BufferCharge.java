@@ -29,9 +29,7 @@ final class BufferCharge {
         }
     }
 
-    /**
-     * @param taken true if the subscriber received the update, false if it was discarded
-     */
+    /** Removes an update's charge; {@code taken} is false if it was discarded instead of received. */
     void remove(Update update, boolean taken) {
         if (updates-- % BLOCK_MESSAGES == 0) {
             chargeReferences();
@@ -50,7 +48,7 @@ final class BufferCharge {
         }
     }
 
-    /** Removes the charge for one snapshot or history message that the subscriber has received. */
+    /** Records the subscriber's progress after it has received a snapshot or history message. */
     void initialTaken() {
         account.progressed(MemoryAccount.PROGRESS_BYTES);
     }

@@ -59,11 +59,7 @@ final class Content {
         return charge;
     }
 
-    /**
-     * Creates the content of a message that was just committed.
-     *
-     * @param body the body of its log entry; null if it is not in memory
-     */
+    /** Creates the content of a committed message. {@code body} is its entry's body, if that is in memory. */
     static Content committed(MessageSlot slot, byte @Nullable [] body) {
         int from = slot.body().offset();
         int to = from + slot.body().length();
@@ -88,7 +84,6 @@ final class Content {
                 null);
     }
 
-    /** Wraps what a {@link MessageReader} returned. */
     static @Nullable Content of(@Nullable StoredContent stored) {
         return stored == null ? null : stored(stored.slot(), stored.content());
     }
@@ -130,12 +125,7 @@ final class Content {
         return encoded != null || message != null;
     }
 
-    /**
-     * Returns the decoded message, reading it from the log if necessary.
-     *
-     * @return null if the log no longer has it
-     * @throws RuntimeException if it cannot be read or is corrupt
-     */
+    /** Returns the message, read from the log if necessary; null if it is gone. Throws if it is unreadable. */
     @Nullable
     Message message(MessageReader reader) {
         Message cached = message;

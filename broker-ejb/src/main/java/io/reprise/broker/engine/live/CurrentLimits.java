@@ -3,10 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.model.management.VpnSettings;
 import java.util.function.Supplier;
 
-/**
- * Supplies the {@link LiveLimits} for the current VPN settings, and recomputes them only when the settings change.
- * Thread-safe.
- */
+/** Caches the {@link LiveLimits} until the VPN's settings change. Thread-safe. */
 final class CurrentLimits implements Supplier<LiveLimits> {
     private final Supplier<VpnSettings> settings;
     private volatile Cached cached;

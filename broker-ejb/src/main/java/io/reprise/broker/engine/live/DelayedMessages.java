@@ -21,7 +21,7 @@ final class DelayedMessages {
     private static final long MAX_DIRECT_BYTES = 16_000_000;
     private static final int BATCH = 500;
 
-    /** Timers cannot be cancelled, so none is set further ahead. */
+    /** Timers cannot be cancelled, so none is set further ahead than this. */
     private static final long LONGEST_TIMER_MILLIS = 60_000;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -48,7 +48,7 @@ final class DelayedMessages {
     }
 
     /**
-     * @param onDirectDue receives direct messages in the order of their delivery times; must not block
+     * @param onDirectDue receives direct messages in order of delivery time; must not block
      */
     DelayedMessages(LiveContext context, Consumer<Direct> onDirectDue) {
         this.context = context;

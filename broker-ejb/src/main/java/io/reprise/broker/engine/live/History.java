@@ -21,9 +21,7 @@ final class History {
     /** Called when a subject's last message is evicted. */
     private final Consumer<Subject> onEmptied;
 
-    /**
-     * A circular buffer of all messages in id order. It may still contain messages that their subjects have evicted.
-     */
+    /** A circular buffer of all messages in id order, including some that their subjects have evicted. */
     private long[] ids = new long[MIN_CAPACITY];
 
     private @Nullable Subject[] subjects = new @Nullable Subject[MIN_CAPACITY];
@@ -116,10 +114,7 @@ final class History {
         compact();
     }
 
-    /**
-     * Clears a subject's history. It does not call {@link #onEmptied}, so the caller must check whether the subject is
-     * still needed.
-     */
+    /** Clears a subject's history without calling {@link #onEmptied}; the caller removes an unused subject. */
     void clear(Subject subject) {
         while (subject.historySize() > 0) {
             dropFirst(subject);

@@ -2,10 +2,7 @@ package io.reprise.broker.engine.live;
 
 /** A circular buffer of one subject's newest messages, oldest first and without gaps. Used only by the live loop. */
 final class HistoryBuffer {
-    /**
-     * Each message has three longs: its id, the time it was received, and its size with its lifetime in the upper 32
-     * bits.
-     */
+    /** The longs per message: id, time received, and size with the lifetime in the upper 32 bits. */
     private static final int COLUMNS = 3;
 
     private long[] cells = new long[COLUMNS];

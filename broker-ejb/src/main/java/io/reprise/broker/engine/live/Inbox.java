@@ -75,8 +75,7 @@ final class Inbox {
      * finish one batch before it takes the next.
      */
     synchronized List<LoopEvent> take() {
-        // The caller uses the batch without this monitor, so even an empty one must not be the list that producers
-        // fill.
+        // The caller uses the batch without this monitor, so even an empty list must be replaced.
         List<LoopEvent> taken = waiting;
         waiting = new ArrayList<>();
         directs.clear();
@@ -103,7 +102,6 @@ final class Inbox {
                 takenFromMsgId == Long.MAX_VALUE ? takenFromMsgId : entry.head().lastMsgId() + 1;
     }
 
-    /** Records that the whole batch has been processed. */
     synchronized void markBatchProcessed() {
         takenFromMsgId = Long.MAX_VALUE;
     }

@@ -26,10 +26,8 @@ final class InitialMessageSelector {
     }
 
     /**
-     * Selects the initial messages. Before a history or recovery request, the caller must evict messages that are too
-     * old.
-     *
-     * @param lastMsgId the id of the last committed message
+     * Selects the initial messages as of the last committed id. For a history or recovery request, the caller must
+     * first evict messages that are too old.
      */
     InitialMessages select(
             List<TopicFilter> filters, LiveStart start, long lastMsgId, LiveLimits limits, long nowMillis) {
@@ -96,9 +94,7 @@ final class InitialMessageSelector {
         return matching.isEmpty() ? null : selected;
     }
 
-    /**
-     * Returns the matching subjects' messages after a message id, in id order, or null if any of them is unavailable.
-     */
+    /** Returns the subjects' messages after an id, in id order, or null if any of them is unavailable. */
     private @Nullable List<InitialMessage> findMissed(
             Collection<Subject> matching, long afterMsgId, long lastMsgId, long nowMillis) {
         if (afterMsgId > lastMsgId || afterMsgId < subjects.forgottenThroughMsgId()) {

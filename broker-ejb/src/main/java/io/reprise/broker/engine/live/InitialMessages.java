@@ -63,6 +63,5 @@ record InitialMessages(
         }
     }
 
-    /** A message from the history. */
     record HistoryMessage(LiveMessageType type, long msgId, SubjectPosition head) implements InitialMessage {}
 }

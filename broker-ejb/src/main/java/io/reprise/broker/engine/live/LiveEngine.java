@@ -226,8 +226,7 @@ public final class LiveEngine implements LiveFeed {
                     "at most " + MAX_MESSAGE_BYTES + " B");
         }
         if (direct.retained()) {
-            // Reject a message that cannot be encoded now. When it is stored later, the publisher can no longer be
-            // notified.
+            // Reject an unencodable message now, because the publisher cannot be notified when it is stored.
             MessageCodec.encode(direct);
         }
         counters.direct.add(context.clock().millis(), direct.sizeBytes());
@@ -318,12 +317,7 @@ public final class LiveEngine implements LiveFeed {
         return Optional.empty();
     }
 
-    /**
-     * Returns a page of snapshots, sorted by subject.
-     *
-     * @param afterSubject exclusive; empty for the first page
-     * @param limit at least 1
-     */
+    /** Returns up to {@code limit} (at least 1) snapshots after a subject, in order. Start with "". */
     public List<SnapshotView> snapshots(String afterSubject, int limit) {
         requireServed();
         return loop.call(() -> state.snapshots(afterSubject, limit));
@@ -400,7 +394,6 @@ public final class LiveEngine implements LiveFeed {
         return gauges.toStatistics(counters, context.store());
     }
 
-    /** The operations that this engine provides to its streams. */
     private final class Host implements StreamHost {
         @Override
         public LiveEvent.@Nullable Received read(InitialMessage initial, Predicate<String> hasLaterUpdate) {
@@ -438,11 +431,7 @@ public final class LiveEngine implements LiveFeed {
         }
     }
 
-    /**
-     * Opens a tap for a client.
-     *
-     * @param check throws if the client may not subscribe to a filter
-     */
+    /** Opens a tap. {@code check} throws if the client may not subscribe to a filter. */
     public Tap openTap(Runnable onReady, ClientCounters client, Consumer<TopicFilter> check) {
         requireServed();
         return new Tap(loop, state, host, onReady, client, check, context.memory());

@@ -62,11 +62,7 @@ final class LiveEventReader {
         return null;
     }
 
-    /**
-     * Returns a snapshot's message, or null if it has expired or was replaced and deleted.
-     *
-     * @throws RuntimeException if it cannot be read or is corrupt
-     */
+    /** Returns a snapshot's message; null if it has expired or is deleted. Throws if it is unreadable. */
     @Nullable
     LiveMessage readSnapshot(Snapshot snapshot) {
         Content inMemory = snapshot.inMemory();

@@ -7,7 +7,6 @@ import io.reprise.broker.model.message.Message;
 
 /** Receives the recovered and newly committed messages that live delivery needs. */
 public interface LiveFeed {
-    /** A feed that ignores everything. */
     LiveFeed NONE = new LiveFeed() {
         @Override
         public void recovered(MessageSlot slot, boolean snapshot, boolean inHistory) {}
@@ -36,10 +35,7 @@ public interface LiveFeed {
     /** Called before {@link #recovered}, with the newest message that the log no longer has. */
     default void recovering(long missingThroughMsgId) {}
 
-    /**
-     * Reports the end of recovery. Called once, even if there were no messages. Messages committed later have higher
-     * ids.
-     */
+    /** Reports the end of recovery, once, even without messages. Later commits have higher ids. */
     void recoveredThrough(long lastMsgId);
 
     /**

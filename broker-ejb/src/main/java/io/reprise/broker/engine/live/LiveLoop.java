@@ -41,9 +41,8 @@ final class LiveLoop {
     private List<Subscriber> toSignal = new ArrayList<>();
 
     /**
-     * @param afterBatch runs under the lock after each batch
-     * @param relieveMemory runs after that, without the lock
-     * @param onError receives the first error, under the lock
+     * Creates the loop. After each batch, {@code afterBatch} runs under the lock and {@code relieveMemory} without it.
+     * {@code onError} receives the first error, under the lock.
      */
     LiveLoop(
             Inbox inbox,

@@ -164,10 +164,7 @@ final class LiveState {
 
     // ---- direct messages ----
 
-    /**
-     * @param arrivalMillis the start of the time to live; earlier than {@code receivedMillis} if the message was
-     *     delayed
-     */
+    /** Handles a direct message. Its time to live starts at {@code arrivalMillis}, before any delay. */
     void onDirect(Message message, long receivedMillis, long arrivalMillis) {
         String topic = message.topic().text();
         Subject existingSubject = subjects.find(topic);
@@ -281,10 +278,7 @@ final class LiveState {
         }
     }
 
-    /**
-     * Ends a subscriber because the loop is far behind. A tap drops messages instead of ending, and may not even select
-     * this one.
-     */
+    /** Ends a subscriber because the loop is far behind. A tap continues, because it may drop messages. */
     private void offerWhenBehind(Subscriber stream, Update update) {
         if (stream instanceof Tap) {
             offer(stream, update);
@@ -312,10 +306,7 @@ final class LiveState {
 
     // ---- snapshots ----
 
-    /**
-     * Returns the snapshots whose subjects sort after {@code afterSubject}, in order. Expired ones are listed until
-     * they are swept.
-     */
+    /** Returns the snapshots after a subject, in order. Expired ones are listed until they are swept. */
     List<SnapshotView> snapshots(String afterSubject, int limit) {
         return subjects.snapshots().pageAfter(afterSubject, limit).stream()
                 .map(LiveState::view)

@@ -158,10 +158,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         }
     }
 
-    /**
-     * Ends the stream; buffered messages can still be polled. Returns true if it was alive, in which case it must be
-     * signalled.
-     */
+    /** Ends the stream but keeps its buffer. Returns true if it was alive; it must then be signalled. */
     @Override
     synchronized boolean end(String reason) {
         if (state != State.ALIVE) {
@@ -174,7 +171,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         return true;
     }
 
-    /** A subscriber need not close a stream that has ended. */
+    /** Closes the memory account of a drained stream, because its subscriber need not close it. */
     private void closeChargeIfDrained() {
         if (state == State.ENDED && isEnded()) {
             charge.close();

@@ -2,10 +2,7 @@ package io.reprise.broker.engine.live;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Maps the id of a stored snapshot to its subject. Uses open addressing, at about 20 bytes per entry. Used only by the
- * live loop.
- */
+/** Maps stored snapshot ids to subjects (open addressing, about 20 B each). Used only by the live loop. */
 final class SnapshotIds {
     private static final int MIN_CAPACITY = 16;
 
@@ -38,8 +35,7 @@ final class SnapshotIds {
         size--;
         int next = (hole + 1) & (ids.length - 1);
         while (subjects[next] != null) {
-            // Move an entry into the hole, unless its home slot is after the hole, where a lookup would no longer find
-            // it.
+            // Move an entry into the hole, unless its home slot is after the hole: lookups would miss it.
             if (((next - homeSlot(ids[next])) & (ids.length - 1)) >= ((next - hole) & (ids.length - 1))) {
                 ids[hole] = ids[next];
                 subjects[hole] = subjects[next];

@@ -69,12 +69,7 @@ final class SnapshotMemory {
         return ids.get(msgId);
     }
 
-    /**
-     * Sets a subject's snapshot.
-     *
-     * @param msgId 0 if it is not stored yet
-     * @param content null if it is not in memory
-     */
+    /** Sets a subject's snapshot. The id is 0 if it is not stored, and the content null if not in memory. */
     void put(
             Subject subject,
             long msgId,
@@ -105,7 +100,6 @@ final class SnapshotMemory {
         enforceLimits(limits);
     }
 
-    /** Records that a subject's snapshot has been stored. */
     void markStored(Subject subject, Content content, long msgId, LiveLimits limits) {
         unwrittenBytes -= subject.snapshotMsgId == 0 ? content.sizeBytes() : 0;
         content.markStored(msgId);
@@ -116,16 +110,12 @@ final class SnapshotMemory {
         }
     }
 
-    /** Removes a subject's snapshot. */
     void remove(Subject subject) {
         byTopic.remove(subject.topic);
         unlink(subject);
     }
 
-    /**
-     * Removes the snapshots that have exceeded the VPN's snapshot lifetime, and passes each subject to {@code
-     * onRemoved}.
-     */
+    /** Removes the snapshots that are older than the VPN's snapshot lifetime, and reports their subjects. */
     void expire(LiveLimits limits, long nowMillis, Consumer<Subject> onRemoved) {
         Subject next = oldest;
         while (next != null && limits.isSnapshotExpired(next.snapshotMillis, nowMillis)) {

@@ -46,10 +46,7 @@ final class StreamBuffer {
         return true;
     }
 
-    /**
-     * Like {@link #add}, but holds the update until the interval ends, and replaces any held update of the same
-     * subject.
-     */
+    /** Like {@link #add}, but holds the update until the interval ends, replacing its subject's previous one. */
     boolean conflate(Update update) {
         Update replaced = conflated.remove(update.topic());
         if (replaced != null) {
@@ -99,17 +96,13 @@ final class StreamBuffer {
         return discarded;
     }
 
-    /** Returns the number of dropped messages, and resets it. */
     long takeDiscarded() {
         long result = discarded;
         discarded = 0;
         return result;
     }
 
-    /**
-     * Returns whether the subscriber will see a subject's later message: either nothing was ever dropped, or one is
-     * buffered.
-     */
+    /** Returns whether a subject's later message will be seen: none was ever dropped, or one is buffered. */
     boolean hasLater(String topic) {
         return !everDiscarded
                 || conflated.containsKey(topic)

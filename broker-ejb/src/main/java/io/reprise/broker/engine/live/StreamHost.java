@@ -15,11 +15,7 @@ interface StreamHost {
      */
     LiveEvent.@Nullable Received read(InitialMessage initial, Predicate<String> hasLaterUpdate);
 
-    /**
-     * Reads a live message.
-     *
-     * @throws BrokenStreamException if the message is unavailable
-     */
+    /** Reads a live message, or throws {@link BrokenStreamException} if it is unavailable. */
     LiveEvent.Received read(Update update, long discardedBefore);
 
     /** Returns whether a live message has expired, and must be skipped. */

@@ -12,10 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A VPN's subjects, with their positions, snapshots and history. Unused subjects are removed. Used only by the live
- * loop.
- */
+/** A VPN's subjects in use, with their positions, snapshots and history. Used only by the live loop. */
 final class Subjects {
     private final Map<String, Subject> byTopic = new HashMap<>();
 
@@ -108,18 +105,11 @@ final class Subjects {
         removeIfUnused(subject);
     }
 
-    /** Completes recovery. */
     void recoveredThrough(long lastMsgId) {
         forget(firstHistoryMsgId == Long.MAX_VALUE ? lastMsgId : firstHistoryMsgId - 1);
     }
 
-    /**
-     * Adds the next guaranteed message.
-     *
-     * @param isSnapshot whether it is its subject's snapshot
-     * @param content the snapshot's content, if it is in memory
-     * @return the subject, or null if it is not tracked
-     */
+    /** Adds the next guaranteed message. {@code content} is set if it is a snapshot that is in memory. */
     void committed(MessageSlot slot, boolean isSnapshot, @Nullable Content content, LiveLimits limits, long nowMillis) {
         Subject subject = byTopic.get(slot.topic());
         if (subject == null) {
@@ -209,10 +199,7 @@ final class Subjects {
         forgottenThroughMsgId = Math.max(forgottenThroughMsgId, throughMsgId);
     }
 
-    /**
-     * Clears all history and marks every subject's position as unknown, after a failure in which any message may have
-     * been missed.
-     */
+    /** Clears all history and marks all positions unknown, after a failure that may have skipped messages. */
     void invalidate(long throughMsgId) {
         forget(throughMsgId);
         for (Subject subject : new ArrayList<>(byTopic.values())) {
@@ -231,10 +218,7 @@ final class Subjects {
         return slot.deliveryTimeMillis() > Math.max(nowMillis, slot.spooledTimeMillis());
     }
 
-    /**
-     * Returns whether a message has a sequence number on its subject: it is guaranteed, was published on a topic, and
-     * was not moved.
-     */
+    /** Returns whether a message has a subject sequence number: guaranteed, sent to a topic, and not moved. */
     static boolean isSequenced(MessageSlot slot) {
         return !slot.direct() && slot.alias() == null && slot.subject().seq() > 0;
     }

@@ -79,11 +79,7 @@ final class Subscriptions {
         return result;
     }
 
-    /**
-     * Returns the ids of the subscribers that match a topic, for use with {@link #forEach}.
-     *
-     * @param subject the topic's subject, or null if it is not tracked
-     */
+    /** Returns the ids of a topic's subscribers, for {@link #forEach}. {@code subject} is null if untracked. */
     EndpointIds match(String topic, @Nullable Subject subject) {
         EndpointIds exact = subject == null ? EndpointIds.none() : subject.exactSubscribers;
         EndpointIds wildcardMatches = wildcards.size() == 0 ? EndpointIds.none() : wildcards.matchInclusions(topic);

@@ -50,7 +50,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
 
     private volatile List<TopicFilter> filters = List.of();
 
-    /** Selects the guaranteed messages; null if every filter does. */
+    /** The filters that select guaranteed messages; null if all filters do. */
     private @Nullable FilterSet guaranteed;
 
     private long bytes;

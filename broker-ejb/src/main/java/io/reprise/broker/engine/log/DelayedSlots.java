@@ -11,13 +11,13 @@ import java.util.List;
  * on the subject.
  */
 public final class DelayedSlots {
-    /** Snapshots use the lane of the default priority. */
+    /** The lane of delayed messages. Snapshots use a different one, that of the default priority. */
     public static final int LANE = Lanes.backlog(0, 0);
 
-    /** The removal of a message whose copy is published in the same entry. */
+    /** The removal reason for a message whose copy is published in the same entry. */
     public static final Removal PUBLISHED = Removal.ACKNOWLEDGED;
 
-    /** The removal of a message that has expired or is damaged. */
+    /** The removal reason for a message that has expired or is damaged. */
     public static final Removal DROPPED = Removal.REJECTED;
 
     /** The id of the pseudo endpoint that holds snapshots. */
@@ -35,7 +35,6 @@ public final class DelayedSlots {
         return slot.isPlacedOn(SNAPSHOTS) && !isDelayed(slot);
     }
 
-    /** Returns whether the effect removes delayed messages. */
     public static boolean removesDelayed(Removed removed) {
         return removed.endpointId() == SNAPSHOTS && (removed.reason() == PUBLISHED || removed.reason() == DROPPED);
     }

@@ -31,7 +31,6 @@ public sealed interface Effect {
      */
     record AttemptsCounted(long endpointId, int generation, long msgId, int attempts, long delayedUntilMillis)
             implements Effect {
-        /** Creates an effect without a redelivery delay. */
         public AttemptsCounted(long endpointId, int generation, long msgId, int attempts) {
             this(endpointId, generation, msgId, attempts, 0);
         }
@@ -51,9 +50,7 @@ public sealed interface Effect {
      */
     record Horizon(long endpointId, int priority, long msgId) implements Effect {}
 
-    /**
-     * Every delivery was settled before the broker stopped, so no message below a horizon has an unrecorded delivery.
-     */
+    /** All deliveries were settled at shutdown, so no message below a horizon has an unrecorded delivery. */
     record Quiesced() implements Effect {}
 
     /**
@@ -62,17 +59,10 @@ public sealed interface Effect {
      */
     record Doubted(long endpointId, int generation, long msgId, int strikes) implements Effect {}
 
-    /**
-     * Delays a message until a time in epoch milliseconds, or ends the delay if that is 0. The attempt count is
-     * unchanged.
-     */
+    /** Delays a message until a time in epoch milliseconds; 0 ends the delay. Counts no attempt. */
     record Delayed(long endpointId, int generation, long msgId, long untilMillis) implements Effect {}
 
-    /**
-     * A publisher's sequence number was accepted, and is recorded for duplicate detection.
-     *
-     * @param publisherId the {@link PublisherName}
-     */
+    /** A sequence number was accepted for duplicate detection. The id is a {@link PublisherName}. */
     record PublisherAccepted(String publisherId, long sequence) implements Effect {}
 
     /** The sequences of a publisher are discarded, so each of them would be accepted again. */
@@ -98,7 +88,6 @@ public sealed interface Effect {
     /** A log repair corrected the byte count of a backlog by this signed amount. */
     record BytesCorrected(long endpointId, int generation, long addedBytes) implements Effect {}
 
-    /** An endpoint was created. */
     record EndpointCreated(long endpointId) implements Effect {}
 
     /** An endpoint was deleted, with all its messages. */

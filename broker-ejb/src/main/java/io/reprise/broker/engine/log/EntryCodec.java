@@ -74,10 +74,7 @@ public final class EntryCodec {
 
     private EntryCodec() {}
 
-    /**
-     * Returns the head of a takeover's opening entry [LOG.md L7]. Its totals are zero, which leaves the previous totals
-     * in effect.
-     */
+    /** Returns a takeover's opening head [LOG.md L7]. Its zero totals leave the previous ones in effect. */
     public static byte[] openingHead(long epoch) {
         return encode(new EntryHead(0, 0, 0, 0, List.of(), List.of(new EpochOpened(epoch))));
     }
@@ -99,11 +96,7 @@ public final class EntryCodec {
         return out.writeInt(crc32c(content, 0, content.length)).toByteArray();
     }
 
-    /**
-     * Decodes a head.
-     *
-     * @throws MalformedWireException if the bytes are corrupt or in a newer format
-     */
+    /** Decodes a head; throws {@link MalformedWireException} if it is corrupt or in a newer format. */
     public static EntryHead decode(byte[] encoded) {
         int length = encoded.length - CHECKSUM_BYTES;
         if (!isIntact(encoded)) {
@@ -130,7 +123,6 @@ public final class EntryCodec {
         return length > 0 && new WireReader(encoded, length, CHECKSUM_BYTES).readInt() == crc32c(encoded, 0, length);
     }
 
-    /** Returns the CRC-32C of a byte range. */
     public static int crc32c(byte[] bytes, int offset, int length) {
         CRC32C crc = new CRC32C();
         crc.update(bytes, offset, length);
@@ -144,11 +136,7 @@ public final class EntryCodec {
         return out.toByteArray();
     }
 
-    /**
-     * Decodes the output of {@link #encodeWork}.
-     *
-     * @throws MalformedWireException if the bytes are malformed
-     */
+    /** Decodes the output of {@link #encodeWork}, or throws {@link MalformedWireException}. */
     public static PreparedWork decodeWork(byte[] encoded) {
         WireReader in = new WireReader(encoded);
         PreparedWork work = readWork(in);

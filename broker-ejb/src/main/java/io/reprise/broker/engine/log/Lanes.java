@@ -12,7 +12,6 @@ package io.reprise.broker.engine.log;
  * </ul>
  */
 public final class Lanes {
-    /** The number of priority levels. */
     public static final int PRIORITIES = 10;
 
     private static final int PRIORITY_MASK = 0xF;
@@ -22,12 +21,7 @@ public final class Lanes {
 
     private Lanes() {}
 
-    /**
-     * Returns the lane of a message in an endpoint's backlog.
-     *
-     * @param priority 0–9
-     * @param timeToLiveMillis the remaining time to live; 0 means unlimited
-     */
+    /** Returns the lane for a priority (0–9) and a remaining time to live (0 means unlimited). */
     public static int backlog(int priority, long timeToLiveMillis) {
         return priority | bucket(timeToLiveMillis) << BUCKET_SHIFT;
     }

@@ -47,17 +47,14 @@ public record MessageSlot(
         return with(msgId, subject, placements, moved);
     }
 
-    /** Returns a copy with only the remaining placements. */
     public MessageSlot withPlacements(List<Placement> remaining) {
         return with(msgId, subject, remaining, body);
     }
 
-    /** Returns a copy with the id that its entry assigns. */
     public MessageSlot withMsgId(long id) {
         return with(id, subject, placements, body);
     }
 
-    /** Returns a copy with a position on its subject. */
     public MessageSlot withPosition(SubjectPosition position) {
         return with(msgId, position, placements, body);
     }

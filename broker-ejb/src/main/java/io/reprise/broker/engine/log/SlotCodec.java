@@ -193,10 +193,7 @@ final class SlotCodec {
         return new BodyLocation(upload, in.readVarInt(), in.readVarInt(), in.readInt());
     }
 
-    /**
-     * Writes a time relative to a base. 0 means never; any other time is the zigzag-encoded difference plus one, so
-     * that it cannot be 0.
-     */
+    /** Writes 0 for never, and otherwise the zigzag-encoded difference from the base plus one. */
     private static void writeTime(WireWriter out, long instantMillis, long baseMillis) {
         if (instantMillis == 0) {
             out.writeVarLong(0);

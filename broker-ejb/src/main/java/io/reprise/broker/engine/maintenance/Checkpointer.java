@@ -17,14 +17,17 @@ public final class Checkpointer implements BackgroundTask {
     private final AtomicLong durableTailFrom;
     private boolean written;
 
-    /** Takes effect in the entry index only when a checkpoint has stored its floor [LOG.md L28]. */
+    /** History changes that reach the entry index only once a checkpoint has stored their floor [LOG.md L28]. */
     private HistoryChanges history = new HistoryChanges();
 
-    /** Stored, but perhaps not applied because the committer did not answer. Applying it twice is harmless. */
+    /**
+     * Changes that are stored, but perhaps not applied because the committer did not answer. Applying them twice is
+     * harmless.
+     */
     private HistoryChanges unapplied = new HistoryChanges();
 
     /**
-     * @param durableTailFrom set after each stored checkpoint to the first entry that recovery needs
+     * @param durableTailFrom set after each checkpoint to the first entry that recovery needs
      */
     public Checkpointer(VpnCore core, AtomicLong durableTailFrom) {
         this.core = core;
@@ -61,7 +64,7 @@ public final class Checkpointer implements BackgroundTask {
 
     /** Writes a batch, and returns whether it was full, so that another should follow immediately. */
     private boolean write(CheckpointBatch batch) {
-        // After the copy, so that the changes cover every entry below the batch's tail_from.
+        // Taken after the copy, so that the changes cover every entry below the batch's tail_from.
         history.addAll(core.takeHistoryChanges());
         batch.checkpoint().historyFloor(history.floorMsgId());
 

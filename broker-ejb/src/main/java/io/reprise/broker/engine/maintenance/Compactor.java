@@ -44,10 +44,7 @@ public final class Compactor implements BackgroundTask {
     private final AtomicLong durableTailFrom;
     private final Deque<Long> recentTails = new ArrayDeque<>();
 
-    /**
-     * Rewrites that are not known to be stored. After a failure they are repeated, because the old uploads must be
-     * deleted.
-     */
+    /** Rewrites not known to be stored. They are retried, because their old uploads must be deleted. */
     private final List<EntryRewrite> batch = new ArrayList<>();
 
     /** Large rewrites wait for one pass, in case a consumer is about to finish the entry. */
@@ -111,7 +108,7 @@ public final class Compactor implements BackgroundTask {
         postponed = new HashSet<>();
     }
 
-    /** Handles as many of the entries as fit a page, and returns the last of those. */
+    /** Compacts as many of the entries as fit in a page, and returns the last one's commit number. */
     private long compact(List<Long> commitNos) {
         Map<Long, LogEntry> rows = new HashMap<>();
         core.store().readHeads(commitNos, PAGE_HEAD_BYTES).forEach(row -> rows.put(row.commitNo(), row));

@@ -108,7 +108,7 @@ final class EntryRewrite {
         return copies;
     }
 
-    /** Moves the slots at these positions into one new upload, and empties the group. */
+    /** Moves the bodies of the slots at these indexes into one new upload, and empties the group. */
     private void upload(List<Integer> group, List<MessageSlot> slots) {
         if (group.isEmpty()) {
             return;
@@ -132,7 +132,7 @@ final class EntryRewrite {
         return row;
     }
 
-    /** Returns the memory that it holds. */
+    /** Returns the heap memory that this rewrite holds. */
     long heldBytes() {
         return oldBody.length + 2L * row.bodyBytes() + row.head().length;
     }

@@ -13,9 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The stored size of an entry and the size that is still needed, computed from its head and the lengths of its uploads.
- */
+/** An entry's stored size and still needed size, computed from its head and its uploads' lengths. */
 final class Measurement {
     private final long commitNo;
     private final EntryHead needed;

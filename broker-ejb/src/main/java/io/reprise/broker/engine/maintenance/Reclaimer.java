@@ -48,10 +48,7 @@ public final class Reclaimer implements BackgroundTask {
         }
     }
 
-    /**
-     * Uploads are deleted before their entries, so that after a crash in between the entry is found and reclaimed
-     * again.
-     */
+    /** Deletes uploads before their entries, so that after a crash in between they are found again. */
     private void deleteUploads(List<Long> unreferenced) {
         List<UploadRef> uploads = new ArrayList<>();
         List<Long> withUploads = core.callOnCommitter(state ->

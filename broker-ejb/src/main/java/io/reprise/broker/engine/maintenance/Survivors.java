@@ -10,10 +10,7 @@ import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Selects the parts of entries below {@code tail_from} that are still needed. Used by the committer, between two
- * entries.
- */
+/** Selects the needed parts of entries below {@code tail_from}. Used by the committer, between entries. */
 final class Survivors {
     private final VpnState state;
 
@@ -65,7 +62,7 @@ final class Survivors {
                 || replaying.stream().anyMatch(endpoint -> endpoint.holds(msgId));
     }
 
-    /** The checkpoint reflects every effect. That of an undecided branch also locates its bodies. */
+    /** The checkpoint reflects every effect, but an undecided branch's prepare also locates its bodies. */
     private boolean isNeeded(Effect effect, long commitNo) {
         BranchState branch = effect instanceof Effect.BranchPrepared prepared ? state.branch(prepared.branch()) : null;
         return branch != null && branch.prepareCommitNo() == commitNo;

@@ -27,7 +27,6 @@ final class ArrayIds implements EndpointIds {
         return distinct;
     }
 
-    /** Returns a copy of the array with an id inserted at the index. */
     static long[] inserted(long[] ids, int index, long id) {
         long[] copy = new long[ids.length + 1];
         System.arraycopy(ids, 0, copy, 0, index);
@@ -36,7 +35,6 @@ final class ArrayIds implements EndpointIds {
         return copy;
     }
 
-    /** Returns a copy of the array without the id at the index. */
     static long[] removed(long[] ids, int index) {
         long[] copy = new long[ids.length - 1];
         System.arraycopy(ids, 0, copy, 0, index);

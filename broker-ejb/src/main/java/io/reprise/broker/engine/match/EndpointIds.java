@@ -3,10 +3,7 @@ package io.reprise.broker.engine.match;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
-/**
- * An immutable set of endpoint ids in ascending order. A change returns a new set, or the same instance if nothing
- * changed.
- */
+/** An immutable, ascending set of endpoint ids. A change without effect returns the same instance. */
 public sealed interface EndpointIds permits ArrayIds, ChunkedIds {
     /**
      * Returns the empty set. This is not a constant, because the interface and its implementation could then deadlock
@@ -31,7 +28,6 @@ public sealed interface EndpointIds permits ArrayIds, ChunkedIds {
 
     int size();
 
-    /** Returns the id at an index, from 0 to {@code size() - 1}. */
     long get(int index);
 
     boolean contains(long endpointId);
@@ -40,7 +36,6 @@ public sealed interface EndpointIds permits ArrayIds, ChunkedIds {
 
     EndpointIds without(long endpointId);
 
-    /** Copies all ids to {@code target}, starting at {@code offset}. */
     void copyTo(long[] target, int offset);
 
     default boolean isEmpty() {

@@ -8,10 +8,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 
-/**
- * Compares the sets of topics that two filters match, using only their patterns. Limits on the length of a topic are
- * ignored. Stateless.
- */
+/** Compares the topics that two filters match, by pattern only and ignoring length limits. Stateless. */
 public final class FilterRelation {
     private FilterRelation() {}
 
@@ -65,10 +62,7 @@ public final class FilterRelation {
         return a.size() == b.size();
     }
 
-    /**
-     * Returns whether {@code wild} starts with a wildcard that cannot match the reserved prefix with which {@code
-     * named} starts.
-     */
+    /** Returns whether {@code wild}'s first wildcard cannot match the reserved prefix of {@code named}. */
     private static boolean excludesReservedPrefix(List<FilterLevel> wild, List<FilterLevel> named) {
         FilterLevel first = wild.get(0);
         FilterLevel other = named.get(0);

@@ -3,10 +3,7 @@ package io.reprise.broker.engine.match;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A trie node's children for prefix levels ({@code abc*}). Matching needs one look-up per distinct prefix length.
- * Immutable.
- */
+/** A trie node's children for prefix levels ({@code abc*}): one look-up per distinct length. Immutable. */
 final class PrefixNodes {
     static final PrefixNodes NONE = new PrefixNodes(TextMap.empty(), new int[0], new int[0]);
 
@@ -28,7 +25,6 @@ final class PrefixNodes {
         return lengths.length == 0;
     }
 
-    /** Returns the number of distinct prefix lengths. */
     int lengthCount() {
         return lengths.length;
     }

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * #P2P}.
  */
 public final class RoutingTable {
-    /** The default limit on the subscriptions of a VPN. */
     public static final int DEFAULT_MAX_SUBSCRIPTIONS = 5_000_000;
 
     private final int maxSubscriptions;
@@ -92,10 +91,7 @@ public final class RoutingTable {
         return current.queues().find(text, TopicName.QUEUE_PREFIX.length(), text.length());
     }
 
-    /**
-     * Returns whether the topic is the network topic of a queue that does not exist. A guaranteed message to it is
-     * rejected.
-     */
+    /** Returns whether the topic addresses a missing queue. A guaranteed message to it is rejected. */
     public boolean addressesMissingQueue(TopicName topic) {
         return topic.isQueueTopic() && queue(routes, topic) == null;
     }
@@ -105,10 +101,7 @@ public final class RoutingTable {
         return queue == null ? OptionalLong.empty() : OptionalLong.of(queue.ids.get(0));
     }
 
-    /**
-     * Returns a read-only view of an endpoint's subscriptions, sorted by text. It is empty if the endpoint does not
-     * exist.
-     */
+    /** Returns a read-only view of an endpoint's subscriptions, sorted by text; empty if it does not exist. */
     public NavigableSet<TopicFilter> subscriptions(long endpointId) {
         Endpoint endpoint = endpoints.get(endpointId);
         return endpoint == null
@@ -121,11 +114,7 @@ public final class RoutingTable {
         return routes.subscriptions().size();
     }
 
-    /**
-     * Checks the subscription limit. Call it before committing a change, because applying one never checks.
-     *
-     * @throws BrokerException {@code SUBSCRIPTION_LIMIT}
-     */
+    /** Throws {@code SUBSCRIPTION_LIMIT}. Call it before committing a change, because applying never checks. */
     public void requireRoomFor(int moreSubscriptions) {
         long total = (long) subscriptionCount() + moreSubscriptions;
         if (total > maxSubscriptions) {

@@ -67,7 +67,6 @@ public final class SubscriptionTrie {
         return new TrieWalk(topic).search(inclusions);
     }
 
-    /** Returns whether both trees are free of nodes. */
     boolean hasNoNodes() {
         return inclusions.isEmpty() && exceptions.isEmpty();
     }

@@ -53,7 +53,6 @@ final class TextMap<E extends TextMap.Entry> {
         return new TextMap<>(root == null ? entry : with(root, entry, entry.bits(), 0));
     }
 
-    /** Returns a map without the entry for the key. */
     TextMap<E> without(String key) {
         if (root == null) {
             return this;
@@ -101,7 +100,6 @@ final class TextMap<E extends TextMap.Entry> {
     /** A node of the trie. */
     private sealed interface Slot permits Branch, Collision, Entry {}
 
-    /** The base class of the map's entries. */
     abstract static non-sealed class Entry implements Slot {
         final String key;
 

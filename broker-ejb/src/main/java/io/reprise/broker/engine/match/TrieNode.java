@@ -45,11 +45,8 @@ final class TrieNode extends TextMap.Entry {
     }
 
     /**
-     * Returns a node with the ids of one filter changed, or this node if nothing changed. Only the nodes on the
-     * filter's path are copied.
-     *
-     * @param levels the filter's levels
-     * @param depth the number of levels that lead to this node
+     * Returns a node with the ids of one filter changed, or this node if nothing changed. Only the filter's path is
+     * copied; its first {@code depth} levels lead to this node.
      */
     TrieNode update(List<FilterLevel> levels, int depth, UnaryOperator<EndpointIds> change) {
         if (depth == levels.size()) {

@@ -53,12 +53,10 @@ public final class EngineMetrics {
         return cached;
     }
 
-    /** Registers the metrics that come from each VPN's statistics. */
     public void registerVpnStatistics(Source<VpnStatistics> source) {
         VpnMetrics.register(this, cachePerScrape(source));
     }
 
-    /** Registers the counter of rejected publishes by reason. */
     public void registerRejections(Source<Map<ErrorCode, Long>> source) {
         CounterWithCallback.builder()
                 .name("reprise_messages_rejected_by_reason_total")
@@ -69,7 +67,6 @@ public final class EngineMetrics {
                 .register(registry);
     }
 
-    /** Registers the per-endpoint metrics. */
     public void registerEndpoints(Source<EndpointSeries> source) {
         Source<EndpointSeries> cached = cachePerScrape(source);
         EndpointSeries.register(registry, cached);
@@ -80,7 +77,6 @@ public final class EngineMetrics {
                 EndpointSeries::omitted);
     }
 
-    /** Registers the metrics of the memory budget and of failed threads. */
     public void registerMemory(MemoryBudget budget, ThreadFailures failures) {
         new MemoryMetrics(registry, budget).register(failures);
     }
@@ -94,12 +90,10 @@ public final class EngineMetrics {
                 .register(registry);
     }
 
-    /** Registers the replay log metrics. */
     public void registerReplayLogs(Source<ReplayLogMetrics> source) {
         ReplayLogMetrics.register(this, cachePerScrape(source));
     }
 
-    /** Registers the bytes that each served VPN stores and needs. */
     public void registerStorage(Source<StorageUsage> source) {
         Source<StorageUsage> cached = cachePerScrape(source);
         gauge(
@@ -114,16 +108,11 @@ public final class EngineMetrics {
                 StorageUsage::neededBytes);
     }
 
-    /** Registers the metrics of live delivery. */
     public void registerLive(Source<LiveStatistics> source) {
         LiveMetrics.register(this, cachePerScrape(source));
     }
 
-    /**
-     * Registers the number of active alarms and of past events, by name.
-     *
-     * @param vpns supplies the names of all VPNs at each scrape
-     */
+    /** Registers the counts of active alarms and past events. {@code vpns} is read at each scrape. */
     public void registerAlarmsAndEvents(Supplier<? extends Collection<String>> vpns, Alarms alarms, Events events) {
         GaugeWithCallback.builder()
                 .name("reprise_alarms")
@@ -156,7 +145,6 @@ public final class EngineMetrics {
         new WireMetrics(registry, wire).register();
     }
 
-    /** Registers the size of the cluster. */
     public void registerCluster(Supplier<List<NodeView>> nodes) {
         GaugeWithCallback.builder()
                 .name("reprise_cluster_nodes")
@@ -206,7 +194,6 @@ public final class EngineMetrics {
                 ignored -> ignored ? 1 : 0);
     }
 
-    /** Registers the number of operations that wait for the committer. */
     public void registerWaitingOperations(Source<Integer> operations) {
         gauge(
                 operations,

@@ -2,11 +2,7 @@ package io.reprise.broker.engine.metrics;
 
 import io.reprise.broker.model.replay.ReplayLogStatus;
 
-/**
- * The metrics of a replay log. A VPN without a replay log reports none.
- *
- * @param quotaBytes its {@code maxSpoolUsage}, in bytes
- */
+/** The metrics of a VPN's replay log, if it has one. The quota is its {@code maxSpoolUsage}. */
 public record ReplayLogMetrics(ReplayLogStatus status, long quotaBytes) {
     static void register(EngineMetrics metrics, EngineMetrics.Source<ReplayLogMetrics> source) {
         metrics.gauge(

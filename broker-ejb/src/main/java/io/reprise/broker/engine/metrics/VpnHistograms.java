@@ -72,7 +72,6 @@ final class VpnHistograms {
                 deliverySeconds.labelValues(vpn));
     }
 
-    /** Removes the series of a deleted VPN. */
     void removeVpn(String vpn) {
         commitSeconds.remove(vpn);
         commitOperations.remove(vpn);

@@ -38,10 +38,7 @@ public final class ObjectDirectory implements ObjectLookup {
         generation.incrementAndGet();
     }
 
-    /**
-     * Applies changes to several objects, atomically with respect to {@link #readConsistently}. Called by the committer
-     * thread.
-     */
+    /** Applies changes atomically with respect to {@link #readConsistently}. Called by the committer thread. */
     public void updateAtomically(Runnable changes) {
         lock.writeLock().lock();
         try {

@@ -23,10 +23,7 @@ public final class ObjectReferences {
 
     private ObjectReferences() {}
 
-    /**
-     * Returns the built-in objects with their initial settings, which let applications in the server publish and
-     * consume everywhere.
-     */
+    /** Returns the built-in objects with their initial settings, which allow all publishing and consuming. */
     public static List<ObjectView> builtInObjects(long createdMillis) {
         AttributeValues allowAll = ObjectKind.ACL_PROFILE
                 .attributes()
@@ -52,7 +49,6 @@ public final class ObjectReferences {
                         createdMillis));
     }
 
-    /** Returns whether the object is built in. */
     public static boolean isBuiltIn(ObjectName name) {
         return BUILT_IN.contains(name);
     }

@@ -1,6 +1,4 @@
-/**
- * A VPN's configuration objects in memory, such as ACL profiles and client usernames, and the references between them.
- */
+/** A VPN's configuration objects in memory, such as ACL profiles, and the references between them. */
 @NullMarked
 package io.reprise.broker.engine.object;
 

@@ -10,6 +10,6 @@ public interface Membership {
     /** The addresses of the admitted nodes in the view, including this one. */
     Set<String> members();
 
-    /** False until this node has joined, and while it is refused. */
+    /** Returns false until this node has joined the cluster, and while the cluster refuses it. */
     boolean mayOwn();
 }

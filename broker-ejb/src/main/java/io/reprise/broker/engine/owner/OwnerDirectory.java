@@ -23,7 +23,7 @@ public final class OwnerDirectory {
     private volatile @Nullable Membership membership;
     private volatile long readNanos = System.nanoTime();
 
-    /** At most one for each VPN, until the epoch has been succeeded. */
+    /** The intended next owner of each VPN that is being handed over, kept until a later epoch starts. */
     private final Map<String, Successor> successors = new ConcurrentHashMap<>();
 
     private record Successor(long epoch, String address) {}
@@ -66,7 +66,7 @@ public final class OwnerDirectory {
         replace(Map.copyOf(merged));
     }
 
-    /** Leaves a VPN to the member with that address when the owner of the epoch releases it. */
+    /** Reserves a VPN for the member with this address, once the owner of the epoch releases it. */
     public void expectSuccessor(String vpn, long epoch, String address) {
         successors.put(vpn, new Successor(epoch, address));
     }

@@ -27,7 +27,7 @@ final class OwnerObservations {
     private final Map<String, Observed> vpns = new TreeMap<>();
     private final long silenceNanos;
 
-    /** The longest read that counts, and the head start of the preferred node. */
+    /** The longest read that does not restart the silence timers, and the preferred node's head start. */
     private final long graceNanos;
 
     private long readNanos;
@@ -64,7 +64,10 @@ final class OwnerObservations {
         return Duration.ofNanos(Math.min(graceNanos / 4, TimeUnit.MILLISECONDS.toNanos(250)));
     }
 
-    /** A failed or slow read restarts the count, because the same stall may have held up the owner's heartbeat. */
+    /**
+     * Records a read. A failed or slow read restarts the silence timers, because the same stall may have delayed the
+     * owner's heartbeat.
+     */
     void read(List<OwnerRow> rows, long nowNanos) {
         boolean restart = interrupted
                 || nowNanos - readNanos > graceNanos + readInterval().toNanos();
@@ -105,9 +108,7 @@ final class OwnerObservations {
         return Optional.ofNullable(vpns.get(vpn)).map(observed -> observed.row);
     }
 
-    /**
-     * Returns whether the owner holds the named lock, so that only another takeover attempt can show that it has gone.
-     */
+    /** Returns whether the owner holds the named lock; only a takeover attempt can show that it is gone. */
     boolean isLocked(String vpn) {
         Observed observed = vpns.get(vpn);
         return observed != null && observed.locked;
