@@ -111,12 +111,9 @@ final class EngineReplayLog implements ReplayLogSpi {
 
     /** Adds a page's messages up to the limit, and returns whether there is room for more. */
     private static boolean addAll(Page page, long originBits, int limit, List<LoggedMessage> messages) {
-        for (MessageSlot slot : page.slots()) {
-            if (messages.size() == limit) {
-                return false;
-            }
-            messages.add(toLoggedMessage(slot, originBits));
-        }
+        page.slots().stream()
+                .limit(limit - messages.size())
+                .forEach(slot -> messages.add(toLoggedMessage(slot, originBits)));
         return messages.size() < limit;
     }
 

@@ -72,21 +72,13 @@ public final class ReplayLocator {
                         after.id().format(),
                         "a message that " + config.label() + " holds");
             }
-            return toPlan(endpoint, replayId, msgId, OptionalLong.of(msgId), throughMsgId, request);
+            return new ReplayPlan(
+                    endpoint.id(), replayId, msgId, OptionalLong.of(msgId), throughMsgId, request.ratePerSecond());
         }
         long fromMsgId =
                 request.from() instanceof ReplayStart.FromTime from ? msgIdBefore(description, config, from.time()) : 0;
-        return toPlan(endpoint, replayId, fromMsgId, OptionalLong.empty(), throughMsgId, request);
-    }
-
-    private static ReplayPlan toPlan(
-            EndpointConfig endpoint,
-            String replayId,
-            long fromMsgId,
-            OptionalLong startMsgId,
-            long throughMsgId,
-            ReplayRequest request) {
-        return new ReplayPlan(endpoint.id(), replayId, fromMsgId, startMsgId, throughMsgId, request.ratePerSecond());
+        return new ReplayPlan(
+                endpoint.id(), replayId, fromMsgId, OptionalLong.empty(), throughMsgId, request.ratePerSecond());
     }
 
     /**

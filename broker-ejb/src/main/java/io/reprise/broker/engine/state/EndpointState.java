@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -398,31 +399,19 @@ public final class EndpointState {
     }
 
     void setAttempts(int generation, long msgId, int attempts, long delayedUntilMillis, long commitNo) {
-        Backlog backlog = backlogs.holding(generation, msgId);
-        if (backlog != null) {
-            backlog.notes().change(msgId, commitNo, note -> note.withAttempts(attempts, delayedUntilMillis));
-        }
+        changeNote(generation, msgId, commitNo, note -> note.withAttempts(attempts, delayedUntilMillis));
     }
 
     void setPresented(int generation, long msgId, int attempt, long commitNo) {
-        Backlog backlog = backlogs.holding(generation, msgId);
-        if (backlog != null) {
-            backlog.notes().change(msgId, commitNo, note -> note.presented(attempt));
-        }
+        changeNote(generation, msgId, commitNo, note -> note.presented(attempt));
     }
 
     void delay(int generation, long msgId, long untilMillis, long commitNo) {
-        Backlog backlog = backlogs.holding(generation, msgId);
-        if (backlog != null) {
-            backlog.notes().change(msgId, commitNo, note -> note.withDelay(untilMillis));
-        }
+        changeNote(generation, msgId, commitNo, note -> note.withDelay(untilMillis));
     }
 
     void setStrikes(int generation, long msgId, int strikes, long commitNo) {
-        Backlog backlog = backlogs.holding(generation, msgId);
-        if (backlog != null) {
-            backlog.notes().change(msgId, commitNo, note -> note.withStrikes(strikes));
-        }
+        changeNote(generation, msgId, commitNo, note -> note.withStrikes(strikes));
     }
 
     /** Returns the strikes of a message that is marked as a suspect; empty if it is not. */
@@ -433,9 +422,13 @@ public final class EndpointState {
 
     /** Records that a moved message shares the body of an original. */
     void setRoot(long msgId, long rootMsgId, long commitNo) {
-        Backlog backlog = backlogs.holding(backlogs.roles().backlogFor(msgId), msgId);
+        changeNote(backlogs.roles().backlogFor(msgId), msgId, commitNo, note -> note.withRoot(rootMsgId));
+    }
+
+    private void changeNote(int generation, long msgId, long commitNo, UnaryOperator<Note> update) {
+        Backlog backlog = backlogs.holding(generation, msgId);
         if (backlog != null) {
-            backlog.notes().change(msgId, commitNo, note -> note.withRoot(rootMsgId));
+            backlog.notes().change(msgId, commitNo, update);
         }
     }
 

@@ -29,7 +29,17 @@ final class ServerCheck {
     private final List<String> problems = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
-    private ServerCheck() {}
+    private ServerCheck(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("""
+                        SHOW GLOBAL VARIABLES WHERE Variable_name IN ('version', 'innodb_flush_log_at_trx_commit', 'log_bin',
+                        'sync_binlog', 'binlog_format', 'max_allowed_packet', 'innodb_log_file_size', 'wsrep_on',
+                          'wsrep_node_name')""")) {
+            while (rows.next()) {
+                variables.put(rows.getString(1).toLowerCase(Locale.ROOT), rows.getString(2));
+            }
+        }
+    }
 
     /**
      * Runs all checks.
@@ -38,8 +48,7 @@ final class ServerCheck {
      * @throws BrokerException listing each setting that could lose messages, with its actual and allowed values
      */
     static List<String> run(Connection connection) throws SQLException {
-        ServerCheck check = new ServerCheck();
-        check.readVariables(connection);
+        ServerCheck check = new ServerCheck(connection);
         check.checkVersion();
         check.checkDurability();
         check.checkSizes();
@@ -52,15 +61,12 @@ final class ServerCheck {
     }
 
     static boolean isGalera(Connection connection) throws SQLException {
-        ServerCheck check = new ServerCheck();
-        check.readVariables(connection);
-        return check.isOn("wsrep_on");
+        return new ServerCheck(connection).isOn("wsrep_on");
     }
 
     /** Fails if the connection leads to a Galera member whose settings would have prevented the start. */
     static void requireSafeMember(Connection connection) throws SQLException {
-        ServerCheck check = new ServerCheck();
-        check.readVariables(connection);
+        ServerCheck check = new ServerCheck(connection);
         check.checkVersion();
         check.checkDurability();
         check.checkSizes();
@@ -73,8 +79,7 @@ final class ServerCheck {
 
     /** Returns the settings with which a crash could lose commits; empty if there are none. */
     static String durabilityProblems(Connection connection, boolean galera) throws SQLException {
-        ServerCheck check = new ServerCheck();
-        check.readVariables(connection);
+        ServerCheck check = new ServerCheck(connection);
         check.checkDurability();
         check.checkGaleraMode(galera);
         return String.join("; ", check.problems);
@@ -86,18 +91,6 @@ final class ServerCheck {
                 ResultSet readOnly = statement.executeQuery("SELECT CONCAT(@@global.read_only) NOT IN ('0', 'OFF')")) {
             if (readOnly.next() && readOnly.getBoolean(1)) {
                 statement.execute("SET STATEMENT lock_wait_timeout = 1 FOR UPDATE vpn_owner SET touch = 0 WHERE FALSE");
-            }
-        }
-    }
-
-    private void readVariables(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("""
-                        SHOW GLOBAL VARIABLES WHERE Variable_name IN ('version', 'innodb_flush_log_at_trx_commit', 'log_bin',
-                        'sync_binlog', 'binlog_format', 'max_allowed_packet', 'innodb_log_file_size', 'wsrep_on',
-                          'wsrep_node_name')""")) {
-            while (rows.next()) {
-                variables.put(rows.getString(1).toLowerCase(Locale.ROOT), rows.getString(2));
             }
         }
     }
