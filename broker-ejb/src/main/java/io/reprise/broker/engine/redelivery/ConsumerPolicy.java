@@ -56,7 +56,7 @@ public final class ConsumerPolicy implements DeliveryPolicy {
         return limit != NO_LIMIT && deliveries >= limit;
     }
 
-    /** A count above the limit means that the limit was lowered, which administrators are told. */
+    /** Reports a count above the limit to administrators, because it means that the limit was lowered. */
     @Override
     public void exhaustedWhenClaimed(long msgId, int deliveries) {
         if (deliveries > limit) {

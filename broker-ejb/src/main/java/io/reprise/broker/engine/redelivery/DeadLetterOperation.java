@@ -23,10 +23,7 @@ final class DeadLetterOperation extends Operation {
     private final List<MessageSlot> messages;
     private final DeathReason reason;
     private final int failureBytes;
-    /**
-     * The messages that could be neither moved nor deleted. The committer writes the list, and reads it when the
-     * operation is settled.
-     */
+    /** The messages that could be neither moved nor deleted. Used only by the committer thread. */
     private final List<MessageSlot> unmoved = new ArrayList<>();
 
     DeadLetterOperation(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason, VpnCore core) {
@@ -44,10 +41,7 @@ final class DeadLetterOperation extends Operation {
         return 64 + Draft.moveBytes(messages) + failureBytes;
     }
 
-    /**
-     * Holds messages that are exhausted or expired. Messages chosen by overflow or by an administrator become available
-     * again.
-     */
+    /** Holds exhausted or expired messages; those chosen by overflow or an administrator are restored. */
     private void holdOrRestoreUnmoved() {
         if (reason == DeathReason.REDELIVERY || (reason == DeathReason.TTL && !isExpirySuspended())) {
             deadLetters.hold(source, unmoved, reason);

@@ -206,10 +206,7 @@ final class DeadLetters {
                 || !eligible && (settings.respectDmqEligibleEnabled() || target == null);
     }
 
-    /**
-     * Admits a message to an endpoint, which may evict its oldest messages. Returns null on success, otherwise the
-     * reason for display.
-     */
+    /** Admits a message, possibly evicting the oldest. Returns null, or the reason for the refusal. */
     private @Nullable String tryAdmit(EndpointConfig target, MessageSlot slot, Draft draft) {
         EndpointState targetState = draft.state().endpoint(target.id());
         if (targetState == null) {
@@ -226,9 +223,7 @@ final class DeadLetters {
         return null;
     }
 
-    /**
-     * Returns whether a last-value queue holds a message, which must be newer than one that was dead-lettered from it.
-     */
+    /** Returns whether a last-value queue holds a message, which is newer than any of its dead letters. */
     private boolean hasNewerValue(EndpointConfig destination, Draft draft) {
         EndpointState endpointState = draft.state().endpoint(destination.id());
         return destination.settings().isLastValueQueue()

@@ -115,9 +115,7 @@ final class EngineMessages implements MessagesSpi {
         });
     }
 
-    /**
-     * Finds a message by the id under which it was published. Users see that id even after the message has been moved.
-     */
+    /** Finds a message by its original id, which users see even after the message has been moved. */
     private static MessageSlot findByRootId(VpnCore core, EndpointConfig source, ReplicationGroupMsgId id) {
         long from = id.msgId() - 1;
         while (true) {

@@ -50,7 +50,6 @@ final class ExpiringLane {
         this.heldVersion = dispatch.reservations().heldExpiredVersion();
     }
 
-    /** The result of reading one page. */
     private record Page(Map<AckRef, MessageSlot> expired, long nextExpiryMillis) {}
 
     long endpointId() {

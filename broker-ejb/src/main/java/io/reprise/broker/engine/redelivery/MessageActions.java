@@ -100,7 +100,6 @@ final class MessageActions {
         }
     }
 
-    /** Accumulates the results of a retry. */
     private static final class RetryCounts {
         private final Map<RetryObstacle, Long> notRetried = new EnumMap<>(RetryObstacle.class);
         private @Nullable RetryBlocker lastBlocker;
@@ -290,10 +289,7 @@ final class MessageActions {
         }
     }
 
-    /**
-     * Reads a message. Empty if it has been removed or does not match the selector. A corrupt message matches no
-     * selector.
-     */
+    /** Returns empty if the message is gone or does not match. A corrupt message matches no selector. */
     private Optional<Candidate> read(long msgId, @Nullable Selector selector) {
         MessageSlot slot = core.reader().slot(msgId);
         Message message = slot == null ? null : readMessage(msgId);

@@ -5,10 +5,7 @@ import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Pages through an endpoint's message ids in id order, regardless of priority. Stateless; the committer runs it between
- * two entries.
- */
+/** Pages through an endpoint's ids, regardless of priority. Runs on the committer, between entries. */
 final class MessagePages {
     private MessagePages() {}
 

@@ -57,10 +57,7 @@ public final class OverflowEvictor implements BackgroundTask {
         this.task = new FaultTolerantTask(name, this::evictWaiting);
     }
 
-    /**
-     * Schedules an eviction for an endpoint that is over its quota. Called on the committer thread, so it does not
-     * block.
-     */
+    /** Schedules an eviction. Called on the committer thread, so it does not block. */
     public void wake(long endpointId) {
         waiting.add(endpointId);
         start();

@@ -42,10 +42,7 @@ final class ReturnOperation extends Operation {
         }
     }
 
-    /**
-     * Counts the attempt or clears the mark, and dead-letters the message if it was rejected or has reached the
-     * delivery limit.
-     */
+    /** Counts the attempt or clears the mark, and dead-letters a rejected or exhausted message. */
     @Override
     protected boolean decide(Draft draft) {
 

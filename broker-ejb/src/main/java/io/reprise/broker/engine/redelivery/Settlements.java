@@ -16,10 +16,7 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 
-/**
- * Submits the delivery events that must be logged to the committer. Thread-safe; the state is read only by code that
- * the committer runs.
- */
+/** Submits delivery events to the committer. Thread-safe: only the committer reads the state. */
 public final class Settlements implements SettlementSink {
     private final VpnCore core;
 

@@ -94,7 +94,6 @@ public final class DamagedVpn {
         return released.get();
     }
 
-    /** Gives up the ownership. */
     public void release() {
         if (released.compareAndSet(false, true)) {
             store.close();

@@ -82,18 +82,12 @@ public final class LogReader {
         return new Page(batch.slots(), scanned, isLast, batch.lost());
     }
 
-    /**
-     * Returns the id from which logged messages were spooled at or after this time, or 0 if there is none. Uses only
-     * the in-memory index.
-     */
+    /** Returns the first id logged at or after this time, or 0 if there is none. Reads only memory. */
     public long firstMsgIdAtOrAfter(long timeMillis) {
         return index.logged().firstMsgIdAtOrAfter(timeMillis);
     }
 
-    /**
-     * Counts the logged messages in a range. An entry that is partly in the range counts in full. Uses only the
-     * in-memory index.
-     */
+    /** Counts the logged messages in a range, from memory. An entry partly in the range counts in full. */
     public long count(long fromMsgIdExclusive, long throughMsgId) {
         return index.logged().count(fromMsgIdExclusive, throughMsgId);
     }
@@ -157,12 +151,7 @@ public final class LogReader {
                                         .sum());
     }
 
-    /**
-     * The result of reading heads.
-     *
-     * @param entries the number of entries examined, counted from the first
-     * @param slots their logged messages, in the order of the entries
-     */
+    /** The logged messages, in entry order, of the first {@code entries} entries that were requested. */
     private record HeadBatch(int entries, List<MessageSlot> slots, List<LoggedEntry> lost) {}
 
     /** Reads the heads of as many entries as fit in a page. */

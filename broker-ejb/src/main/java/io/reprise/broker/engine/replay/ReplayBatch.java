@@ -7,11 +7,10 @@ import java.util.List;
 /**
  * The messages that a replay found in one scan of the log.
  *
- * @param endpointId the endpoint being replayed
  * @param generation identifies the replay
  * @param fromMsgId the cursor before the scan
  * @param throughMsgId the last id scanned
- * @param messages the selected messages in ascending order; at most {@link #MAX_MESSAGES}
+ * @param messages in ascending order; at most {@link #MAX_MESSAGES}
  * @param lost the unreadable entries in the scanned range
  */
 public record ReplayBatch(

@@ -207,10 +207,7 @@ final class ReplayDecider {
         }
     }
 
-    /**
-     * Keeps only the newest message on a last-value queue, among the new copies, the existing copies and, at the join,
-     * the held-back messages.
-     */
+    /** Keeps the newest of a last-value queue's new and old copies and, at the join, held-back messages. */
     private static void keepNewest(EndpointState endpointState, boolean joins, Copies copies, Draft draft) {
         boolean hasNewerHeldBack = joins && endpointState.heldBackMessages() > 0;
         copies.keepLast(hasNewerHeldBack ? 0 : 1);
@@ -226,10 +223,7 @@ final class ReplayDecider {
         }
     }
 
-    /**
-     * Keeps only the newest message on a last-value queue, among the set-aside messages, the held-back ones and those
-     * published after the join.
-     */
+    /** Keeps the newest of a last-value queue's set-aside, held-back and later published messages. */
     private static void keepNewestOfAll(EndpointState endpointState, Draft draft) {
         List<AckRef> refs = new ArrayList<>();
         for (int generation : endpointState.publishedGenerations()) {

@@ -29,10 +29,7 @@ final class ReplayFeeder {
     /** How long a replay may wait for consumers, which may only be slow, before it raises an alarm. */
     private static final Duration SLOW_ALARM_DELAY = Duration.ofSeconds(60);
 
-    /**
-     * The maximum pages per scan. The cursor is then stored even without a match, so that a restart need not repeat the
-     * scan.
-     */
+    /** The cursor is stored after this many pages even without a match, so a restart need not rescan. */
     private static final int PAGES_PER_SCAN = 64;
 
     private final VpnCore core;
@@ -65,14 +62,9 @@ final class ReplayFeeder {
         static final FeederState NONE = new FeederState(EndpointReplay.NONE, 0, 0, 0);
     }
 
-    /** The result of one scan of the log. */
     private record ScanResult(List<MessageSlot> messages, long throughMsgId, List<LoggedEntry> lost) {}
 
-    /**
-     * Advances the replay as far as it can now.
-     *
-     * @param wake runs this feeder again; it is called when the rate allows the next copy
-     */
+    /** Advances the replay as far as it can now. Calls {@code wake} when the rate allows the next copy. */
     void run(Runnable wake) {
         try {
             while (step(wake)) {

@@ -81,12 +81,7 @@ public final class ReplayLocator {
                 endpoint.id(), replayId, fromMsgId, OptionalLong.empty(), throughMsgId, request.ratePerSecond());
     }
 
-    /**
-     * Returns the slot of a logged message.
-     *
-     * @throws BrokerException {@code INVALID_PARAMETER} for an id of another VPN, or {@code
-     *     REPLAY_START_MESSAGE_UNAVAILABLE}
-     */
+    /** Throws {@code INVALID_PARAMETER} for another VPN's id, or {@code REPLAY_START_MESSAGE_UNAVAILABLE}. */
     public MessageSlot requireLogged(ReplicationGroupMsgId id) {
         MessageSlot slot = log.slot(requireOwnId("copy from the replay log", id));
         if (slot == null) {
@@ -162,11 +157,7 @@ public final class ReplayLocator {
         return Long.MAX_VALUE;
     }
 
-    /**
-     * Describes the logged messages in a range.
-     *
-     * @param throughMsgId at most the last assigned id
-     */
+    /** Describes the logged messages in a range, which must not extend beyond the last assigned id. */
     public ReplayRange range(long fromMsgId, long throughMsgId) {
         long from = fromMsgId;
         while (from < throughMsgId) {

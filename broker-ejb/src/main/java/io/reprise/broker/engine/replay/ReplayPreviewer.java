@@ -58,7 +58,6 @@ public final class ReplayPreviewer {
                 .orElse(0L));
     }
 
-    /** Returns how many of these messages are on the endpoint. */
     private long countOnEndpoint(EndpointConfig endpoint, List<MessageSlot> slots) {
         return core.callOnCommitter(state -> {
             EndpointState endpointState = state.endpoint(endpoint.id());

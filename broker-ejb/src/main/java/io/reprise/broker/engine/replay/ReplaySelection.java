@@ -33,10 +33,7 @@ final class ReplaySelection {
         this.filters.addTopicEndpoint(ENDPOINT_ID, filters);
     }
 
-    /**
-     * Returns whether the replay includes a message. Reads the message, and blocks on the database, only if there is a
-     * selector.
-     */
+    /** Returns whether the replay includes a message. Blocks on the database only if there is a selector. */
     boolean selects(MessageSlot slot) {
         return !filters.match(TopicName.of(slot.topic())).isEmpty() && matchesSelector(slot);
     }

@@ -150,10 +150,7 @@ public final class EngineVpn implements VpnSpi {
         }
     }
 
-    /**
-     * Rejects the whole unit if another consumer may have received one of its messages. Void acknowledgements are left
-     * out.
-     */
+    /** Rejects the unit if another consumer may have received one of its messages. Skips void acks. */
     private PendingOutcome beginAndSubmit(
             WorkUnit unit, List<EncodedMessage> messages, PublishRight right, VpnEpoch epoch, Submitter submitter) {
         List<EngineDelivery> settling;

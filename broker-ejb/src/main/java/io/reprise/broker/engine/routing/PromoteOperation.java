@@ -10,10 +10,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.List;
 
-/**
- * Stores a direct message for the matching endpoints and the replay log, if they have room. The publisher is not
- * notified of the outcome.
- */
+/** Stores a direct message where endpoints and the replay log have room. The publisher is not told. */
 final class PromoteOperation extends Operation {
     private final PublishAcceptor acceptor;
     private final List<EncodedMessage> message;
@@ -33,7 +30,6 @@ final class PromoteOperation extends Operation {
         this.client = client;
     }
 
-    /** Returns a list with the one message. */
     List<EncodedMessage> message() {
         return message;
     }

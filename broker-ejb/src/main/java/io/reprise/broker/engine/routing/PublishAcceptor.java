@@ -104,9 +104,7 @@ final class PublishAcceptor {
         return parked.parkIfBehind(follow, follow.subject());
     }
 
-    /**
-     * Plans the promotion of a direct message. Endpoints without room are skipped, and the publisher is not notified.
-     */
+    /** Plans a direct message's promotion. Full endpoints are skipped without notifying the publisher. */
     Plan planPromotion(PromoteOperation promote, Draft draft) {
         List<RoutingDecision> planned =
                 planner.plan(PublishRight.UNRESTRICTED.username(), promote.message(), List.of(), draft);
@@ -213,10 +211,7 @@ final class PublishAcceptor {
                 null);
     }
 
-    /**
-     * Returns whether the body must be stored. A topic message always needs it for live subscribers, even if no
-     * endpoint matches.
-     */
+    /** A topic message always needs its body for live subscribers, even if no endpoint matches. */
     private static boolean needsBody(Message message, List<Placement> placements, boolean logged) {
         return logged || !placements.isEmpty() || !message.topic().isQueueTopic();
     }
@@ -239,10 +234,7 @@ final class PublishAcceptor {
         return slot;
     }
 
-    /**
-     * Returns the acknowledgements that change the state. A void one, such as from before a replay, succeeds without
-     * effect.
-     */
+    /** Returns the acks that change the state. A void one, such as from before a replay, has no effect. */
     List<AckRef> effectiveAcks(List<EngineDelivery> deliveries, Draft draft) {
         if (deliveries.isEmpty()) {
             return List.of();

@@ -22,7 +22,6 @@ final class SnapshotOperation extends Operation {
     /** Used only by the committer thread. */
     private final List<Item> skipped = new ArrayList<>(0);
 
-    /** A snapshot and its encoded form. */
     record Item(DirectSnapshot snapshot, EncodedMessage encoded) {}
 
     /**

@@ -20,10 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/**
- * Submits direct snapshots to the committer in batches. The calling thread uploads large ones first [LOG.md L4].
- * Thread-safe.
- */
+/** Submits direct snapshots in batches. The caller uploads large ones first [LOG.md L4]. Thread-safe. */
 final class SnapshotWriter {
     /** The maximum size of one operation, which leaves room for other operations in the same entry. */
     private static final int BATCH_BYTES = 256 * 1024;
@@ -86,10 +83,7 @@ final class SnapshotWriter {
         return operation;
     }
 
-    /**
-     * Deletes the uploads of items that were not stored. Uploads that a failure leaves behind are deleted at the next
-     * start.
-     */
+    /** Deletes the uploads of unstored items. Any that a failure leaves are deleted at the next start. */
     private void deleteUploadsOf(List<Item> items) {
         List<UploadRef> uploads = new ArrayList<>(0);
         for (Item item : items) {

@@ -72,10 +72,7 @@ public final class TemporaryEndpoints implements BackgroundTask {
         return temporary;
     }
 
-    /**
-     * Submits the deletion of the left-over endpoints. When called before the committer starts, it precedes all client
-     * operations.
-     */
+    /** Submits the deletion. If called before the committer starts, it precedes all client operations. */
     public void deleteLeftOver() {
         if (!leftOver.isEmpty()) {
             core.configure(state -> plan(state, steps -> steps.delete(leftOver), () -> leftOver = List.of()));

@@ -29,7 +29,6 @@ final class UnitOperation extends Operation {
     private boolean isDecided;
     private int admittedMessages;
 
-    /** @param unit the unit from which the work was encoded */
     UnitOperation(
             EncodedUnit work,
             WorkUnit unit,

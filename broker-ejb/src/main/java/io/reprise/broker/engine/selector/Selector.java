@@ -25,11 +25,7 @@ public final class Selector {
         this.expression = expression;
     }
 
-    /**
-     * Compiles a selector.
-     *
-     * @throws BrokerException {@code INVALID_SELECTOR}, with the text, the position and the reason
-     */
+    /** Compiles a selector, or throws {@code INVALID_SELECTOR} with the text, position and reason. */
     public static Selector compile(String text) {
         try {
             return new Selector(text, SelectorParser.parse(text));
@@ -38,21 +34,12 @@ public final class Selector {
         }
     }
 
-    /**
-     * Returns whether a message matches.
-     *
-     * @param deliveryCount the number of the next delivery attempt, starting at 1
-     */
+    /** Returns whether a message matches. {@code deliveryCount} numbers the next attempt, starting at 1. */
     public boolean matches(Message message, int deliveryCount) {
         return matches(message, deliveryCount, null);
     }
 
-    /**
-     * Returns whether a message, which may be a dead letter, matches.
-     *
-     * @param deliveryCount the number of the next delivery attempt, starting at 1
-     * @param deadLetter its dead-letter details; null if it is not a dead letter
-     */
+    /** Like {@link #matches(Message, int)}; {@code deadLetter} is null unless the message is one. */
     public boolean matches(Message message, int deliveryCount, @Nullable DeadLetter deadLetter) {
         try {
             return Boolean.TRUE.equals(expression.evaluate(new MessageFields(message, deliveryCount, deadLetter)));

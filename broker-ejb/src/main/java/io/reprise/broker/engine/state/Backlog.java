@@ -84,10 +84,7 @@ final class Backlog {
         }));
     }
 
-    /**
-     * Visits a lane's ids in ascending order, starting at {@code from}, until the visitor returns false. Returns
-     * whether it reached the end.
-     */
+    /** Visits ascending ids from {@code from}. Returns false if the visitor stopped it by returning false. */
     boolean forEachInLane(int lane, long from, IdVisitor visitor) {
         Lane found = lanes.get(lane);
         boolean[] reachedEnd = {true};
@@ -106,10 +103,7 @@ final class Backlog {
         });
     }
 
-    /**
-     * Adds a message, and returns the number added. That is 0 if it is already present, or a checkpoint shows that it
-     * was removed later.
-     */
+    /** Returns 1, or 0 if the message is present or a checkpoint shows that it was removed later. */
     long add(int lane, long msgId, long commitNo) {
         Lane target = lane(lane);
         long before = target.size();

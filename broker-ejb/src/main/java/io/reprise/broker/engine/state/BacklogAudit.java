@@ -27,12 +27,7 @@ public final class BacklogAudit {
         countedBytes = endpoint.bytesOfRole(generation);
     }
 
-    /**
-     * The findings.
-     *
-     * @param unreadable message ids, ascending
-     * @param unexplainedBytes the backlog's byte count minus the sizes of its readable messages
-     */
+    /** The unreadable ids, ascending, and the backlog's byte count minus its readable messages' sizes. */
     public record Result(List<Long> unreadable, long unexplainedBytes) {
         /** Divides the unexplained bytes evenly among the unreadable messages. */
         public Map<Long, Integer> estimatedSizes() {
@@ -51,10 +46,7 @@ public final class BacklogAudit {
         return msgIds.contains(msgId);
     }
 
-    /**
-     * Reads the head of every entry that holds one of the messages. Safe to call from any thread; blocks on the
-     * database.
-     */
+    /** Reads the head of every entry that holds one of the messages. Thread-safe; blocks on the database. */
     public Result run(VpnStore store, EntryIndex index) {
         List<Long> unreadable = new ArrayList<>();
         long unexplained = countedBytes;

@@ -85,11 +85,7 @@ final class BacklogRoles {
         return result;
     }
 
-    /**
-     * Starts a replay.
-     *
-     * @param emptied the empty live backlogs, which are dropped
-     */
+    /** Starts a replay, and drops the empty live backlogs in {@code emptied}. */
     void start(int replayedNumber, int heldBack, long heldFromMsgId, List<Integer> emptied) {
         emptied.forEach(this::drop);
         roles.replaceAll((number, role) -> Role.SET_ASIDE);
@@ -105,10 +101,7 @@ final class BacklogRoles {
         roles.replaceAll((number, role) -> role == Role.HELD_BACK ? Role.LIVE : role);
     }
 
-    /**
-     * Fails the replay, making the set-aside and held-back backlogs live. Returns the number of the dropped backlog of
-     * copies.
-     */
+    /** Makes the set-aside and held-back backlogs live. Returns the dropped backlog of copies. */
     int fail() {
         int dropped = replayed;
         drop(dropped);
@@ -126,10 +119,7 @@ final class BacklogRoles {
         return dropped;
     }
 
-    /**
-     * Drops a backlog but keeps its id range, so that applying an entry again cannot assign its messages to another
-     * backlog.
-     */
+    /** Keeps the id range, so that applying an entry again cannot assign its messages to another backlog. */
     private void drop(int number) {
         roles.remove(number);
         receiving.replaceAll((from, receiver) -> receiver == number ? DROPPED : receiver);

@@ -31,7 +31,6 @@ final class Backlogs {
         return roles;
     }
 
-    /** Returns the backlog with this number, creating it if necessary. */
     Backlog getOrCreate(int number) {
         return backlogs.computeIfAbsent(number, key -> new Backlog(endpointId, key, markDirty));
     }
@@ -95,7 +94,6 @@ final class Backlogs {
         return note(generationOf(msgId), msgId);
     }
 
-    /** Returns a message's note from a given backlog. */
     Note note(int number, long msgId) {
         Backlog backlog = backlogs.get(number);
         return backlog == null ? Note.NONE : backlog.notes().get(msgId);
@@ -110,7 +108,6 @@ final class Backlogs {
         return false;
     }
 
-    /** Returns whether the backlog has this role and contains the message. */
     boolean contains(Role role, int number, long msgId) {
         return roles.roleOf(number) == role && getOrCreate(number).contains(msgId);
     }

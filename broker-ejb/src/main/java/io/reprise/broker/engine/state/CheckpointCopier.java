@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * batch is in progress at a time.
  */
 public final class CheckpointCopier {
-    /** The maximum number of rows per batch. */
     public static final int MAX_ROWS = 256;
 
     /** The log's first commit number. Slot 0 of the first index block stays empty. */
@@ -58,7 +57,6 @@ public final class CheckpointCopier {
         return state.dirty().size() + (state.entries().shouldSaveOpenBlock() ? 1 : 0);
     }
 
-    /** Copies the next batch. */
     public CheckpointBatch copy() {
         return copy(MAX_ROWS);
     }
@@ -101,17 +99,14 @@ public final class CheckpointCopier {
         return new CheckpointBatch(header(), upserts, deletes, deletedEndpoints, droppedBacklogs);
     }
 
-    /** Records that the last copied batch was stored. */
     public void batchWritten() {
         state.dirty().batchWritten();
     }
 
-    /** Records that the last copied batch was not stored. */
     public void batchFailed() {
         state.dirty().batchFailed();
     }
 
-    /** Records that entries were deleted from the database. */
     public void entriesDeleted(List<Long> commitNos) {
         state.entries().removeEntries(commitNos).forEach(this::blockChanged);
     }
@@ -132,10 +127,7 @@ public final class CheckpointCopier {
         blockChanged(commitNo);
     }
 
-    /**
-     * Marks an index block as dirty. No entry caused the change, so it must not move {@code tail_from} back to the last
-     * entry.
-     */
+    /** No entry caused the change, so it must not move {@code tail_from} back to the last entry. */
     private void blockChanged(long commitNo) {
         state.dirty().mark(new BlockKey(IndexBlock.firstCommitOfBlockWith(commitNo)), state.lastCommitNo() + 1);
     }

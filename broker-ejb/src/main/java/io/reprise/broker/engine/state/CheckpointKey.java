@@ -4,10 +4,8 @@ import io.reprise.broker.model.publish.BranchId;
 
 /** Identifies a part of the state that has its own checkpoint row [LOG.md L15]. */
 sealed interface CheckpointKey {
-    /** One chunk of a lane. */
     record ChunkKey(long endpointId, int generation, int lane, long base) implements CheckpointKey {}
 
-    /** An endpoint's totals. */
     record TotalKey(long endpointId) implements CheckpointKey {}
 
     /** One message's {@link Note} on one endpoint. */
@@ -16,13 +14,10 @@ sealed interface CheckpointKey {
     /** All rows of a dropped backlog. */
     record DroppedBacklogKey(long endpointId, int generation) implements CheckpointKey {}
 
-    /** One publisher's window. */
     record PublisherKey(String publisherId) implements CheckpointKey {}
 
-    /** The records of one client session. */
     record SessionKey(String sessionId) implements CheckpointKey {}
 
-    /** One prepared branch. */
     record BranchKey(BranchId branch) implements CheckpointKey {}
 
     /** A full block of the entry index. */

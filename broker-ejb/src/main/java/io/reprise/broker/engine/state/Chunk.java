@@ -104,10 +104,7 @@ final class Chunk {
         return base + bits.last();
     }
 
-    /**
-     * Visits the ids in ascending order, starting at {@code from}, until the visitor returns false. Returns whether it
-     * reached the end.
-     */
+    /** Visits ascending ids from {@code from}. Returns false if the visitor stopped it by returning false. */
     boolean forEachFrom(long from, IdVisitor visitor) {
         PeekableIntIterator iterator = bits.getIntIterator();
         if (from > base) {

@@ -9,10 +9,7 @@ import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.Quiesced;
 import java.util.Map;
 
-/**
- * Applies the delivery effects to endpoints: attempt counts, presented marks, delays and horizons [LOG.md L24]. It has
- * no other side effects.
- */
+/** Applies attempt counts, presented marks, delays and horizons, and nothing else [LOG.md L24]. */
 final class DeliveryEffectApplier {
     private DeliveryEffectApplier() {}
 

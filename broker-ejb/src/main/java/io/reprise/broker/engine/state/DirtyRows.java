@@ -83,7 +83,6 @@ final class DirtyRows {
         return new ArrayList<>(writing.keySet());
     }
 
-    /** Records that the batch was stored. */
     void batchWritten() {
         writing = Map.of();
     }
@@ -103,9 +102,7 @@ final class DirtyRows {
         writing = Map.of();
     }
 
-    /**
-     * Returns the commit of the oldest change that is not in the current batch, or {@code fallback} if there is none.
-     */
+    /** Returns the commit of the oldest change outside the current batch, or else {@code fallback}. */
     long oldestCommitNo(long fallback) {
         long oldest = newBlocks.isEmpty() ? fallback : Math.min(fallback, newBlocks.first());
         oldest = Math.min(oldest, notes.oldestCommitNo());

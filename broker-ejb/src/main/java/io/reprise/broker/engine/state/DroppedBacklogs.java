@@ -20,7 +20,6 @@ final class DroppedBacklogs {
         this.references = references;
     }
 
-    /** The progress in releasing one backlog. */
     private static final class PendingBacklog {
         final Backlog backlog;
         final List<Integer> lanes = new ArrayList<>();

@@ -51,10 +51,7 @@ public final class EndpointState {
         return id;
     }
 
-    /**
-     * Returns the generation of the backlog that holds, or would hold, the message. Acknowledgements carry it [LOG.md
-     * L22].
-     */
+    /** Returns the backlog that holds, or would hold, the message. Acknowledgements carry it [LOG.md L22]. */
     public int generationOf(long msgId) {
         return backlogs.generationOf(msgId);
     }
@@ -89,7 +86,6 @@ public final class EndpointState {
         return bytes.live();
     }
 
-    /** Returns the size of the held-back messages. */
     public long heldBackBytes() {
         return bytes.heldBack();
     }
@@ -173,18 +169,12 @@ public final class EndpointState {
         return horizons.reserved(priority);
     }
 
-    /**
-     * Returns the id up to which messages of this priority may have had an unrecorded delivery, unless they have a note
-     * [LOG.md L24].
-     */
+    /** Returns the id up to which messages without a note may have had an unrecorded delivery [LOG.md L24]. */
     public long suspectUpTo(int priority) {
         return horizons.suspect(priority);
     }
 
-    /**
-     * Visits every message that the log marks as presented, including set-aside ones, with its generation and attempt
-     * number.
-     */
+    /** Visits every message that the log marks as presented, including set-aside ones. */
     public void forEachPresented(PresentedVisitor visitor) {
         backlogs.forEachPresented(visitor);
     }
@@ -198,10 +188,7 @@ public final class EndpointState {
         return backlogs.contains(Role.LIVE, generation, msgId);
     }
 
-    /**
-     * Returns whether the message is set aside in this backlog, as it is when a delivery from before a replay is
-     * acknowledged.
-     */
+    /** Returns whether the message is set aside in this backlog, as one delivered before a replay is. */
     public boolean isSetAside(int generation, long msgId) {
         return backlogs.contains(Role.SET_ASIDE, generation, msgId);
     }
@@ -237,7 +224,6 @@ public final class EndpointState {
         backlogs.forEachLive(visitor);
     }
 
-    /** Visits the messages of one backlog. */
     public void forEach(int generation, LaneVisitor visitor) {
         backlogs.forEach(generation, visitor);
     }
@@ -257,10 +243,7 @@ public final class EndpointState {
                         .toList();
     }
 
-    /**
-     * Returns the total bytes of the backlogs that have the same role as this one. A replay's copies are counted
-     * separately.
-     */
+    /** Returns the bytes of all backlogs with this one's role. A replay's copies are counted separately. */
     public long bytesOfRole(int generation) {
         Role role = backlogs.roles().roleOf(generation);
         return role == null ? 0 : bytes.bytesOf(role, isReplayed(generation));
@@ -283,10 +266,7 @@ public final class EndpointState {
         return backlogs.roles().last();
     }
 
-    /**
-     * Returns the empty backlogs that are live, or would be if the running replay failed now. Starting a replay drops
-     * them.
-     */
+    /** Returns the empty backlogs that are live, or would be if the replay failed. A new replay drops them. */
     public List<Integer> emptyBacklogs() {
         return backlogs.published().stream()
                 .filter(number -> backlogs.getOrCreate(number).messages() == 0)
@@ -329,10 +309,7 @@ public final class EndpointState {
         return out.toByteArray();
     }
 
-    /**
-     * Returns the backlog for a checkpoint row, creating it if necessary. Whether it still exists is known only at the
-     * end of recovery.
-     */
+    /** Returns or creates a row's backlog. Whether it still exists is known only at the end of recovery. */
     Backlog backlogForLoad(int number) {
         return backlogs.getOrCreate(number);
     }
@@ -494,7 +471,6 @@ public final class EndpointState {
         }
     }
 
-    /** Adds a batch of replayed copies. */
     void addCopies(ReplayFed fed, long commitNo) {
         Backlog backlog = existing(fed.generation());
         if (backlog == null) {

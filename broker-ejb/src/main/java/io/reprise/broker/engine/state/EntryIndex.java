@@ -52,12 +52,7 @@ public final class EntryIndex {
         return logged;
     }
 
-    /**
-     * The location of an entry.
-     *
-     * @param commitNo its commit number
-     * @param bodyBytes the length of its body
-     */
+    /** The commit number of an entry and the length of its body. */
     public record Location(long commitNo, int bodyBytes) {
         static final Location NONE = new Location(-1, 0);
 
@@ -66,9 +61,7 @@ public final class EntryIndex {
         }
     }
 
-    /**
-     * Returns the entry that holds a message; {@code exists()} is false if there is none. Safe to call from any thread.
-     */
+    /** Returns a message's entry, for which {@code exists()} may be false. Safe to call from any thread. */
     public synchronized Location find(long msgId) {
         return locate(msgId)
                 ? new Location(foundBlock.firstCommitNo + foundSlot, foundBlock.bodyBytes.getInt(foundSlot))
@@ -109,9 +102,7 @@ public final class EntryIndex {
         nextMsgId = Math.max(nextMsgId, block.nextMsgId());
     }
 
-    /**
-     * Adds the next entry, and returns whether it filled its block. An entry that is already indexed is left unchanged.
-     */
+    /** Adds the next entry, unless it is already indexed, and returns whether it filled its block. */
     synchronized boolean append(
             long commitNo,
             long firstMsgId,
@@ -154,11 +145,7 @@ public final class EntryIndex {
         return block != null && block.slot(commitNo) < block.filled;
     }
 
-    /**
-     * Sets the usage of the entry that was just appended.
-     *
-     * @param unreferenced how many of its messages only the history may need
-     */
+    /** Sets the last appended entry's usage. Only the history may need its {@code unreferenced} messages. */
     synchronized void setEstimate(long commitNo, EntryUsage estimate, int unreferenced) {
         appendedBytes += estimate.storedBytes();
         update(commitNo, (block, slot) -> {
@@ -183,22 +170,15 @@ public final class EntryIndex {
         adjustReferencesOf(msgId, -1);
     }
 
-    /** Adds a reference to an entry. */
     synchronized void retainEntry(long commitNo) {
         adjustReferences(commitNo, 1);
     }
 
-    /** Releases a reference to an entry. */
     synchronized void releaseEntry(long commitNo) {
         adjustReferences(commitNo, -1);
     }
 
-    /**
-     * Trims the replay log up to an id, and releases one reference per trimmed message.
-     *
-     * @param messages the number of trimmed messages
-     * @param sizeBytes their total size
-     */
+    /** Trims the replay log up to an id, and releases one reference per trimmed message. */
     synchronized void trim(long throughMsgId, long messages, long sizeBytes) {
         // Classifying an entry consults the replay log's index, so it must wait until the trim is complete.
         List<Runnable> releases = new ArrayList<>();
@@ -351,18 +331,12 @@ public final class EntryIndex {
         return usage.dueForCompaction(from, tailFrom, max);
     }
 
-    /**
-     * Returns up to {@code max} entries that are not {@link #dueForCompaction}, but may need fewer bytes than was last
-     * measured.
-     */
+    /** Returns up to {@code max} entries that are not due for compaction, but may need fewer bytes now. */
     public synchronized List<Long> changedSinceMeasured(long tailFrom, int max) {
         return usage.changedSinceMeasured(tailFrom, max);
     }
 
-    /**
-     * Returns the maximum number of blocks that the next {@link #unreferenced}, {@link #dueForCompaction} and {@link
-     * #changedSinceMeasured} examine.
-     */
+    /** Returns an upper bound on the blocks that the next searches to reclaim, compact or measure examine. */
     synchronized int candidateBlocks() {
         return reclaimable.size() + usage.candidateBlocks();
     }
@@ -442,9 +416,7 @@ public final class EntryIndex {
         return unsavedBytes >= MAX_UNSAVED_BYTES;
     }
 
-    /**
-     * Records that every later checkpoint contains the open block's current entries. Returns its first commit number.
-     */
+    /** Records that later checkpoints contain the open block's entries. Returns its first commit number. */
     synchronized long saveOpenBlock() {
         IndexBlock open = byCommit.lastEntry().getValue();
         open.saved = open.filled;
@@ -456,9 +428,7 @@ public final class EntryIndex {
         return byCommit.containsKey(firstCommitNo);
     }
 
-    /**
-     * Returns the first commit of the open block that no checkpoint contains. Recovery must start no later than that.
-     */
+    /** Returns the open block's first commit that no checkpoint contains. Recovery must not start later. */
     synchronized long firstUnsavedCommitNo(long lastCommitNo) {
         long start = IndexBlock.firstCommitOfBlockWith(lastCommitNo);
         IndexBlock block = byCommit.get(start);

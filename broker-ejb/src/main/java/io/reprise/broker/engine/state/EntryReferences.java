@@ -97,9 +97,7 @@ final class EntryReferences {
         return head.messages().get(head.messages().size() - 1).msgId();
     }
 
-    /**
-     * Adds the references of a message on an endpoint. {@code rootMsgId} is the original whose body it shares, or 0.
-     */
+    /** Adds a queued message's references. {@code rootMsgId} is the original whose body it shares, or 0. */
     void retain(long msgId, long rootMsgId) {
         entries.retain(msgId);
         retainRoot(rootMsgId);

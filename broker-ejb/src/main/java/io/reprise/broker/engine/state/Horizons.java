@@ -57,11 +57,7 @@ final class Horizons {
         return out.toByteArray();
     }
 
-    /**
-     * Reads the output of {@link #serialize}.
-     *
-     * @throws io.reprise.broker.model.message.MalformedWireException if the bytes are malformed
-     */
+    /** Reads the output of {@link #serialize}, or throws a {@code MalformedWireException}. */
     void load(byte[] bytes) {
         if (bytes.length == 0) {
             return;

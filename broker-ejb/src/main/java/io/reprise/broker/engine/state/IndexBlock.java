@@ -76,10 +76,7 @@ final class IndexBlock {
         idOffsets.set(slot, msgId - baseMsgId);
     }
 
-    /**
-     * Returns whether an entry can be reclaimed. An opening entry never can, because it fences the former owner [LOG.md
-     * L7].
-     */
+    /** An opening entry is never reclaimable, because it fences the former owner [LOG.md L7]. */
     boolean isReclaimable(int slot) {
         return (flags[slot] & (EXISTS | OPENING)) == EXISTS && references.get(slot) == 0;
     }

@@ -19,11 +19,7 @@ final class Lane {
         size += chunk.cardinality();
     }
 
-    /**
-     * Adds an id.
-     *
-     * @param markDirty receives the base of each chunk whose checkpoint row is now out of date
-     */
+    /** Adds an id. {@code markDirty} receives the base of each chunk whose checkpoint row is now stale. */
     void add(long id, long commitNo, LongConsumer markDirty) {
         Map.Entry<Long, Chunk> floor = chunks.floorEntry(id);
         Chunk chunk = floor == null ? null : floor.getValue();

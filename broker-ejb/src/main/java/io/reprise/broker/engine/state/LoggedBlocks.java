@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 final class LoggedBlocks {
     private final NavigableMap<Long, IndexBlock> blocks;
 
-    /**
-     * @param order compares commit numbers
-     */
     LoggedBlocks(Comparator<Long> order) {
         this.blocks = new TreeMap<>(order);
     }
@@ -60,10 +57,7 @@ final class LoggedBlocks {
         return before.descendingMap().values();
     }
 
-    /**
-     * Finds the first block whose key is at least {@code target}, or returns null. The key must increase from block to
-     * block.
-     */
+    /** Finds the first block whose key is at least {@code target}, or null. Keys must increase by block. */
     @Nullable
     IndexBlock firstAtLeast(long target, ToLongFunction<IndexBlock> key) {
         if (blocks.isEmpty() || key.applyAsLong(newest()) < target) {

@@ -17,11 +17,7 @@ final class LoggedColumns {
     private int last = -1;
     private long allMessages;
 
-    /**
-     * Sets a slot. Slots must be set in order.
-     *
-     * @param entryFirstMsgId the entry's first id, whether or not that message is logged
-     */
+    /** Slots must be set in order. {@code entryFirstMsgId} need not belong to a logged message. */
     void set(int slot, long entryFirstMsgId, LoggedPart part) {
         messages[slot] = part.messages();
         firstOffset[slot] = (int) (part.firstMsgId() - entryFirstMsgId);
@@ -53,10 +49,7 @@ final class LoggedColumns {
         return allMessages;
     }
 
-    /**
-     * Returns the first slot that still has messages in the replay log. It is greater than {@link #last()} if there is
-     * none.
-     */
+    /** Returns the first slot with messages still in the replay log; above {@link #last()} if none has. */
     int first() {
         return first;
     }

@@ -29,9 +29,7 @@ public final class LoggedIndex {
     /**
      * An entry with messages in the replay log.
      *
-     * @param commitNo its commit number
      * @param firstMsgId its first message id, whether or not that message is logged
-     * @param lastMsgId its last message id
      * @param messages the number of its messages in the replay log
      */
     public record LoggedEntry(long commitNo, long firstMsgId, long lastMsgId, long messages) {
@@ -41,13 +39,7 @@ public final class LoggedIndex {
         }
     }
 
-    /**
-     * A prefix of the replay log that can be trimmed.
-     *
-     * @param throughMsgId the last id to trim; 0 if there is nothing to trim
-     * @param messages the number of logged messages in the prefix
-     * @param sizeBytes their total size
-     */
+    /** A prefix of the replay log that can be trimmed. {@code throughMsgId} is 0 if it is empty. */
     public record Cut(long throughMsgId, long messages, long sizeBytes) {
         public static final Cut NOTHING = new Cut(0, 0, 0);
     }
@@ -71,11 +63,7 @@ public final class LoggedIndex {
         }
     }
 
-    /**
-     * Trims all logged messages up to an id.
-     *
-     * @param messages their number, including those of a partly trimmed last entry
-     */
+    /** Trims up to an id. {@code messages} includes those of a partly trimmed last entry. */
     void trim(long throughMsgId, long messages, long sizeBytes, Release release) {
         long remainingMessages = wholeMessages + partialMessages - messages;
         long remainingBytes = wholeBytes + partialBytes - sizeBytes;
@@ -112,7 +100,6 @@ public final class LoggedIndex {
         }
     }
 
-    /** Subtracts an entry from the totals. */
     private void subtract(IndexBlock block, int slot) {
         if (isWhole(block, slot)) {
             wholeMessages -= columns(block).messages(slot);
@@ -130,11 +117,7 @@ public final class LoggedIndex {
         }
     }
 
-    /**
-     * Rebuilds the index after a recovery.
-     *
-     * @param messages the number of messages in the replay log
-     */
+    /** Rebuilds the index after a recovery, given the totals of the replay log. */
     void recount(Iterable<IndexBlock> all, long throughMsgId, long messages, long sizeBytes) {
         blocks.clear();
         trimmedThroughMsgId = throughMsgId;

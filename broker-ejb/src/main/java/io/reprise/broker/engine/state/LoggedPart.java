@@ -14,7 +14,6 @@ import java.util.List;
 record LoggedPart(int messages, long sizeBytes, long timeMillis, long firstMsgId) {
     static final LoggedPart NONE = new LoggedPart(0, 0, 0, 0);
 
-    /** Summarises the logged messages among an entry's slots. */
     static LoggedPart of(List<MessageSlot> slots) {
         int messages = 0;
         long sizeBytes = 0;

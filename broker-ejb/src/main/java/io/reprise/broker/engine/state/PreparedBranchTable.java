@@ -24,9 +24,6 @@ final class PreparedBranchTable {
     private final Set<AckRef> inDoubt = new HashSet<>();
     private long reservedLogBytes;
 
-    /**
-     * @param endpoints the endpoints on which branches reserve quota
-     */
     PreparedBranchTable(Map<Long, EndpointState> endpoints) {
         this.endpoints = endpoints;
     }

@@ -43,11 +43,8 @@ public final class PublisherWindow {
         return new PublisherWindow(highest, Arrays.equals(words, EMPTY) ? EMPTY : words, asOf);
     }
 
-    /** The status of a sequence number. */
     public enum SequenceStatus {
-        /** Not accepted yet. */
         NEW,
-        /** Accepted before. */
         ACCEPTED,
         /** Below the window, so it is no longer known whether it was accepted. */
         BELOW_WINDOW

@@ -35,9 +35,7 @@ final class Publishers {
         }
     }
 
-    /**
-     * Removes a window, unless it comes from a later checkpoint, which means that the id was used again [LOG.md L15].
-     */
+    /** Removes a window, unless a later checkpoint shows that the id was used again [LOG.md L15]. */
     void forget(String publisherId, long commitNo) {
         tableOf(publisherId).computeIfPresent(publisherId, (id, window) -> commitNo > window.asOf ? null : window);
     }

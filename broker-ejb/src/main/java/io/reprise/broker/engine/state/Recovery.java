@@ -25,10 +25,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Rebuilds a VPN's state from its checkpoint rows and the heads in the log's tail [LOG.md L9, L11, L15]. Not
- * thread-safe.
- */
+/** Rebuilds a VPN's state from its checkpoint and the log's tail [LOG.md L9, L11, L15]. Not thread-safe. */
 public final class Recovery {
     /** A head can be a third of a 1 MB entry [LOG.md L4]. This many fit in memory even in that case. */
     private static final int HEADS_PER_READ = 128;
@@ -104,10 +101,7 @@ public final class Recovery {
         return new Recovered(state, header.originBits(), header.tailCommitNo() - from + 1);
     }
 
-    /**
-     * Returns the backlog for a row. Whether the endpoint still has it is known only after the tail is applied [LOG.md
-     * L22].
-     */
+    /** Whether the endpoint still has a row's backlog is known only after the tail is applied [LOG.md L22]. */
     private Backlog backlog(long endpointId, long generation) {
         return state.endpointForLoad(endpointId).backlogForLoad((int) generation);
     }

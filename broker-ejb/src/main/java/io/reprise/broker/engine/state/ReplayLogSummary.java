@@ -1,12 +1,8 @@
 package io.reprise.broker.engine.state;
 
 /**
- * An immutable summary of the replay log after one entry. All values are 0 if it is empty.
- *
- * @param usageBytes its quota usage
- * @param messages the number of messages
- * @param oldestTimeMillis the oldest message's spooled time, in epoch milliseconds
- * @param newestTimeMillis the newest message's spooled time, in epoch milliseconds
+ * An immutable summary of the replay log after one entry; all 0 if it is empty. Times are spooled times, in epoch
+ * milliseconds.
  */
 public record ReplayLogSummary(
         long usageBytes,

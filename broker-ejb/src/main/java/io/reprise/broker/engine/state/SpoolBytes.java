@@ -24,10 +24,7 @@ final class SpoolBytes {
         return heldBack;
     }
 
-    /**
-     * Returns the bytes of all backlogs with a role. A replay's copies are counted separately from the other live
-     * messages.
-     */
+    /** Returns the bytes of a role. A replay's copies are counted apart from the other live messages. */
     long bytesOf(Role role, boolean copies) {
         return switch (role) {
             case LIVE -> copies ? replayed : live - replayed;
@@ -60,11 +57,7 @@ final class SpoolBytes {
         heldBack = 0;
     }
 
-    /**
-     * Completes a replay, which drops its copies and the set-aside bytes.
-     *
-     * @return the change in the VPN's spool usage
-     */
+    /** Drops the replay's copies and the set-aside bytes. Returns the change in the VPN's spool usage. */
     long complete() {
         long change = -replayed;
         live += change;
@@ -72,11 +65,7 @@ final class SpoolBytes {
         return change;
     }
 
-    /**
-     * Fails a replay, which drops its copies and makes the set-aside and held-back bytes live.
-     *
-     * @return the change in the VPN's spool usage
-     */
+    /** Drops the copies and makes all other bytes live. Returns the change in the VPN's spool usage. */
     long fail() {
         long change = setAside - replayed;
         live += change + heldBack;

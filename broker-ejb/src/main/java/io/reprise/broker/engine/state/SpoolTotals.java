@@ -64,7 +64,6 @@ final class SpoolTotals {
         }
     }
 
-    /** Subtracts a deleted endpoint from the totals. */
     void subtract(EndpointState deleted) {
         messages -= deleted.spooledMessages();
         bytes -= deleted.sizeBytes() + deleted.heldBackBytes();

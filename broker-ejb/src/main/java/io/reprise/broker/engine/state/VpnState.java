@@ -80,11 +80,7 @@ public final class VpnState {
         endpoints.put(SNAPSHOTS, snapshots);
     }
 
-    /**
-     * Applies one entry. Entries must be applied in commit order.
-     *
-     * @param bodyBytes the length of its body
-     */
+    /** Applies one entry. Entries must be applied in commit order. */
     public void apply(long commitNo, EntryHead head, int headBytes, int bodyBytes) {
         lastCommitNo = commitNo;
         lastMsgId = Math.max(lastMsgId, head.lastMsgId());
@@ -205,9 +201,7 @@ public final class VpnState {
         }
     }
 
-    /**
-     * Releases the entry references of up to {@code max} messages of dropped backlogs, and returns whether more remain.
-     */
+    /** Releases the references of up to {@code max} dropped messages, and returns whether more remain. */
     public boolean releaseDropped(int max) {
         return dropped.releaseReferences(max);
     }
@@ -419,7 +413,6 @@ public final class VpnState {
         return lastTimeMillis;
     }
 
-    /** Returns the replay log's totals. */
     public LogTotals log() {
         return log;
     }

@@ -2,13 +2,8 @@ package io.reprise.broker.engine.store;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The outcome of writing a log entry.
- *
- * @param reason a human-readable cause; null if the entry was committed
- */
+/** The outcome of writing a log entry. The human-readable {@code reason} is null if it was committed. */
 public record AppendResult(Kind kind, @Nullable String reason) {
-    /** The possible outcomes. */
     public enum Kind {
         /** The row is on disk. */
         COMMITTED,

@@ -19,6 +19,5 @@ public record CheckpointBatch(
         List<Object> deletes,
         List<Long> deletedEndpoints,
         List<DroppedBacklog> droppedBacklogs) {
-    /** Identifies a backlog that its endpoint has discarded. */
     public record DroppedBacklog(long endpointId, int generation) {}
 }

@@ -40,10 +40,7 @@ final class CommitterConnection {
         return session;
     }
 
-    /**
-     * Returns the size limit for head plus body, from {@code max_allowed_packet} when the connection was last opened
-     * [LOG.md L3].
-     */
+    /** Returns the limit for head plus body, from {@code max_allowed_packet} at the last open [LOG.md L3]. */
     long maxRowBytes() {
         return maxRowBytes;
     }

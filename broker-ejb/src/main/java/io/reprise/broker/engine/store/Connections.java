@@ -4,16 +4,12 @@ import io.reprise.broker.model.logging.SafeLogger;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Helpers for closing and aborting JDBC connections. */
 final class Connections {
     private static final System.Logger LOG = SafeLogger.of(Connections.class);
 
     private Connections() {}
 
-    /**
-     * Aborts a connection, so that a call blocked on it fails and the pool detects it as dead. May be called from any
-     * thread.
-     */
+    /** Makes a call blocked on the connection fail, and the pool see it as dead. Safe from any thread. */
     static void abort(Connection connection) {
         try {
             connection.abort(Runnable::run);

@@ -20,7 +20,6 @@ public record DatabaseOptions(
         return from(Configuration.defaults());
     }
 
-    /** Reads the options from the broker's configuration. */
     public static DatabaseOptions from(Configuration configuration) {
         return new DatabaseOptions(
                 configuration.millis(EngineKeys.LIVE_OWNER_WAIT),

@@ -16,9 +16,7 @@ final class Heartbeat implements Liveness {
         this.status = writes.status();
     }
 
-    /**
-     * Reconnects once without waiting for the next interval, because other nodes take over after too long a silence.
-     */
+    /** Reconnects once without delay, because other nodes take over after too long a silence. */
     @Override
     public synchronized boolean renew() {
         for (boolean retried = false; !released; retried = true) {

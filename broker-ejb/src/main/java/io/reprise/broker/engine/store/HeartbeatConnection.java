@@ -56,9 +56,7 @@ final class HeartbeatConnection {
         }
     }
 
-    /**
-     * Releases the lock, runs the given work and returns the connection to its pool. Does nothing while disconnected.
-     */
+    /** Releases the lock, runs the work and returns the connection to its pool, unless it is disconnected. */
     void close(Work finalWork) {
         Connection connection = pooled;
         if (connection == null) {

@@ -54,11 +54,7 @@ final class OwnerLock implements AutoCloseable {
                 : "#" + UUID.nameUUIDFromBytes(vpn.getBytes(StandardCharsets.UTF_8));
     }
 
-    /**
-     * Acquires the lock.
-     *
-     * @return null if another broker held it throughout {@link DatabaseOptions#liveOwnerWait()}
-     */
+    /** Returns null if another broker held the lock throughout {@link DatabaseOptions#liveOwnerWait()}. */
     static @Nullable OwnerLock tryAcquire(DataSource dataSource, String schema, String vpn, DatabaseOptions options)
             throws SQLException {
         OwnerLock lock = new OwnerLock(dataSource, vpn, schema, options);

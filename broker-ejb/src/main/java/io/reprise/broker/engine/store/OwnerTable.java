@@ -12,11 +12,7 @@ public interface OwnerTable {
     /** How long an owner in the cluster view may be silent. Any other owner may be replaced after half of this. */
     Duration ownerSilence();
 
-    /**
-     * Returns one row for each existing VPN.
-     *
-     * @throws StoreUnavailableException if the database cannot be read
-     */
+    /** Returns one row for each existing VPN, or throws a {@link StoreUnavailableException}. */
     List<OwnerRow> read();
 
     /**

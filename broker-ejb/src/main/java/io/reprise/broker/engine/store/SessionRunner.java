@@ -63,9 +63,7 @@ final class SessionRunner {
         });
     }
 
-    /**
-     * Rolls back after a failure. If the rollback also fails, its exception is added to the original one as suppressed.
-     */
+    /** Rolls back after a failure, to which a failure of the rollback is added as suppressed. */
     static void rollback(Transaction transaction, RuntimeException failure) {
         try {
             if (transaction.isActive() || transaction.getStatus().canRollback()) {

@@ -12,32 +12,25 @@ import jakarta.json.JsonObjectBuilder;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts the settings of endpoints, replay logs, VPNs and VPN objects to and from their stored form, which is the
- * JSON object of the management API.
- */
+/** Converts settings to and from their stored form, which is the JSON object of the management API. */
 public final class SettingsJson {
     /** Created once, because looking up the JSON provider takes longer than writing an object. */
     private static final JsonBuilderFactory BUILDERS = Json.createBuilderFactory(Map.of());
 
     private SettingsJson() {}
 
-    /** Returns the stored form of an endpoint's settings. */
     public static String write(EndpointSettings settings) {
         return write(settings.toMap());
     }
 
-    /** Returns the stored form of a VPN's settings. */
     public static String write(VpnSettings settings) {
         return write(settings.toMap());
     }
 
-    /** Returns the stored form of a replay log's settings. */
     public static String write(ReplayLogSettings settings) {
         return write(settings.toMap());
     }
 
-    /** Returns the stored form of a VPN object's attributes. */
     public static String write(AttributeValues values) {
         return write(values.toStoredMap());
     }

@@ -42,10 +42,7 @@ enum SqlFailure {
         return cause != null && cause.getErrorCode() == DEADLOCK;
     }
 
-    /**
-     * Returns the innermost {@link SQLException}, beneath the wrappers of pools and Hibernate, or null if there is
-     * none.
-     */
+    /** Returns the innermost {@link SQLException}, beneath the wrappers of pools and Hibernate, or null. */
     static @Nullable SQLException sqlCause(Throwable failure) {
         SQLException found = null;
         int depth = 0;
@@ -57,9 +54,7 @@ enum SqlFailure {
         return found;
     }
 
-    /**
-     * Returns the error message on one line and without the connection id, so that a repeated cause has the same text.
-     */
+    /** Returns the message on one line and without the connection id, so that equal causes have equal text. */
     static String text(Throwable failure) {
         SQLException cause = sqlCause(failure);
         Throwable shown = cause == null ? failure : cause;

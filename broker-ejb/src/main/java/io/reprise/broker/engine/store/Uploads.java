@@ -79,10 +79,7 @@ final class Uploads {
         }
     }
 
-    /**
-     * Reads a range of an upload, transferring only those bytes. The result is shorter if the upload ends within the
-     * range.
-     */
+    /** Transfers only the requested range. The result is shorter if the upload ends within it. */
     byte @Nullable [] read(UploadRef upload, int offset, int length) {
         return sessions.call(session -> {
             byte[] result = new byte[length];

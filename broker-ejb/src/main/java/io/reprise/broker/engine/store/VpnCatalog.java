@@ -15,7 +15,6 @@ public interface VpnCatalog extends AutoCloseable {
     /** Returns the names of all VPNs in sorted order. They always include {@code default}. */
     List<String> vpnNames();
 
-    /** Returns the size of the connection pool. */
     PoolSize poolSize();
 
     /**

@@ -22,10 +22,7 @@ import org.hibernate.StatelessSession;
 final class VpnOpener {
     private static final System.Logger LOG = SafeLogger.of(VpnOpener.class);
 
-    /**
-     * A former owner that is still running may append an entry between the read of the tail and the insert of the
-     * opening entry.
-     */
+    /** A former owner may append an entry between the read of the tail and the opening entry's insert. */
     private static final int MAX_TAKEOVER_ATTEMPTS = 20;
 
     private final DataSource dataSource;

@@ -38,10 +38,7 @@ final class VpnRows {
         });
     }
 
-    /**
-     * Locks the VPN's row, so that it exists until the caller's transaction ends. Throws {@code NOT_FOUND} if there is
-     * none.
-     */
+    /** Locks the VPN's row until the caller's transaction ends, or throws {@code NOT_FOUND}. */
     static void require(StatelessSession session, String vpn) {
         List<String> found = session.createNativeQuery(
                         "SELECT name FROM vpn WHERE name = :vpn LOCK IN SHARE MODE", String.class)

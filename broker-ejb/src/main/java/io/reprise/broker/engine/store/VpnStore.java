@@ -28,10 +28,7 @@ public interface VpnStore extends AutoCloseable {
     /** Returns the node that owned the VPN in an epoch, or an empty string if that is unknown. Any thread. */
     String nodeOf(long epoch);
 
-    /**
-     * Returns the size limit for {@code head} plus {@code body} of one row, derived from {@code max_allowed_packet}
-     * [LOG.md L3].
-     */
+    /** Returns the limit for a row's head plus body, derived from {@code max_allowed_packet} [LOG.md L3]. */
     long maxRowBytes();
 
     /**
@@ -58,10 +55,7 @@ public interface VpnStore extends AutoCloseable {
      */
     AppendResult appendWithConfiguration(LogEntry entry, Consumer<ConfigurationWrites> change);
 
-    /**
-     * Reads the entries from {@code fromCommitNo} to {@code toCommitNo} inclusive, in order and without bodies. Any
-     * thread.
-     */
+    /** Reads the entries of an inclusive range, in order and without bodies. Any thread. */
     List<LogEntry> readHeads(long fromCommitNo, long toCommitNo);
 
     /**
@@ -157,10 +151,7 @@ public interface VpnStore extends AutoCloseable {
      */
     List<Object> loadConfiguration();
 
-    /**
-     * Returns the database's time in epoch milliseconds, which is used to confirm jumps of the wall clock [LOG.md L20].
-     * Any thread.
-     */
+    /** Returns the database's epoch milliseconds, to confirm jumps of the clock [LOG.md L20]. Any thread. */
     long databaseMillis();
 
     /**
