@@ -16,12 +16,7 @@ import java.util.function.Function;
  * Manages a VPN's objects, such as ACL profiles and client usernames, in the current ownership epoch. Stateless and
  * thread-safe.
  */
-final class EngineObjects implements VpnObjects {
-    private final VpnSupervisor supervisor;
-
-    EngineObjects(VpnSupervisor supervisor) {
-        this.supervisor = supervisor;
-    }
+record EngineObjects(VpnSupervisor supervisor) implements VpnObjects {
 
     private ObjectDirectory directory() {
         return supervisor.epoch().core().directory().objects();

@@ -249,27 +249,14 @@ public enum ActivationProperty {
     }
 
     ActivationProperty(String key, Support support) {
-        this(key, support, "");
-    }
-
-    ActivationProperty(String key, Support support, String defaultText) {
-        this(
-                key,
-                support,
-                defaultText,
-                support == Support.LEGACY
-                        ? "Accepted for compatibility; has no effect."
-                        : "Not supported. Set it on the queue.");
-    }
-
-    ActivationProperty(String key, Support support, String defaultText, String text, String... aliases) {
         this.key = key;
         this.support = support;
-        this.allowed =
-                support == Support.LEGACY ? "anything" : defaultText.isEmpty() ? "nothing" : "`" + defaultText + "`";
-        this.defaultText = defaultText;
-        this.text = text;
-        this.aliases = List.of(aliases);
+        this.allowed = support == Support.LEGACY ? "anything" : "nothing";
+        this.defaultText = "";
+        this.text = support == Support.LEGACY
+                ? "Accepted for compatibility; has no effect."
+                : "Not supported. Set it on the queue.";
+        this.aliases = List.of();
     }
 
     /** Returns the property's name in the activation configuration. */

@@ -12,16 +12,8 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
 /** Without a transaction, one by one: acknowledged, durably, after the listener has returned; failed if it threw. */
-final class AutoSettlement implements Settlement {
+record AutoSettlement(CreditReceiver receiver, VpnAccess access) implements Settlement {
     private static final Logger LOG = SafeLogger.of(AutoSettlement.class);
-
-    private final CreditReceiver receiver;
-    private final VpnAccess access;
-
-    AutoSettlement(CreditReceiver receiver, VpnAccess access) {
-        this.receiver = receiver;
-        this.access = access;
-    }
 
     @Override
     public DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt) {

@@ -20,7 +20,6 @@ import io.reprise.broker.ra.environment.SharedAdapterState;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
@@ -119,12 +118,7 @@ public final class EndpointActivation implements Activation {
             shared.pendingSubscriptions().remove(this);
             shared.activations().unregister(registeredName);
             clearAlarms();
-            shared.alarms()
-                    .clear(
-                            AlarmCode.DESTINATION_SPLIT,
-                            vpn(),
-                            name,
-                            environment.clock().instant());
+            clearAlarm(AlarmCode.DESTINATION_SPLIT);
             shared.health().deactivated(name);
         }
         LOG.log(Level.INFO, "{0} is deactivated", name);
@@ -164,37 +158,31 @@ public final class EndpointActivation implements Activation {
         if (pause(EnumSet.of(ActivationState.RUNNING, ActivationState.STANDBY), reason, interval)) {
             health().reportProblem(name, "paused: " + reason);
             reportPaused(reason);
-            requireSharedState()
-                    .alarms()
-                    .raise(
-                            AlarmCode.ACTIVATION_PAUSED,
-                            vpn(),
-                            name,
-                            reason,
-                            environment.clock().instant());
+            raiseAlarm(AlarmCode.ACTIVATION_PAUSED, reason);
         }
     }
 
     /** Clears the alarms for a paused or unbound activation. */
     private void clearAlarms() {
-        for (AlarmCode code : ALARMS) {
-            requireSharedState()
-                    .alarms()
-                    .clear(code, vpn(), name, environment.clock().instant());
-        }
+        ALARMS.forEach(this::clearAlarm);
+    }
+
+    private void raiseAlarm(AlarmCode code, String detail) {
+        requireSharedState()
+                .alarms()
+                .raise(code, vpn(), name, detail, environment.clock().instant());
+    }
+
+    private void clearAlarm(AlarmCode code) {
+        requireSharedState()
+                .alarms()
+                .clear(code, vpn(), name, environment.clock().instant());
     }
 
     /** Reports through the health check and an alarm that the activation cannot consume. */
     private void reportUnbound(String reason) {
         health().reportUnbound(name, vpn(), reason);
-        requireSharedState()
-                .alarms()
-                .raise(
-                        AlarmCode.ACTIVATION_UNBOUND,
-                        vpn(),
-                        name,
-                        reason,
-                        environment.clock().instant());
+        raiseAlarm(AlarmCode.ACTIVATION_UNBOUND, reason);
     }
 
     private void reportPaused(String reason) {
@@ -347,9 +335,8 @@ public final class EndpointActivation implements Activation {
             onBound();
             created.start(
                     previous,
-                    environment.engine().vpn(endpoint.destination().vpnName()).vpn(),
-                    receiver ->
-                            presenters.create(receiver, endpoint.destination().vpnName(), this::onDeliveryEnded),
+                    environment.engine().vpn(vpn()).vpn(),
+                    receiver -> presenters.create(receiver, vpn(), this::onDeliveryEnded),
                     environment.executor());
         } catch (RuntimeException e) {
             synchronized (this) {
@@ -404,11 +391,10 @@ public final class EndpointActivation implements Activation {
         if (sharedState == null || status.is(ActivationState.STOPPED)) {
             return;
         }
-        Instant now = environment.clock().instant();
         if (detail.isEmpty()) {
-            requireSharedState().alarms().clear(AlarmCode.DESTINATION_SPLIT, vpn(), name, now);
+            clearAlarm(AlarmCode.DESTINATION_SPLIT);
         } else {
-            requireSharedState().alarms().raise(AlarmCode.DESTINATION_SPLIT, vpn(), name, detail, now);
+            raiseAlarm(AlarmCode.DESTINATION_SPLIT, detail);
         }
     }
 

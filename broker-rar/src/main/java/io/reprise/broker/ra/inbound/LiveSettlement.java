@@ -9,12 +9,7 @@ import io.reprise.broker.model.spi.consumer.CreditReceiver;
  * whatever the outcome of the bean's transaction (see docs/snapshots.md). A message that the bean has not seen is
  * released.
  */
-final class LiveSettlement implements Settlement {
-    private final CreditReceiver receiver;
-
-    LiveSettlement(CreditReceiver receiver) {
-        this.receiver = receiver;
-    }
+record LiveSettlement(CreditReceiver receiver) implements Settlement {
 
     @Override
     public DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt) {
