@@ -37,7 +37,7 @@ public final class Meter {
                     total.plus(other.total), lastSecond.plus(other.lastSecond), lastMinute.plus(other.lastMinute));
         }
 
-        /** Per second over the last minute, rounded to the nearest whole number. */
+        /** Returns the rate per second over the last minute, rounded to the nearest whole number. */
         public Amount average() {
             return new Amount(
                     Math.round(lastMinute.events / (double) WINDOW_SECONDS),
@@ -77,7 +77,7 @@ public final class Meter {
         return first > second ? Amount.NONE : total().minus(marks[slot(first)]);
     }
 
-    /** A reading without rates. */
+    /** Returns a reading without rates. */
     public Reading readTotal() {
         return new Reading(total(), Amount.NONE, Amount.NONE);
     }

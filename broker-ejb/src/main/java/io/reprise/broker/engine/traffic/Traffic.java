@@ -87,7 +87,7 @@ public final class Traffic {
         };
     }
 
-    /** Makes these totals the zero point of the resettable counters. The totals themselves keep growing, as Prometheus requires. */
+    /** Sets the baseline of the resettable counters. The totals keep growing, as Prometheus requires. */
     public synchronized void clear(Map<Statistic, Long> totals) {
         cleared = totals;
     }

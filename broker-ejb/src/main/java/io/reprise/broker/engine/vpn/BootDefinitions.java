@@ -51,9 +51,7 @@ final class BootDefinitions implements Runnable {
     private boolean done;
     private String lastLoggedFailure = "";
 
-    /**
-     * @param health receives the current status, starting with "not applied yet"
-     */
+    /** Reports "not applied yet" to {@code health} at once, and each later status as it changes. */
     BootDefinitions(
             Path file,
             OnConflict onConflict,

@@ -74,10 +74,7 @@ final class ConfirmedClock implements InstantSource {
         return nowMillis;
     }
 
-    /**
-     * Returns whether a jump is being ignored. An operator should then check the clocks of this machine and the
-     * database.
-     */
+    /** Returns whether a jump is being ignored; this machine's or the database's clock may then be wrong. */
     boolean isIgnoringJump() {
         return ignoringJump;
     }

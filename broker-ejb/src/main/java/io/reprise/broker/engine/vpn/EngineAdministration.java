@@ -40,18 +40,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * The administration API of one VPN. Thread-safe: reads use concurrent maps, and changes go through the committer
- * [LOG.md L6].
- */
+/** Administers one VPN. Thread-safe: reads use concurrent maps, changes use the committer [LOG.md L6]. */
 final class EngineAdministration implements AdministrationSpi {
     private final CallScope scope;
     private final VpnSupervisor supervisor;
     private final Function<String, VpnView> storedVpn;
 
-    /**
-     * @param storedVpn reads a VPN from the database; used while this server does not serve it
-     */
+    /** Uses {@code storedVpn} to read the VPN from the database while this server does not serve it. */
     EngineAdministration(VpnSupervisor supervisor, Function<String, VpnView> storedVpn, FeatureHost features) {
         this.scope = features.scope(Caller.management(supervisor.vpn()), supervisor);
         this.supervisor = supervisor;

@@ -267,10 +267,7 @@ public final class EngineBroker implements BrokerSpi {
         return () -> Database.fromDataSource(dataSource, options);
     }
 
-    /**
-     * Starts the periodic tasks that detect VPNs created, deleted or released by other brokers, and check InnoDB's
-     * history list.
-     */
+    /** Starts polling for VPNs that other brokers create, delete or release, and InnoDB's history list. */
     private void startMonitoring() {
         FaultTolerantTask task = new FaultTolerantTask("VPN discovery", () -> vpns.discover(STOP_TIMEOUT));
         long millis = context.settings().backgroundTaskInterval().toMillis();
@@ -290,10 +287,7 @@ public final class EngineBroker implements BrokerSpi {
         }
     }
 
-    /**
-     * Returns why the database cannot be used. The text is empty if it can, or if the first connection attempt has not
-     * finished.
-     */
+    /** Returns why the database cannot be used; empty if it can, or until the first attempt has finished. */
     private String databaseFault() {
         if (database != null) {
             return vpns.databaseFault();

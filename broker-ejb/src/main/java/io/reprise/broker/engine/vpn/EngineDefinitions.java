@@ -54,9 +54,6 @@ final class EngineDefinitions implements BrokerDefinitions {
         }
     }
 
-    /**
-     * @param isNew whether the VPN must be created
-     */
     private record PlannedVpnImport(VpnDefinition vpn, boolean isNew, VpnImportPlan plan) {
         boolean changesAnything() {
             return plan.changes().stream().anyMatch(change -> MODIFYING_ACTIONS.contains(change.action()));

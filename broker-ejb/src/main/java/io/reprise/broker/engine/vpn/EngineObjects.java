@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Manages a VPN's objects, such as ACL profiles and client usernames, in the current ownership epoch. Stateless and
- * thread-safe.
- */
+/** Manages a VPN's objects, such as ACL profiles, in the current ownership epoch. Thread-safe. */
 record EngineObjects(VpnSupervisor supervisor) implements VpnObjects {
 
     private ObjectDirectory directory() {

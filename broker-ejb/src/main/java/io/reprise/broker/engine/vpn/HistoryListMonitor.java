@@ -46,7 +46,6 @@ final class HistoryListMonitor implements BackgroundTask {
         vpns.get().forEach(vpn -> alarms.set(AlarmCode.DATABASE_HISTORY_GROWS, vpn, details, clock.instant()));
     }
 
-    /** Returns the length found by the latest check. */
     long length() {
         return length;
     }

@@ -168,7 +168,6 @@ final class OwnedVpn implements VpnEpoch {
         }
     }
 
-    /** Recovers the VPN from its store. */
     static OwnedVpn recover(VpnStore store, EngineContext context, CommitCounters counters, CommitListener listener) {
         try (RepeatingTask unused = startHeartbeat(store, context.threads(), context.settings())) {
             return new OwnedVpn(store, Recovery.recover(store), context, counters, listener);
@@ -296,10 +295,7 @@ final class OwnedVpn implements VpnEpoch {
         }
     }
 
-    /**
-     * Called by the ownership check. That is how an idle owner notices the loss; a busy one notices it at its next
-     * append.
-     */
+    /** Called by the ownership check. A busy owner may notice the loss earlier, at its next append. */
     private void ownershipLost() {
         String rollback = store.status().rollback();
         stepDown(rollback.isEmpty() ? "it was taken over by another broker" : rollback);

@@ -49,7 +49,7 @@ final class VpnOwnership {
                 .orElseGet(() -> database.get().openVpn(vpn, context.settings().node()));
     }
 
-    /** For a start that tries only once: a single read cannot tell a live owner from a killed one. */
+    /** Waits to learn whether the owner is alive, which a single read of its heartbeat cannot show. */
     void awaitVerdict(String vpn) {
         election().ifPresent(by -> by.awaitOwnerStatus(vpn));
     }
@@ -63,7 +63,7 @@ final class VpnOwnership {
         });
     }
 
-    /** Why the heartbeats could not be read; empty if they could. */
+    /** Returns why the heartbeats could not be read; empty if they could. */
     String databaseFault() {
         FaultTolerantTask task = watch;
         return task == null ? "" : task.lastFailure();

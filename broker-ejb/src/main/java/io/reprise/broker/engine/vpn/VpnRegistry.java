@@ -31,10 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The VPNs of a broker. Each has its own supervisor, metrics and alarms, so a failure in one does not affect the
- * others. Thread-safe.
- */
+/** A broker's VPNs. Each has its own supervisor, metrics and alarms, and fails alone. Thread-safe. */
 final class VpnRegistry {
     private static final System.Logger LOG = SafeLogger.of(VpnRegistry.class);
     private static final Duration MIN_STOP_TIMEOUT = Duration.ofSeconds(1);
@@ -163,10 +160,7 @@ final class VpnRegistry {
         TakeoverWarmUp.run(database.get(), context);
     }
 
-    /**
-     * Registers a VPN without opening it. Returns null if it is already registered, in which case the earlier caller
-     * opens it.
-     */
+    /** Registers a VPN for the caller to open. Returns null if it is already registered, or after close. */
     @Nullable
     VpnSupervisor register(String name) {
         if (closed || find(name) != null) {
@@ -220,7 +214,7 @@ final class VpnRegistry {
         capacity.reserve(name);
     }
 
-    /** Drains and releases a VPN. Calls that need the next owner wait meanwhile, so this takes only a part of their time. */
+    /** Drains and releases a VPN. Calls wait for the next owner, so this uses only part of their timeout. */
     void handOver(VpnSupervisor supervisor, String node) {
         Duration limit = context.settings().publishTimeout();
         supervisor.handOver(node, limit.dividedBy(2), limit.dividedBy(6));
@@ -341,10 +335,7 @@ final class VpnRegistry {
         ownership.close();
     }
 
-    /**
-     * Runs an action for each VPN under a shared deadline. Each call gets the remaining time, but not less than the
-     * minimum.
-     */
+    /** Runs an action for each VPN with the time left of a shared timeout, but at least the minimum. */
     private static void forEachWithDeadline(
             Duration timeout, Duration minimum, List<VpnSupervisor> all, BiConsumer<VpnSupervisor, Duration> action) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();

@@ -67,9 +67,7 @@ final class VpnSupervisor implements LocalVpn {
     private final CountDownLatch firstAttemptDone = new CountDownLatch(1);
     private volatile CountDownLatch epochEnded = new CountDownLatch(0);
 
-    /**
-     * @param opener takes over the VPN; it is retried after a failure
-     */
+    /** Creates a supervisor. The opener takes over the VPN, and is called again after a failure. */
     VpnSupervisor(
             String vpn,
             Supplier<VpnStore> opener,
@@ -101,19 +99,12 @@ final class VpnSupervisor implements LocalVpn {
         return detail;
     }
 
-    /**
-     * Returns why the VPN cannot be served. The text is empty if it is served here or elsewhere, or has not been tried
-     * yet.
-     */
+    /** Returns why the VPN cannot be served; empty if it is served here or elsewhere, or not yet tried. */
     synchronized String failure() {
         return failure;
     }
 
-    /**
-     * Reports whether the VPN is served and its committer is making progress.
-     *
-     * @param stalled how long the committer may spend on one entry
-     */
+    /** Reports whether the VPN is served, and its committer is within the threshold for one entry. */
     HealthCheck health(Duration stalled) {
         OwnedVpn current = epochOrNull();
         Duration busy = current == null ? Duration.ZERO : current.core().committerBusyTime();
@@ -147,10 +138,7 @@ final class VpnSupervisor implements LocalVpn {
         return counters;
     }
 
-    /**
-     * Returns the current ownership epoch, or throws a {@link BrokerException} if this server does not serve the VPN
-     * now.
-     */
+    /** Returns the current ownership epoch, or throws if this server does not serve the VPN now. */
     @Override
     public synchronized OwnedVpn epoch() {
         OwnedVpn current = ownedVpn;
@@ -177,9 +165,7 @@ final class VpnSupervisor implements LocalVpn {
         deleted = true;
     }
 
-    /**
-     * Returns whether the VPN is served here and its first opening, which creates the dead message queue, has finished.
-     */
+    /** Returns whether the VPN is served here and its first opening has created the built-in objects. */
     boolean isReady() {
         return initialized && epochOrNull() != null;
     }
@@ -188,10 +174,7 @@ final class VpnSupervisor implements LocalVpn {
         return deleted;
     }
 
-    /**
-     * Returns whether another broker owned the VPN at the last attempt to open it, and this server does not serve it
-     * now.
-     */
+    /** Returns whether the VPN is not served here, and another broker owned it at the last attempt. */
     boolean isServedElsewhere() {
         return standby && epochOrNull() == null;
     }
@@ -201,7 +184,6 @@ final class VpnSupervisor implements LocalVpn {
         return rolledBackAt.isAfter(time) ? rollback : "";
     }
 
-    /** Returns whether the current epoch is ignoring a jump of this machine's clock. */
     boolean isClockRefused() {
         OwnedVpn current = epochOrNull();
         return current != null && current.isClockRefused();
@@ -360,9 +342,6 @@ final class VpnSupervisor implements LocalVpn {
         tryOpen(standby);
     }
 
-    /**
-     * @param mayWaitForOwner whether the attempt may wait for a live owner
-     */
     private void tryOpen(boolean mayWaitForOwner) {
         if (deleted || status() == VpnStatus.STOPPED) {
             return;

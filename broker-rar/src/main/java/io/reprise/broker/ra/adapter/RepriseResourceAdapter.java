@@ -43,7 +43,6 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
     private String drainTimeout = "PT30S";
     private @Nullable Running running;
 
-    /** The state that exists between start and stop. */
     private record Running(
             WorkManagerExecutor executor,
             AdapterEnvironment environment,

@@ -127,7 +127,7 @@ final class AmqpConnection {
                 this::unavailable);
     }
 
-    /** Answers only when the acknowledgements are stored and the client id is free, so the client can reconnect at once. */
+    /** Replies once acknowledgements are stored and the client id is free, so a client can reconnect. */
     private void onClose() {
         consumers.end(ConnectionEnd.CLOSED);
         inOrder(

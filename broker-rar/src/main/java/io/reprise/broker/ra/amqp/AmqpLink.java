@@ -29,7 +29,7 @@ abstract class AmqpLink<L extends Link<L>> {
     /** Answers the attach. */
     abstract void open();
 
-    /** Continues after the socket or the engine had no room. */
+    /** Resumes the transfer after back-pressure from the socket or the engine. */
     abstract void resume();
 
     /** Ends the flow of messages. */

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /** Tracks a connection's publishes and settlements until the engine reports their outcomes. */
 final class Commits {
-    /** Credit counts messages, so reading also stops while this much is unconfirmed. */
+    /** Link credit limits only the number of messages, so reading also pauses above this many bytes. */
     private static final long MAX_UNCONFIRMED_BYTES = 1 << 20;
 
     private final WireConnection wire;

@@ -47,7 +47,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
     /** Called when the last frame of a presettled message has been written. */
     void sentPresettled(long token) {}
 
-    /** Gives back a message whose credit the client has withdrawn, or returns false if it must wait here. */
+    /** Releases a message whose credit the client has withdrawn, or returns false if it must wait here. */
     boolean giveBack(long token) {
         return false;
     }
@@ -72,7 +72,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
         return new Encoded(token, payload, payload.getReadableBytes());
     }
 
-    /** Any thread. */
+    /** May be called from any thread. */
     final boolean isCongested() {
         return queuedBytes.get() > MAX_QUEUED_BYTES || !wire.channel().isWritable();
     }

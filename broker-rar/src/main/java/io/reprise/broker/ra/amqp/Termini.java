@@ -63,7 +63,7 @@ final class Termini {
         return source;
     }
 
-    /** Empty if the source has none. */
+    /** Returns the source's selector; empty if it has none. */
     static String selector(Source source) {
         List<DescribedType> selectors = filters(source, SELECTOR);
         if (selectors.isEmpty()) {

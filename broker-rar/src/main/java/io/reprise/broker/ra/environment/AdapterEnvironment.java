@@ -11,7 +11,7 @@ public record AdapterEnvironment(
         ServerTransactions transactions,
         Executor shortTasks,
         InstantSource clock) {
-    /** Short tasks share one thread of the server, so that thousands of outcomes a second are not thousands of works. */
+    /** Runs short tasks serially, so that thousands of outcomes a second do not each need a JCA work. */
     public AdapterEnvironment(
             EngineAccess engine, AdapterExecutor executor, ServerTransactions transactions, InstantSource clock) {
         this(engine, executor, transactions, new SerialExecutor(executor::execute), clock);

@@ -5,17 +5,10 @@ import io.reprise.broker.ra.xa.VpnAccess;
 
 /** Gives connections access to the adapter's current environment, which each start of the adapter replaces. */
 public interface AdapterEnvironmentProvider {
-    /**
-     * Returns the environment of the adapter's current run.
-     *
-     * @throws io.reprise.broker.model.error.BrokerException {@code VPN_STARTING} if the adapter has not started
-     */
+    /** Returns the current environment, or throws {@code VPN_STARTING} if the adapter has not started. */
     AdapterEnvironment environment();
 
-    /**
-     * Returns a handle that looks the VPN up in the current environment at each use. The adapter need not have started
-     * yet.
-     */
+    /** Returns a handle that looks the VPN up at each use. The adapter need not have started yet. */
     default VpnAccess vpn(String name) {
         return new BrokerVpnAccess(
                 () -> environment().engine().broker(),

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 
 /** The adapter's health check. It is up when the adapter has started and no activation has a problem. Thread-safe. */
 public final class AdapterHealth {
-    /** The name of the check. */
     public static final String NAME = "adapter";
 
     private final Map<String, String> problems = new TreeMap<>();
@@ -45,9 +44,7 @@ public final class AdapterHealth {
         report();
     }
 
-    /**
-     * Records that an activation cannot bind. While its VPN is not served, that does not make the whole server unready.
-     */
+    /** Records that an activation cannot bind. While its VPN is not served, readiness is unaffected. */
     public synchronized void reportUnbound(String activation, String vpn, String reason) {
         pauses.remove(activation);
         vpnOfUnbound.put(activation, vpn);
@@ -62,7 +59,6 @@ public final class AdapterHealth {
         report();
     }
 
-    /** Records that an activation is working normally. */
     public synchronized void reportHealthy(String activation) {
         problems.remove(activation);
         pauses.remove(activation);

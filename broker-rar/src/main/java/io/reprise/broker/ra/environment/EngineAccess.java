@@ -53,12 +53,7 @@ public final class EngineAccess {
         return connected != null;
     }
 
-    /**
-     * Returns the engine.
-     *
-     * @throws BrokerException {@code VPN_STARTING} if it has not been found yet, {@code VPN_DOWN} if the adapter has
-     *     stopped
-     */
+    /** Returns the engine. Throws {@code VPN_STARTING} until it is found, {@code VPN_DOWN} after a stop. */
     public BrokerSpi broker() {
         return requireConnected().broker();
     }
@@ -163,10 +158,7 @@ public final class EngineAccess {
         }
     }
 
-    /**
-     * A deployment that failed half-way may have started an engine that no adapter has found yet, and that must be
-     * closed too.
-     */
+    /** A deployment that failed half-way may have started an engine that no adapter has found to close. */
     private void lookUpBeforeClose() {
         try {
             onEngineFound(lookup.locator().engine());

@@ -4,11 +4,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.access.Credentials;
 
-/**
- * A user name and password from an application or its configuration. Immutable.
- *
- * @param username empty if none was given, in which case the client username is {@code default}
- */
+/** A client's credentials. An empty user name stands for the client username {@code default}. */
 public record Login(String username, String password) {
     /** The login of a client that gives no credentials. */
     public static final Login NONE = new Login("", "");

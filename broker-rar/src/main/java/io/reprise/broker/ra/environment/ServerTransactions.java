@@ -41,10 +41,7 @@ public final class ServerTransactions {
         this.manager = manager;
     }
 
-    /**
-     * Returns the resource to enlist for a delivery, labelled with the name under which the server recovers its
-     * branches.
-     */
+    /** Returns the resource to enlist, labelled with the name under which the server recovers it. */
     public XAResource recoverable(XAResource resource) {
         return SUPPORTS_RESOURCE_NAMES ? new NamedResource(resource, RECOVERY_JNDI_NAME) : resource;
     }

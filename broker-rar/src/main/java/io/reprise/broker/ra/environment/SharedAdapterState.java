@@ -52,12 +52,10 @@ public final class SharedAdapterState {
         return activations;
     }
 
-    /** Returns the broker's alarms. */
     public Alarms alarms() {
         return alarms;
     }
 
-    /** Returns the broker's event log. */
     public Events events() {
         return events;
     }

@@ -127,9 +127,7 @@ public final class WorkManagerExecutor implements AdapterExecutor {
             task.run();
         }
 
-        /**
-         * Does nothing, because the server also calls this after each completed work. Activations stop their own tasks.
-         */
+        /** Does nothing: the server also calls this after each completed work. Activations stop themselves. */
         @Override
         public void release() {}
 

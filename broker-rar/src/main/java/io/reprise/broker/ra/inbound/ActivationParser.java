@@ -32,10 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses activation properties into settings: validates the values, applies defaults and detects conflicts. See
- * docs/activation-properties.md.
- */
+/** Validates activation properties and applies their defaults; see docs/activation-properties.md. */
 final class ActivationParser {
     private static final int MAX_SESSIONS = 10_000;
     private static final int MAX_BATCH_MESSAGES = 1_000;
@@ -252,9 +249,7 @@ final class ActivationParser {
         return text;
     }
 
-    /**
-     * @param defaultSessions the default of {@code maxSession}, before the limit per processor is applied
-     */
+    /** Parses the delivery settings. The default number of sessions is also limited per processor. */
     private ActivationSettings.Delivery delivery(int defaultSessions) {
         int processors = Runtime.getRuntime().availableProcessors();
         return new ActivationSettings.Delivery(

@@ -283,7 +283,6 @@ public enum ActivationProperty {
         return text;
     }
 
-    /** Returns the property's alternative names. */
     public List<String> aliases() {
         return aliases;
     }

@@ -22,9 +22,6 @@ final class ActivationReplay {
     private final String name;
     private final InstantSource clock;
 
-    /**
-     * @param name the activation's name
-     */
     ActivationReplay(String name, InstantSource clock) {
         this.name = name;
         this.clock = clock;

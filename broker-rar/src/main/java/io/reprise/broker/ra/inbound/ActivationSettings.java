@@ -115,9 +115,7 @@ public record ActivationSettings(
     /**
      * The subscription settings, which decide the messages that reach the endpoint.
      *
-     * @param durable whether the subscription is durable
      * @param name the name of a durable or shared subscription; otherwise empty
-     * @param shared whether all consumers that use the name share its messages
      * @param filters the topic subscriptions to add to a queue
      * @param autoCreate whether a missing queue is created
      */
@@ -132,15 +130,7 @@ public record ActivationSettings(
      */
     public record Endpoint(Optional<AccessType> accessType, boolean deadLettering, Optional<String> deadMessageQueue) {}
 
-    /**
-     * The settings of this bean's own flow.
-     *
-     * @param selector the message selector; empty for all messages
-     * @param prefetch how many messages are prefetched for each session
-     * @param redelivery the redelivery settings for failures in this bean
-     * @param replay the replay to request, if any
-     * @param live the live subscription, if the bean is a live subscriber
-     */
+    /** The settings of this bean's own flow. An empty selector matches all; prefetch is per session. */
     public record Flow(
             String selector,
             Prefetch prefetch,
@@ -180,11 +170,7 @@ public record ActivationSettings(
      */
     public record Pause(int failures, Duration interval) {}
 
-    /**
-     * The retry settings for a missing destination.
-     *
-     * @param attempts -1 for no limit
-     */
+    /** The retry settings for a missing destination; -1 attempts means no limit. */
     public record Setup(int attempts, Duration interval) {
         boolean allows(int attemptsMade) {
             return attempts < 0 || attemptsMade < attempts;

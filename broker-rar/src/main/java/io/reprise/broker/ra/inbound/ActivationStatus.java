@@ -70,7 +70,6 @@ final class ActivationStatus {
         return true;
     }
 
-    /** Replaces the reason without changing the state. */
     void updateReason(String newReason) {
         reason = newReason;
     }

@@ -11,7 +11,7 @@ import io.reprise.broker.ra.xa.VpnAccess;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Without a transaction, one by one: acknowledged, durably, after the listener has returned; failed if it threw. */
+/** Without a transaction, durably acknowledges each message, or fails it if the listener throws. */
 record AutoSettlement(CreditReceiver receiver, VpnAccess access) implements Settlement {
     private static final Logger LOG = SafeLogger.of(AutoSettlement.class);
 

@@ -4,7 +4,7 @@ package io.reprise.broker.ra.inbound;
 enum DeliveryOutcome {
     /** The message was acknowledged, or will be as part of a batch. */
     DONE,
-    /** Failed: it comes again, counted. */
+    /** The delivery failed. The message is redelivered, and the attempt is counted. */
     FAILED,
     /** The bean did not get the message. It is redelivered without counting an attempt. */
     REFUSED,

@@ -146,10 +146,7 @@ public final class DestinationResolver {
         return new NamedDestination(name, configured.kind(), Origin.GUESSED);
     }
 
-    /**
-     * Destination options are meant for consumers that an application creates. A bean uses activation properties
-     * instead.
-     */
+    /** Destination options are for application-created consumers. A bean uses activation properties. */
     private static void rejectOptions(EndpointKind kind, String name) throws InvalidPropertyException {
         if (Destinations.hasOptions(kind == EndpointKind.QUEUE, name)) {
             throw new InvalidPropertyException("destination: '" + name

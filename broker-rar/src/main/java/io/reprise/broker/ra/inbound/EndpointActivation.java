@@ -58,9 +58,7 @@ public final class EndpointActivation implements Activation {
     /** The next attempt to bind, or the end of a pause. */
     private AdapterExecutor.@Nullable ScheduledTask scheduledTask;
 
-    /**
-     * @param name distinguishes it from the adapter's other activations
-     */
+    /** The name must be unique among the adapter's activations. */
     EndpointActivation(
             String name,
             PresenterFactory presenters,
@@ -77,7 +75,6 @@ public final class EndpointActivation implements Activation {
                 new ActivationCounters(new FailureStreak(settings.pause().failures()));
     }
 
-    /** Starts the activation without blocking. */
     @Override
     public void start() {
         environment.engine().whenAvailable(shared -> {
@@ -198,9 +195,7 @@ public final class EndpointActivation implements Activation {
         return endpoint.destination().vpnName();
     }
 
-    /**
-     * @param interval the time after which it resumes automatically; zero to stay paused
-     */
+    /** Pauses if the state is one of {@code from}, and resumes after the interval unless it is zero. */
     private boolean pause(Set<ActivationState> from, String reason, Duration interval) {
         FlowDelivery stopping;
         synchronized (this) {

@@ -19,10 +19,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tracks which endpoint an activation consumes from, and binds a flow to it. Only one attempt to bind may run at a
- * time.
- */
+/** Tracks an activation's endpoint and binds a flow to it. Only one bind may run at a time. */
 final class EndpointBinding {
     private final ActivationSettings settings;
     private final DestinationResolver resolver;

@@ -24,10 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * One attempt to bind an activation: creates the endpoint if so configured, adds missing settings and subscriptions,
- * and binds a flow.
- */
+/** One attempt to bind: creates or updates the endpoint and its subscriptions, then binds a flow. */
 final class EndpointSetup {
     private static final Logger LOG = SafeLogger.of(EndpointSetup.class);
 
@@ -122,10 +119,7 @@ final class EndpointSetup {
         return name;
     }
 
-    /**
-     * Protects a subscription's messages, which a change of topic would delete, when a JNDI name is merely not bound
-     * yet.
-     */
+    /** A change of topic deletes the messages, so it is refused when a JNDI name is merely not bound yet. */
     private void refuseGuessedTopicChange(EndpointView existing) {
         String configuredName = settings.destination().name();
         boolean unboundJndiName =

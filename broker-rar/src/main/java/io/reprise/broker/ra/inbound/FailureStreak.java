@@ -12,9 +12,7 @@ final class FailureStreak {
     private long firstMsgId;
     private boolean multipleMessages;
 
-    /**
-     * @param limit the number of failures at which the streak is too long; 0 for no limit
-     */
+    /** A limit of 0 means that the streak is never too long. */
     FailureStreak(int limit) {
         this.limit = limit;
     }
@@ -31,11 +29,7 @@ final class FailureStreak {
         multipleMessages = false;
     }
 
-    /**
-     * Counts a failed delivery.
-     *
-     * @return whether the streak is now too long
-     */
+    /** Counts a failed delivery, and returns whether the streak is now too long. */
     synchronized boolean recordFailure(long msgId) {
         if (failures == 0) {
             firstMsgId = msgId;
@@ -45,7 +39,6 @@ final class FailureStreak {
         return limit > 0 && multipleMessages && failures >= limit;
     }
 
-    /** Returns the number of consecutive failures. */
     int length() {
         return failures;
     }

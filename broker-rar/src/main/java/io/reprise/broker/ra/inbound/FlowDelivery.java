@@ -69,18 +69,13 @@ final class FlowDelivery {
         return flow.end();
     }
 
-    /**
-     * Stops new deliveries and lets running ones finish. Prefetched messages are released without counting an attempt.
-     */
+    /** Stops new deliveries and lets running ones finish. Prefetched messages are released, uncounted. */
     void stop() {
         flow.close();
         sessions.forEach(SessionDelivery::stop);
     }
 
-    /**
-     * Waits for running deliveries, and returns false if some are still running at the timeout. An interrupt is
-     * restored after the wait.
-     */
+    /** Waits uninterruptibly for running deliveries, and returns false if some outlast the timeout. */
     boolean awaitStopped(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         boolean interrupted = false;

@@ -21,9 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.transaction.xa.XAResource;
 
-/**
- * Holds all activations of an adapter, keyed by the identity of the container's objects [WILDFLY.md 10]. Thread-safe.
- */
+/** An adapter's activations, keyed by identity of the container's objects [WILDFLY.md 10]. Thread-safe. */
 public final class InboundDelivery {
     private static final Logger LOG = SafeLogger.of(InboundDelivery.class);
 
@@ -98,10 +96,7 @@ public final class InboundDelivery {
         }
     }
 
-    /**
-     * Deactivates a bean, and waits up to its {@code stopTimeout} for running deliveries. Does nothing if it is not
-     * active.
-     */
+    /** Deactivates a bean if it is active, and waits up to {@code stopTimeout} for running deliveries. */
     public void deactivate(MessageEndpointFactory factory, ActivationSpec spec) {
         Entry entry;
         synchronized (activations) {

@@ -15,10 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts one session's deliveries to Jakarta Messaging messages, passes them to the bean and settles them. Used by
- * one thread at a time.
- */
+/** Converts one session's deliveries, passes them to the bean and settles them. Not thread-safe. */
 final class Presenter {
     private static final Logger LOG = SafeLogger.of(Presenter.class);
 

@@ -14,9 +14,7 @@ final class PresenterFactory {
     private final ActivationSettings.Delivery settings;
     private final AdapterEnvironment environment;
 
-    /**
-     * @throws NoSuchMethodException if the bean is not a {@code MessageListener}
-     */
+    /** Throws {@link NoSuchMethodException} if the bean is not a {@code MessageListener}. */
     PresenterFactory(MessageEndpointFactory factory, ActivationSettings settings, AdapterEnvironment environment)
             throws NoSuchMethodException, InvalidPropertyException {
         this.factory = factory;
@@ -34,9 +32,6 @@ final class PresenterFactory {
         }
     }
 
-    /**
-     * @param outcomes receives the outcome of each delivery
-     */
     Presenter create(CreditReceiver receiver, String vpnName, Presenter.OutcomeListener outcomes) {
         Settlement settlement = settlement(receiver, environment.engine().vpn(vpnName));
         BeanEndpoint endpoint = new BeanEndpoint(

@@ -19,12 +19,7 @@ public class RepriseActivationSpec extends LegacyActivationProperties implements
     @Override
     public void validate() throws InvalidPropertyException {}
 
-    /**
-     * Parses and validates the properties.
-     *
-     * @throws InvalidPropertyException naming every property that is invalid, conflicts with another, or is not
-     *     supported
-     */
+    /** Parses the properties. The exception names each one that is invalid, conflicting or unsupported. */
     public ActivationSettings settings() throws InvalidPropertyException {
         return ActivationParser.parse(rawValues());
     }

@@ -20,10 +20,7 @@ import java.util.function.Function;
 final class SessionDelivery implements ConsumerHandler {
     private static final Logger LOG = SafeLogger.of(SessionDelivery.class);
 
-    /**
-     * How long the thread waits after the last message. Another often follows soon, and switching threads would cost
-     * more.
-     */
+    /** How long the thread waits for another message, which is often cheaper than switching threads. */
     private static final Duration LINGER = Duration.ofMillis(20);
 
     /** How long the session may keep its thread while other tasks wait for one. */
@@ -43,9 +40,7 @@ final class SessionDelivery implements ConsumerHandler {
     private volatile boolean stopping;
     private volatile long sliceEndNanos;
 
-    /**
-     * @param onClosed called once, after the session has closed and all its deliveries have finished
-     */
+    /** Calls {@code onClosed} once, after the session has closed and all its deliveries have finished. */
     SessionDelivery(
             DeliverySettler vpn,
             ConsumerFlow flow,
@@ -64,10 +59,7 @@ final class SessionDelivery implements ConsumerHandler {
         finishTask();
     }
 
-    /**
-     * Stops requesting messages, and lets a running delivery finish. May be called from any thread, and does not wait
-     * for that delivery.
-     */
+    /** Stops requesting messages, without waiting for a running delivery. May be called from any thread. */
     void stop() {
         synchronized (this) {
             if (stopping) {

@@ -22,7 +22,7 @@ interface Settlement {
     /** Ensures that the delivery's transaction cannot commit, whatever the container does. */
     default void voteRollback() {}
 
-    /** The container is done with it: it is acknowledged, failed or released. On the delivery thread [WILDFLY.md 7]. */
+    /** Acknowledges, fails or releases a finished delivery. Runs on the delivery thread [WILDFLY.md 7]. */
     DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt);
 
     /** Sends any batched acknowledgements. Called when no message is waiting. */

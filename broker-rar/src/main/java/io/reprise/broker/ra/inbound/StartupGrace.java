@@ -18,7 +18,7 @@ final class StartupGrace {
     private long pollsLeft = POLLS;
     private long failoverPollsLeft = POLLS;
 
-    /** The activation is bound, so the next change of owner gets the full time again. */
+    /** Restarts the time allowed for a change of owner. Called after each successful bind. */
     void bound() {
         failoverPollsLeft = POLLS;
     }

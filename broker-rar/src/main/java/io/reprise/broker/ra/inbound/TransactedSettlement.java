@@ -16,9 +16,9 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The acknowledgement is part of the delivery's transaction: the XAResource <em>is</em> the settlement. What it decided is read from
- * the branch, and a message is only failed by the delivery thread, when that is back: a reaper that rolls back while the bean still
- * runs fails nothing [WILDFLY.md 3, 7].
+ * Acknowledges messages in the delivery's XA transaction, and reads the outcome from the branch. Only the delivery
+ * thread fails a message, once the bean has returned, even if the transaction reaper rolled back earlier [WILDFLY.md 3,
+ * 7].
  */
 final class TransactedSettlement implements Settlement, BranchParticipant {
     private final CreditReceiver receiver;

@@ -1,7 +1,4 @@
-/**
- * Delivery to message-driven beans: activations, their properties and sessions, and the delivery protocol [JCA 2.1
- * §13].
- */
+/** Delivery to message-driven beans: activations, sessions and the delivery protocol [JCA 2.1 §13]. */
 @NullMarked
 package io.reprise.broker.ra.inbound;
 

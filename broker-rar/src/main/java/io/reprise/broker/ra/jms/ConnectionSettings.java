@@ -14,7 +14,6 @@ public record ConnectionSettings(@Nullable String clientId, DeserializationAllow
     public static final ConnectionSettings DEFAULTS =
             new ConnectionSettings(null, DeserializationAllowList.EVERYTHING, false);
 
-    /** Returns a copy that sends direct messages by default. */
     public ConnectionSettings sendingDirect() {
         return new ConnectionSettings(clientId, allowList, true);
     }

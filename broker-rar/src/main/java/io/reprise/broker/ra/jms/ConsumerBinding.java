@@ -17,10 +17,7 @@ import org.apache.qpid.jms.meta.JmsConnectionInfo;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Translates a connection's requests for consumers, browsers and temporary queues into calls to the broker.
- * Thread-safe.
- */
+/** Creates a connection's consumers, browsers and temporary queues in the broker. Thread-safe. */
 final class ConsumerBinding {
     private final VpnSpi vpn;
     private final BrokerSpi broker;
@@ -30,9 +27,7 @@ final class ConsumerBinding {
     private final ConsumerFlows flows;
     private volatile boolean noLocalUsed;
 
-    /**
-     * @param clock supplies the current time for relative replay start times
-     */
+    /** The clock resolves relative replay start times. */
     ConsumerBinding(VpnSpi vpn, BrokerSpi broker, Caller caller, JmsConnectionInfo connection, InstantSource clock) {
         this.vpn = vpn;
         this.broker = broker;
@@ -88,7 +83,6 @@ final class ConsumerBinding {
         return declaredQueues;
     }
 
-    /** Deletes the named durable subscription. */
     void unsubscribe(String subscriptionName) {
         broker.routing().unsubscribe(caller, SubscriptionEndpoint.nameOf(explicitClientId(), subscriptionName));
     }

@@ -26,17 +26,11 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * Binds a client's consumers to a queue or to a durable or temporary topic endpoint, or opens a live subscription.
+ * Binds a client's consumers to endpoints, or opens live subscriptions. The clock resolves relative replay start times.
  * Thread-safe.
- *
- * @param clock supplies the current time for relative replay start times
  */
 public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, InstantSource clock) {
-    /**
-     * Binds a consumer and starts the replay that it asks for. Blocks.
-     *
-     * @throws BrokerException if the engine refuses; then nothing is bound
-     */
+    /** Binds a consumer and starts any replay that it requests. Blocks. After a failure nothing is bound. */
     public ConsumerFlow open(ConsumerRequest request) {
         request.destination().replay().ifPresent(wish -> requireReplayable(request, wish));
         request.destination().live().ifPresent(wish -> requirePlainTopic(request, wish));
@@ -137,9 +131,7 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
         }
     }
 
-    /**
-     * Rejects live options on a queue or a durable or shared subscription, because a live subscriber has no endpoint.
-     */
+    /** Rejects live options on a queue or a durable or shared subscription, which all need an endpoint. */
     private static void requirePlainTopic(ConsumerRequest request, LiveSubscriptionSpec liveSpec) {
         if (request.kind() != Kind.TOPIC) {
             String actual = request.kind() == Kind.QUEUE ? "a queue" : "a durable or shared subscription";

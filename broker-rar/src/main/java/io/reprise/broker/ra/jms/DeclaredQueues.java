@@ -36,9 +36,7 @@ public final class DeclaredQueues {
         this(vpn, endpoints, null);
     }
 
-    /**
-     * @param recent caches lookups for sends; null to look up the queue every time
-     */
+    /** With {@code recent}, the lookups for sends are cached. */
     DeclaredQueues(VpnSpi vpn, EndpointAdministration endpoints, @Nullable RecentQueues recent) {
         this.recent = recent;
         this.vpn = vpn;

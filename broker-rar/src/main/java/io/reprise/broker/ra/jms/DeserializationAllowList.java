@@ -33,10 +33,7 @@ public record DeserializationAllowList(boolean everything, List<String> prefixes
         prefixes = List.copyOf(prefixes);
     }
 
-    /**
-     * Parses comma-separated names. A single {@code *} allows all classes, and empty text allows only the built-in
-     * types.
-     */
+    /** Parses comma-separated names. {@code *} allows all classes, and empty text only the built-in ones. */
     public static DeserializationAllowList parse(String text) {
         if (text.strip().equals("*")) {
             return EVERYTHING;
@@ -48,7 +45,6 @@ public record DeserializationAllowList(boolean everything, List<String> prefixes
         return new DeserializationAllowList(false, names);
     }
 
-    /** Returns whether the class may be deserialized. */
     public boolean allows(Class<?> type) {
         Class<?> element = type;
         while (element.isArray()) {

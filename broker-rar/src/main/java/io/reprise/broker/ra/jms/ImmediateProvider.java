@@ -32,10 +32,7 @@ abstract class ImmediateProvider implements Provider {
         this.messageFactory = messageFactory;
     }
 
-    /**
-     * Runs the step and completes the request. If the step throws, the request fails with the matching Jakarta
-     * Messaging exception.
-     */
+    /** Runs the step and completes the request, or fails it with the matching JMS exception. */
     static void run(AsyncResult request, Step step) {
         try {
             step.run();
@@ -57,7 +54,6 @@ abstract class ImmediateProvider implements Provider {
         return new ProviderException(e.getMessage(), e);
     }
 
-    /** The work of one request. */
     interface Step {
         void run() throws JMSException;
     }

@@ -40,10 +40,7 @@ import org.apache.qpid.jms.provider.AsyncResult;
 import org.apache.qpid.jms.provider.ProviderConstants.ACK_TYPE;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The Qpid JMS provider of one connection. It implements the client library's requests by calling the broker's SPI in
- * the same JVM. Thread-safe.
- */
+/** The Qpid JMS provider of one connection, which calls the broker's SPI in this JVM. Thread-safe. */
 final class InVmProvider extends ImmediateProvider implements ListenerDelivery.FailureListener {
     private final VpnSpi vpn;
     private final ConsumerBinding binding;
@@ -55,9 +52,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
     private final ConnectionResources resources = new ConnectionResources();
     private final AtomicLong asyncSendIds = new AtomicLong();
 
-    /**
-     * @param executor runs listener wake-ups and the completions of asynchronous sends and acknowledgements
-     */
+    /** The executor runs listener wake-ups and completes asynchronous sends and acknowledgements. */
     InVmProvider(
             VpnSpi vpn,
             ConsumerBinding binding,
@@ -203,9 +198,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
         }
     }
 
-    /**
-     * Completes the request first, because the library must record the send as pending before its completion arrives.
-     */
+    /** Completes the request first: the library must record the send before its completion arrives. */
     private void sendWithCompletion(JmsOutboundMessageDispatch envelope, SessionWork work, AsyncResult request) {
         if (!isEncoded(envelope)) {
             run(request, () -> message(envelope));

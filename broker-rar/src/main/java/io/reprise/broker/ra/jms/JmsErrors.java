@@ -30,10 +30,7 @@ public final class JmsErrors {
                 : unknown(outcome);
     }
 
-    /**
-     * Returns the exception for a local transaction that was rejected, and so rolled back, or whose outcome is unknown
-     * [JMS 3.1 §6.2.7].
-     */
+    /** Returns the exception for a commit that rolled back or has an unknown outcome [JMS 3.1 §6.2.7]. */
     static JMSException ofCommit(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Rejected rejected) {
             return new TransactionRolledBackException(
@@ -42,7 +39,6 @@ public final class JmsErrors {
         return unknown(outcome);
     }
 
-    /** Returns the exception for an unsupported feature. */
     static JMSException notSupported(String feature) {
         return of(ErrorCode.NOT_SUPPORTED, feature + ": not supported by this version", null);
     }

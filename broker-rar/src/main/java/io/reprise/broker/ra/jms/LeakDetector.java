@@ -16,7 +16,6 @@ public final class LeakDetector {
 
     private LeakDetector() {}
 
-    /** The registration of one object. */
     public interface Watch {
         /** Ends the registration because the object was closed. The release action does not run. */
         void cancel();

@@ -5,10 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/**
- * Caches the queue name that a destination resolves to for up to a second, because in a cluster the lookup is a network
- * round trip. Thread-safe.
- */
+/** Caches resolved queue names for up to a second, to save round trips in a cluster. Thread-safe. */
 final class RecentQueues {
     private final InstantSource clock;
     private final Map<Key, String> names = new ConcurrentHashMap<>();

@@ -225,10 +225,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
         }
     }
 
-    /**
-     * Does nothing. The session checks ownership by name, so that the owner can also consume from a copy such as
-     * JMSReplyTo.
-     */
+    /** Does nothing. The session checks ownership by name, so that copies such as JMSReplyTo also work. */
     @Override
     protected void checkConsumeFromTemporaryDestination(JmsTemporaryDestination destination) {}
 

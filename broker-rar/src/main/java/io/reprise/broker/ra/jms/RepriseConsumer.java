@@ -95,7 +95,6 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
         }
     }
 
-    /** A consumer of a shared non-durable subscription. */
     static final class Shared extends RepriseConsumer {
         Shared(RepriseSession session, JmsDestination topic, String name, @Nullable String selector)
                 throws JMSException {
@@ -108,7 +107,6 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
         }
     }
 
-    /** A consumer of a shared durable subscription. */
     static final class SharedDurable extends RepriseConsumer {
         SharedDurable(RepriseSession session, JmsDestination topic, String name, @Nullable String selector)
                 throws JMSException {

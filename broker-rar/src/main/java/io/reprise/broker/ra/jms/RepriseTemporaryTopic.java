@@ -20,10 +20,7 @@ public final class RepriseTemporaryTopic extends JmsTemporaryTopic {
         this.owner = owner;
     }
 
-    /**
-     * Throws if the topic was deleted. The sender must check this, because a topic has no endpoint whose absence the
-     * broker would detect.
-     */
+    /** Throws if the topic was deleted. The broker cannot detect that, because a topic has no endpoint. */
     void requireExisting() throws JMSException {
         if (owner != null) {
             owner.requireOwn(this);

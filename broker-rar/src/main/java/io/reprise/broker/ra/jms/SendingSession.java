@@ -67,10 +67,7 @@ abstract class SendingSession extends JmsSession {
                         tracked));
     }
 
-    /**
-     * Creates a declared reply queue now. The responder receives only its name, and may reply before the requester
-     * consumes from it.
-     */
+    /** Creates a declared reply queue now: the responder gets only its name, and may reply at once. */
     private void ensureReplyQueue(@Nullable Message message) throws JMSException {
         Destination replyTo = message == null ? null : message.getJMSReplyTo();
         if (replyTo != null && Destinations.isDeclared(replyTo)) {

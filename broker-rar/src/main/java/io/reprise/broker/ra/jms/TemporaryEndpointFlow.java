@@ -4,10 +4,7 @@ import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;
 
-/**
- * The flow of a non-durable consumer. Closing it deletes its temporary endpoint and all unacknowledged messages.
- * Thread-safe.
- */
+/** A non-durable consumer's flow. Closing it deletes the endpoint and its messages. Thread-safe. */
 final class TemporaryEndpointFlow extends FlowDecorator {
     private final TemporaryEndpoint endpoint;
 
