@@ -11,13 +11,9 @@ final class Quietly {
 
     private Quietly() {}
 
-    interface CloseAction {
-        void close() throws JMSException;
-    }
-
-    static void close(CloseAction action) {
+    static void close(ConnectionHandle.Action action) {
         try {
-            action.close();
+            action.run();
         } catch (JMSException | RuntimeException e) {
             LOG.log(Level.DEBUG, "not closed cleanly", e);
         }

@@ -144,17 +144,13 @@ final class SessionHandle implements QueueSession, TopicSession, XAQueueSession,
         session().unsubscribe(name);
     }
 
-    private MessageProducer wrapProducer(MessageProducer delegate) {
-        return new ProducerHandle(parent, (JmsMessageProducer) delegate);
-    }
-
     private ConsumerHandle wrapConsumer(MessageConsumer delegate) {
         return new ConsumerHandle(parent, (JmsMessageConsumer) delegate);
     }
 
     @Override
     public MessageProducer createProducer(@Nullable Destination destination) throws JMSException {
-        return wrapProducer(session().createProducer(destination));
+        return new ProducerHandle(parent, (JmsMessageProducer) session().createProducer(destination));
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class VpnXaResource implements XAResource {
         if ((flags & (TMJOIN | TMRESUME)) == 0) {
             begin(xid);
         } else {
-            join(find(xid), xid);
+            join(require(xid), xid);
         }
     }
 
@@ -77,19 +77,12 @@ public final class VpnXaResource implements XAResource {
 
     @Override
     public int prepare(Xid xid) throws XAException {
-        Branch branch = find(xid);
-        if (branch == null) {
-            throw failure(XAException.XAER_NOTA, xid, "is not known");
-        }
-        return completer.prepare(branch, xid);
+        return completer.prepare(require(xid), xid);
     }
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
-        Branch branch = find(xid);
-        if (branch == null && onePhase) {
-            throw failure(XAException.XAER_NOTA, xid, "is not known");
-        }
+        Branch branch = onePhase ? require(xid) : find(xid);
         if (branch == null) {
             recoveredBranches().commit(xid);
         } else if (onePhase) {
@@ -166,6 +159,14 @@ public final class VpnXaResource implements XAResource {
         return registry().find(access.name(), xid);
     }
 
+    private Branch require(Xid xid) throws XAException {
+        Branch branch = find(xid);
+        if (branch == null) {
+            throw failure(XAException.XAER_NOTA, xid, "is not known");
+        }
+        return branch;
+    }
+
     /** Returns the registry, which is cached so that a delivery that outlives its adapter can still use it. */
     private BranchRegistry registry() throws XAException {
         BranchRegistry cached = registry;
@@ -196,10 +197,7 @@ public final class VpnXaResource implements XAResource {
         }
     }
 
-    private void join(@Nullable Branch branch, Xid xid) throws XAException {
-        if (branch == null) {
-            throw failure(XAException.XAER_NOTA, xid, "is not known");
-        }
+    private void join(Branch branch, Xid xid) throws XAException {
         try {
             if (!branch.addParticipant(requireParticipant())) {
                 throw failure(XAException.XAER_PROTO, xid, "is " + branch.state());

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The entity tags in an {@code If-Match} or {@code If-None-Match} header [RFC 9110 §13.1.1, §13.1.2]. Immutable.
@@ -68,10 +69,8 @@ record EntityTags(boolean any, List<EntityTag> tags) {
     String text() {
         return any
                 ? "*"
-                : String.join(
-                        ", ",
-                        tags.stream()
-                                .map(tag -> (tag.isWeak() ? "W/\"" : "\"") + tag.getValue() + '"')
-                                .toList());
+                : tags.stream()
+                        .map(tag -> (tag.isWeak() ? "W/\"" : "\"") + tag.getValue() + '"')
+                        .collect(Collectors.joining(", "));
     }
 }

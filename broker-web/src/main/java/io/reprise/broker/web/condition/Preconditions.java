@@ -46,7 +46,7 @@ public final class Preconditions {
 
     /** Like {@link #notModifiedResponse(EntityTag)}, for a version number. */
     public @Nullable Response notModifiedResponse(long version) {
-        return unchanged(tag(version));
+        return notModifiedResponse(tag(version));
     }
 
     /**
@@ -54,16 +54,16 @@ public final class Preconditions {
      *
      * @throws BrokerException VERSION_CONFLICT if {@code If-Match} names another version
      */
-    public @Nullable Response unchanged(EntityTag version) {
-        return unchanged(Optional.of(version));
+    public @Nullable Response notModifiedResponse(EntityTag version) {
+        return notModifiedResponse(Optional.of(version));
     }
 
     /** Like {@link #notModifiedResponse(EntityTag)}, for an object without a version. */
     public @Nullable Response notModifiedResponseUnversioned() {
-        return unchanged(Optional.empty());
+        return notModifiedResponse(Optional.empty());
     }
 
-    private @Nullable Response unchanged(Optional<EntityTag> version) {
+    private @Nullable Response notModifiedResponse(Optional<EntityTag> version) {
         requireMatch(version);
         return matchesIfNoneMatch(version)
                 ? Response.notModified().tag(version.orElse(null)).build()

@@ -82,7 +82,7 @@ public final class DefinitionsResource extends EngineResource {
         call.requireNoParameters();
         byte[] document = DefinitionsText.document(definitions.get());
         EntityTag version = DefinitionsText.tag(document);
-        Response unchanged = conditions.unchanged(version);
+        Response unchanged = conditions.notModifiedResponse(version);
         Response.ResponseBuilder response =
                 unchanged == null ? Response.ok(document).tag(version) : Response.fromResponse(unchanged);
         return response.header(HttpHeaders.CACHE_CONTROL, "no-store").build();

@@ -1,7 +1,6 @@
 package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
@@ -12,7 +11,6 @@ import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -116,8 +114,7 @@ final class EventStream implements LiveConnection, WriteListener {
         try {
             write(source, sink);
         } catch (IOException | RuntimeException failure) {
-            LOG.log(System.Logger.Level.DEBUG, "a live stream was interrupted", failure);
-            close("it is incomplete");
+            onError(failure);
         } catch (Error e) {
             // The event that was being written must not be skipped.
             close("it is incomplete");
@@ -150,16 +147,8 @@ final class EventStream implements LiveConnection, WriteListener {
             heartbeatDue = false;
             return EventText.heartbeat();
         }
-        if (!memory.hasRoom()) {
-            return null;
-        }
-        for (LiveEvent event = source.poll(); event != null; event = source.poll()) {
-            Optional<StreamFrame> frame = frames.of(event);
-            if (frame.isPresent()) {
-                return EventText.of(frame.get());
-            }
-        }
-        return null;
+        StreamFrame frame = memory.hasRoom() ? frames.next(source) : null;
+        return frame == null ? null : EventText.of(frame);
     }
 
     private void flush(ServletOutputStream sink) throws IOException {

@@ -59,7 +59,7 @@ public final class LiveStreams implements ServletContextListener {
         addSocket(
                 context,
                 new WebSocketUpgradeFilter(source, newConnections),
-                new SocketConfigurator(source, clock, newConnections, streams));
+                new SocketConfigurator(() -> new SubjectSocket(source, clock, newConnections, streams)));
         heartbeatTask = timer.scheduleAtFixedRate(
                 newConnections::sendHeartbeats, HEARTBEAT_SECONDS, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
         connections = newConnections;

@@ -29,7 +29,7 @@ final class ServerFrames {
     }
 
     /** Returns the reply to a client's frame, with that frame's {@code id}. */
-    static String of(@Nullable JsonFields request, String subject, String status) {
+    static String of(JsonFields request, String subject, String status) {
         Map<String, Object> json = statusFields(request);
         json.put("subject", subject);
         json.put("status", status);

@@ -1,24 +1,16 @@
 package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.web.broker.BrokerSource;
 import jakarta.websocket.server.ServerEndpointConfig;
-import java.time.InstantSource;
 import java.util.Map;
-import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** Creates the endpoint of each WebSocket with its dependencies. Thread-safe. */
 final class SocketConfigurator extends ServerEndpointConfig.Configurator {
-    private final BrokerSource source;
-    private final InstantSource clock;
-    private final LiveConnections connections;
-    private final Executor executor;
+    private final Supplier<SubjectSocket> sockets;
 
-    SocketConfigurator(BrokerSource source, InstantSource clock, LiveConnections connections, Executor executor) {
-        this.source = source;
-        this.clock = clock;
-        this.connections = connections;
-        this.executor = executor;
+    SocketConfigurator(Supplier<SubjectSocket> sockets) {
+        this.sockets = sockets;
     }
 
     ServerEndpointConfig endpoint(String path) {
@@ -29,7 +21,7 @@ final class SocketConfigurator extends ServerEndpointConfig.Configurator {
 
     @Override
     public <T> T getEndpointInstance(Class<T> endpointClass) {
-        return endpointClass.cast(new SubjectSocket(source, clock, connections, executor));
+        return endpointClass.cast(sockets.get());
     }
 
     /** Returns the VPN named in the query string, or the default VPN. */

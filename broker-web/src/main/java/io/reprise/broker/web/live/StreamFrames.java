@@ -1,10 +1,11 @@
 package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a subscription's events to frames. One status frame follows the initial messages, whether or not they were a
@@ -25,18 +26,21 @@ final class StreamFrames {
         this.status = status;
     }
 
-    /** Returns the frame for an event, or empty if a later frame reports the event. */
-    Optional<StreamFrame> of(LiveEvent event) {
-        if (event instanceof LiveEvent.Received received) {
-            return Optional.of(message(received));
+    /** Polls the subscription until an event yields a frame. Returns null if no such event is available. */
+    @Nullable
+    StreamFrame next(LiveSubscription subscription) {
+        for (LiveEvent event = subscription.poll(); event != null; event = subscription.poll()) {
+            if (event instanceof LiveEvent.Received received) {
+                return message(received);
+            }
+            if (event instanceof LiveEvent.Begun begun) {
+                return new StreamFrame(status.name(), position(begun.covers()), Map.of());
+            }
+            if (event instanceof LiveEvent.Recovered recovered) {
+                status = StartStatus.of(recovered.complete());
+            }
         }
-        if (event instanceof LiveEvent.Begun begun) {
-            return Optional.of(new StreamFrame(status.name(), position(begun.covers()), Map.of()));
-        }
-        if (event instanceof LiveEvent.Recovered recovered) {
-            status = StartStatus.of(recovered.complete());
-        }
-        return Optional.empty();
+        return null;
     }
 
     private StreamFrame message(LiveEvent.Received received) {

@@ -14,7 +14,7 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.security.Principal;
-import java.util.Enumeration;
+import java.util.Collections;
 import java.util.Set;
 
 /**
@@ -78,8 +78,7 @@ final class WebSocketUpgradeFilter extends HttpFilter {
     }
 
     private static void requireKnownParameters(HttpServletRequest request) {
-        for (Enumeration<String> names = request.getParameterNames(); names.hasMoreElements(); ) {
-            String name = names.nextElement();
+        for (String name : Collections.list(request.getParameterNames())) {
             if (!PARAMETERS.contains(name)) {
                 throw BrokerException.refused(
                         ErrorCode.INVALID_PARAMETER, "parameter " + name, "unknown", "token, vpn");

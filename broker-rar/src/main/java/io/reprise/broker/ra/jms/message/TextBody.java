@@ -15,18 +15,12 @@ final class TextBody extends MessageFacade implements JmsTextMessageFacade {
     private @Nullable String text;
 
     TextBody(MessageContext context) {
-        this(new MessageHeaders(context), new MessageProperties(), null, null);
+        this(new MessageHeaders(context), new MessageProperties(), null);
     }
 
     TextBody(MessageHeaders headers, MessageProperties properties, byte @Nullable [] stored) {
-        this(headers, properties, stored, null);
-    }
-
-    private TextBody(
-            MessageHeaders headers, MessageProperties properties, byte @Nullable [] stored, @Nullable String text) {
         super(headers, properties);
         this.stored = stored;
-        this.text = text;
     }
 
     @Override
@@ -55,7 +49,9 @@ final class TextBody extends MessageFacade implements JmsTextMessageFacade {
 
     @Override
     public TextBody copy() {
-        return new TextBody(headers().copy(), properties().copy(), stored, text);
+        TextBody copy = new TextBody(headers().copy(), properties().copy(), stored);
+        copy.text = text;
+        return copy;
     }
 
     @Override
@@ -68,11 +64,10 @@ final class TextBody extends MessageFacade implements JmsTextMessageFacade {
      */
     @Override
     byte[] storedBody() {
-        byte[] result = stored;
-        if (result == null) {
-            result = text == null ? NO_BYTES : Utf8Text.encode(text);
+        if (stored != null) {
+            return stored;
         }
-        return result;
+        return text == null ? NO_BYTES : Utf8Text.encode(text);
     }
 
     @Override

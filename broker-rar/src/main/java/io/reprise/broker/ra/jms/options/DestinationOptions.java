@@ -44,9 +44,7 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
         }
         Map<String, String> values = parseOptions(address, address.substring(optionsIndex + 1));
         return new DestinationOptions(
-                address.substring(0, optionsIndex),
-                replay(address, values),
-                LiveOptions.read(values, (actual, allowed) -> invalidOption(address, actual, allowed)));
+                address.substring(0, optionsIndex), replay(address, values), LiveOptions.read(address, values));
     }
 
     /**
@@ -57,7 +55,7 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
      * @throws BrokerException if the destination has options
      */
     public static void requireNone(JmsDestination destination, ErrorCode code, String operation) {
-        int optionsIndex = optionsIndex(destination);
+        int optionsIndex = optionsIndex(destination.isQueue(), destination.getAddress());
         if (optionsIndex >= 0) {
             throw BrokerException.refused(
                     code,
@@ -65,10 +63,6 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
                     destination.getAddress().substring(optionsIndex),
                     "without options");
         }
-    }
-
-    private static int optionsIndex(JmsDestination destination) {
-        return optionsIndex(destination.isQueue(), destination.getAddress());
     }
 
     /** Returns the index of the {@code ?} that starts the options, or a negative number if there are none. */
@@ -136,7 +130,7 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
         }
     }
 
-    private static BrokerException invalidOption(String address, String actual, String allowed) {
+    static BrokerException invalidOption(String address, String actual, String allowed) {
         return BrokerException.refused(ErrorCode.INVALID_PARAMETER, "options of " + address, actual, allowed);
     }
 }
