@@ -63,9 +63,7 @@ public final class LiveDelivery implements Delivery {
         return live().message();
     }
 
-    /**
-     * Returns the message's sequence number in this stream. A live message has no id by which it could be looked up.
-     */
+    /** Returns the message's number in this stream. A live message has no id by which it could be looked up. */
     @Override
     public long msgId() {
         return deliveryNumber;

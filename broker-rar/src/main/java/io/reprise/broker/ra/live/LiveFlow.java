@@ -42,10 +42,7 @@ public final class LiveFlow implements ConsumerFlow {
     private long lastDeliveryNumber;
     private long discarded;
     private boolean receivedSinceSubscribe;
-    /**
-     * The message id up to which events were taken. This flow still presents those, so a new subscription starts after
-     * it.
-     */
+    /** The last message id taken. This flow still presents those events, so a new subscription starts after it. */
     private OptionalLong takenThrough = OptionalLong.empty();
 
     /** The result of a recovery, to be reported with the next message. */
@@ -237,18 +234,12 @@ public final class LiveFlow implements ConsumerFlow {
         signal();
     }
 
-    /**
-     * Returns the number of signals so far. Read it before {@link #take}, and pass it to {@link #await} if that returns
-     * null.
-     */
+    /** Read this before {@link #take}, and pass it to {@link #await} if that returns null. */
     synchronized long signalCount() {
         return signalCount;
     }
 
-    /**
-     * Waits until the signal count exceeds {@code since}, the flow ends or the timeout passes. Preserves the interrupt
-     * status.
-     */
+    /** Waits for a signal after {@code since}, the flow's end or the timeout. Preserves the interrupt status. */
     synchronized void await(long since, Duration timeout) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         try {

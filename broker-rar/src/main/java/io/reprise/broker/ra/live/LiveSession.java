@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One delivery session of a live subscriber. Used by one thread at a time, but any thread may return a delivery. */
+/** One delivery session of a live subscriber. Used by one thread at a time, but any thread may release. */
 final class LiveSession implements ConsumerSession {
     private final LiveFlow flow;
     /** The flow's signal count before the last take. */

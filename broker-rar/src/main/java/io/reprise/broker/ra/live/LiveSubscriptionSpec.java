@@ -24,16 +24,10 @@ public record LiveSubscriptionSpec(LiveStart start, Duration conflation) {
     /** The {@code topicDelivery} value that selects a live subscription. */
     public static final String DIRECT = "direct";
 
-    /**
-     * The {@code topicDelivery} value that selects delivery from an endpoint, which is the default if no live option is
-     * given.
-     */
+    /** The {@code topicDelivery} value for delivery from an endpoint; the default without live options. */
     public static final String GUARANTEED = "guaranteed";
 
-    /**
-     * Creates options without a start position. The subscription starts with the history if {@code history} is
-     * positive, and otherwise with the snapshot if that is requested.
-     */
+    /** Starts with the history if {@code history} is positive, and otherwise with the snapshot if requested. */
     public static LiveSubscriptionSpec of(int history, boolean snapshot, Duration conflation) {
         LiveStart withoutHistory = snapshot ? new LiveStart.Snapshot() : new LiveStart.Nothing();
         return new LiveSubscriptionSpec(history > 0 ? new LiveStart.History(history) : withoutHistory, conflation);

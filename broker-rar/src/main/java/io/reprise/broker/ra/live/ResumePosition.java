@@ -3,10 +3,7 @@ package io.reprise.broker.ra.live;
 import io.reprise.broker.model.live.LiveStart;
 import java.util.OptionalLong;
 
-/**
- * The position from which a live subscriber resumes when it subscribes again. It outlives the subscriptions.
- * Thread-safe.
- */
+/** The position from which a live subscriber resumes. It outlives the subscriptions. Thread-safe. */
 public final class ResumePosition {
     private OptionalLong throughMsgId = OptionalLong.empty();
 
@@ -15,10 +12,7 @@ public final class ResumePosition {
         throughMsgId = OptionalLong.of(msgId);
     }
 
-    /**
-     * Returns the start of a new subscription: after the last presented message, or {@code initialStart} if no position
-     * is recorded yet.
-     */
+    /** Returns the start after the last presented message, or {@code initialStart} if there is none yet. */
     synchronized LiveStart start(LiveStart initialStart) {
         return throughMsgId.isPresent() ? new LiveStart.AfterMessage(throughMsgId.getAsLong()) : initialStart;
     }

@@ -1,7 +1,4 @@
-/**
- * Live subscribers inside the server: consumers and message-driven beans that subscribe to a topic without an endpoint.
- * See docs/snapshots.md.
- */
+/** Consumers and message-driven beans that subscribe to a topic without an endpoint. See docs/snapshots.md. */
 @NullMarked
 package io.reprise.broker.ra.live;
 

@@ -62,10 +62,7 @@ final class ClientSocket {
         return queuedBytes < MAX_QUEUED_BYTES && wire.isOpen() && wire.channel().isWritable();
     }
 
-    /**
-     * Returns the memory account for outgoing packets and messages. {@link #send} takes over the memory charge of its
-     * packet.
-     */
+    /** Returns the memory account for outgoing data. {@link #send} takes over the charge of its packet. */
     MemoryAccount memory() {
         return wire.outbound();
     }
@@ -151,10 +148,7 @@ final class ClientSocket {
         }
     }
 
-    /**
-     * Subtracts written bytes from the queue size. Returns whether the queue was full, so that the session may be
-     * waiting.
-     */
+    /** Subtracts written bytes, and returns whether the queue was full, so that the session may be waiting. */
     private synchronized boolean dequeued(long bytes) {
         boolean wasFull = queuedBytes >= MAX_QUEUED_BYTES;
         queuedBytes -= bytes;

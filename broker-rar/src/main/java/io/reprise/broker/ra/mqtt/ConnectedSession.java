@@ -161,10 +161,7 @@ final class ConnectedSession {
         return endReason != null;
     }
 
-    /**
-     * Returns the unsettled deliveries to their queues, and stores the state that the next connection needs to resume
-     * them.
-     */
+    /** Returns the unsettled deliveries to their queues, and stores what the next connection needs to resume. */
     void detach() {
         WorkUnit unit = new WorkUnit().change(header(context.nowMillis()));
         if (!keepsWill) {

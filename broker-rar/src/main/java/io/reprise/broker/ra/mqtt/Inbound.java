@@ -68,11 +68,7 @@ final class Inbound {
         return receipts.get(packetId) == Receipt.UNDECIDED;
     }
 
-    /**
-     * Handles a PUBLISH.
-     *
-     * @param packet a packet whose payload is a byte array
-     */
+    /** Handles a PUBLISH whose payload is a byte array. */
     void publish(MqttMessage packet, int packetBytes) {
         MqttPublishVariableHeader header = (MqttPublishVariableHeader) packet.variableHeader();
         int qos = packet.fixedHeader().qosLevel().value();

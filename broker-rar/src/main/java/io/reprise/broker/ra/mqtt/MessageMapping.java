@@ -37,10 +37,7 @@ final class MessageMapping {
     private static final int MAX_FIELD_BYTES = 65_535;
     private static final long MAX_EXPIRY_SECONDS = 0xFFFF_FFFFL;
 
-    /**
-     * The time to live for an expiry interval of 0, which lasts for less than a second. A time to live of 0 would mean
-     * no expiry.
-     */
+    /** The time to live for an expiry interval of 0 (under a second). A time to live of 0 would mean no expiry. */
     private static final long MIN_TTL_MILLIS = 999;
 
     private MessageMapping() {}
@@ -104,9 +101,7 @@ final class MessageMapping {
         return ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes), UTF_8);
     }
 
-    /**
-     * Returns the properties of an outgoing PUBLISH. Values from other protocols that MQTT cannot carry are left out.
-     */
+    /** Returns the properties of an outgoing PUBLISH, without the values that MQTT cannot carry. */
     static MqttProperties toProperties(Message message, long waitedMillis) {
         MqttProperties out = new MqttProperties();
         if (message.bodyKind() == BodyKind.TEXT && isUtf8(message.body())) {

@@ -17,10 +17,7 @@ record MessageRef(long id, int replay, String retainedTopic) {
                 taken.delivery().msgId(), taken.isOwn() ? taken.delivery().replay() : SHARED, "");
     }
 
-    /**
-     * Identifies a retained message by the sum of its publish time and sequence number. Both only grow, so a later
-     * snapshot has a greater sum.
-     */
+    /** Identifies a retained message by its publish time plus its sequence number, a sum that only grows. */
     static MessageRef of(LiveMessage snapshot) {
         return new MessageRef(
                 snapshot.publishedMillis() + snapshot.position().seq(),

@@ -56,11 +56,7 @@ final class Outbound {
         }
     }
 
-    /**
-     * Starts sending a subscription's retained messages.
-     *
-     * @param afterTopic the last topic that an earlier connection sent; empty to send all
-     */
+    /** Starts sending the retained messages after {@code afterTopic}, the last one sent before; empty for all. */
     void sendRetained(Subscription subscription, LiveTap.Snapshots snapshots, String afterTopic) {
         if (!snapshots.isFinished()) {
             cancelRetained(subscription.filter().text());
@@ -187,10 +183,7 @@ final class Outbound {
         return true;
     }
 
-    /**
-     * Resends an unacknowledged retained message. It is skipped if it has been replaced, because the new message will
-     * be delivered.
-     */
+    /** Resends an unacknowledged retained message, unless a newer one, which will be delivered, replaced it. */
     private boolean resendRetained() {
         MessageRef ref = interrupted.poll();
         if (ref == null) {

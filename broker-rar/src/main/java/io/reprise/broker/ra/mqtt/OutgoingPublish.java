@@ -35,10 +35,7 @@ record OutgoingPublish(Message message, int qos, boolean retain, MqttProperties 
         return message.retained() && matching.stream().anyMatch(Subscription::retainAsPublished);
     }
 
-    /**
-     * Returns null if the topic is not a valid MQTT topic name, or the packet is too large for the client
-     * [MQTT-3.1.2-25].
-     */
+    /** Returns null if the topic is invalid in MQTT, or the packet is too large for the client [MQTT-3.1.2-25]. */
     static @Nullable OutgoingPublish of(
             Message message, int qos, boolean retain, List<Subscription> matching, long waitedMillis, Packets client) {
         int length = 2 + message.topic().utf8Length() + (qos > 0 ? 2 : 0) + message.body().length;
@@ -59,10 +56,7 @@ record OutgoingPublish(Message message, int qos, boolean retain, MqttProperties 
                 : null;
     }
 
-    /**
-     * Builds the packet; call this only once. Topic aliases are assigned to the first topics that a connection
-     * receives.
-     */
+    /** Builds the packet; call this only once. The first topics that a connection receives get the aliases. */
     MqttMessage packet(int packetId, boolean duplicate, Packets client, Map<String, Integer> aliases) {
         String topic = message.topic().text();
         boolean known = aliases.containsKey(topic);

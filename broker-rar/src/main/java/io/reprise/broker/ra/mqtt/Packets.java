@@ -98,10 +98,7 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
                 : connAck(reason.inConnAck().code, false, reasonString(text, 0));
     }
 
-    /**
-     * Encodes the rejection of a version 5 CONNECT that was not decoded, in which case Netty's encoder does not know
-     * the version.
-     */
+    /** Encodes the rejection of an undecoded version 5 CONNECT, whose version Netty's encoder does not know. */
     static ByteBuf undecodedRefusal(Reason reason) {
         return Unpooled.wrappedBuffer(new byte[] {0x20, 3, 0, (byte) reason.inConnAck().code, 0});
     }

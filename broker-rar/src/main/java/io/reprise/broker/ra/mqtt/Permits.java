@@ -12,10 +12,7 @@ final class Permits {
         free = count;
     }
 
-    /**
-     * Takes a permit and returns true if one is free. Otherwise returns false, and runs {@code granted} once a permit
-     * has been taken for the caller.
-     */
+    /** Returns true if it took a free permit. Otherwise runs {@code granted} once one is taken for the caller. */
     synchronized boolean acquire(Runnable granted) {
         if (free == 0) {
             waiting.add(granted);

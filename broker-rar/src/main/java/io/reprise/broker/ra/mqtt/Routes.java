@@ -19,11 +19,7 @@ final class Routes {
     /** The queue serves the ids in {@code (afterMsgId, throughMsgId]}. */
     private record Route(Subscription subscription, long afterMsgId, long throughMsgId) {}
 
-    /**
-     * The unshared subscriptions that accept a message.
-     *
-     * @param queued whether one of them gets it from the queue
-     */
+    /** The unshared subscriptions that accept a message, and whether one of them gets it from the queue. */
     record Match(List<Subscription> subscriptions, boolean queued) {}
 
     Routes(String clientId) {

@@ -96,9 +96,7 @@ final class Session implements Executor {
         });
     }
 
-    /**
-     * Publishes the will of an offline session and expires it, if these are due. Then releases the caller's reference.
-     */
+    /** Publishes an offline session's will and expires it, if due. Then releases the caller's reference. */
     void review(Runnable onDone) {
         afterPublishes(() -> {
             reviewNow();
@@ -107,10 +105,7 @@ final class Session implements Executor {
         });
     }
 
-    /**
-     * Disconnects and deletes the session, and releases the caller's reference. The result is whether the session
-     * existed.
-     */
+    /** Disconnects and deletes the session, and releases the caller's reference. Yields whether it existed. */
     CompletableFuture<Boolean> delete() {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         afterPublishes(() -> whenLocked(
@@ -132,10 +127,7 @@ final class Session implements Executor {
         }
     }
 
-    /**
-     * Runs an action under the session's lock. While another node holds the lock, later commands wait without blocking
-     * a thread.
-     */
+    /** Runs an action under the session's lock. While another node has it, commands wait without a thread. */
     private void whenLocked(
             int attempts, BooleanSupplier acquire, Runnable action, Consumer<RuntimeException> onFailure) {
         try {

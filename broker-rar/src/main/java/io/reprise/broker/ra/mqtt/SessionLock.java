@@ -36,9 +36,8 @@ final class SessionLock {
     }
 
     /**
-     * Takes the lock unless another node has it. Blocks.
-     *
-     * @param eviction the reason with which that node is to disconnect its client; null to leave it connected
+     * Takes the lock unless another node has it. Blocks. If {@code eviction} is not null, that node disconnects its
+     * client with that reason.
      */
     boolean tryAcquire(@Nullable Reason eviction) {
         if (cluster.isPresent() && lock == null) {

@@ -131,10 +131,7 @@ final class SessionQueues {
         return context.broker().routing().endpoints(caller);
     }
 
-    /**
-     * Returns the queue settings. A full queue drops new messages, so that an offline subscriber cannot block the
-     * publishers.
-     */
+    /** A full queue drops new messages, so that an offline subscriber cannot block the publishers. */
     private EndpointSettings settings() {
         return EndpointSettings.clientCreated(EndpointKind.QUEUE)
                 .with(EndpointAttributes.MAX_SPOOL_USAGE, (long)

@@ -66,10 +66,7 @@ final class Sessions {
         return closing;
     }
 
-    /**
-     * Returns the single instance for this id and increments its reference count. Each call must be matched by {@link
-     * #release}.
-     */
+    /** Returns the single instance for this id. Each call must be matched by {@link #release}. */
     Session acquire(SessionId id) {
         return requireNonNull(inUse.compute(
                         id,
@@ -105,10 +102,7 @@ final class Sessions {
                                 TimeUnit.MILLISECONDS)));
     }
 
-    /**
-     * Retries a failed review in a second. If the VPN is unavailable on this node, the session is reviewed when the VPN
-     * returns.
-     */
+    /** Retries a failed review in a second or, if the VPN is unavailable on this node, when the VPN returns. */
     void reviewFailed(SessionId id, MqttException cause) {
         LOG.log(System.Logger.Level.DEBUG, () -> id + " could not be updated: " + cause.text());
         schedule(
@@ -168,10 +162,7 @@ final class Sessions {
         }
     }
 
-    /**
-     * Waits until the closed connections have stored their state. Pending wills and expiries are processed at the next
-     * start.
-     */
+    /** Waits until the closed connections have stored their state. Wills and expiries wait for the next start. */
     void close() {
         closing = true;
         timers.values().forEach(timer -> timer.cancel(false));

@@ -69,9 +69,7 @@ final class Sources {
             return source.filter;
         }
 
-        /**
-         * Prevents a lost connection from counting as a failed attempt, because a QoS 2 delivery is resumed afterwards.
-         */
+        /** Keeps a lost connection from counting as a failed attempt, because a QoS 2 delivery is resumed. */
         void exempt() {
             source.receiver.apply(delivery.token(), DeliveryAction.EXEMPT);
         }

@@ -4,12 +4,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
-/**
- * One subscription of a session.
- *
- * @param qos as granted
- * @param identifier 0 for none
- */
+/** One subscription of a session, with the granted QoS. The identifier is 0 if there is none. */
 record Subscription(MqttFilter filter, int qos, boolean noLocal, boolean retainAsPublished, int identifier) {
     /** Returns whether this subscription's guaranteed messages are stored in the session's own queue. */
     boolean isQueued() {

@@ -113,9 +113,7 @@ final class Subscriptions {
         client.socket().send(client.packets().subAck(packet.variableHeader().messageId(), codes, problem));
     }
 
-    /**
-     * @param filters the session's filters, to which the granted one is added
-     */
+    /** Validates a request, and adds its filter to the session's {@code filters}. */
     private Granted grant(MqttTopicSubscription request, int identifier, Set<String> filters) {
         MqttFilter filter = permitted(MqttFilter.parse(request.topicFilter()));
         MqttSubscriptionOption options = request.option();

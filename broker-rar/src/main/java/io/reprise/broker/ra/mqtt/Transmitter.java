@@ -103,12 +103,7 @@ final class Transmitter {
         write(publish.packet(0, false, client.packets(), aliases), publish.packetBytes(), false);
     }
 
-    /**
-     * Starts or resumes a delivery.
-     *
-     * @param publish null to discard the message
-     * @param pending null for a retained message
-     */
+    /** Starts or resumes a delivery; a null {@code publish} discards it. A retained one has no {@code pending}. */
     void send(@Nullable OutgoingPublish publish, MessageRef message, Sources.@Nullable PendingDelivery pending) {
         if (publish != null && publish.qos() > 0) {
             start(publish, message, pending);
@@ -241,10 +236,7 @@ final class Transmitter {
         }
     }
 
-    /**
-     * Submits the acknowledgements and packet ids gathered so far as one work unit. Does not block, because the unit
-     * publishes nothing.
-     */
+    /** Submits the gathered acknowledgements and packet ids. Does not block, because nothing is published. */
     void flush() {
         if (unit.isEmpty()) {
             return;

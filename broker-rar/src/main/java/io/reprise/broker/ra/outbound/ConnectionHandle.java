@@ -70,9 +70,7 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
         void run() throws JMSException;
     }
 
-    /**
-     * @param login the credentials that the application supplied
-     */
+    /** {@code login} holds the credentials that the application supplied. */
     ConnectionHandle(ConnectionSource source, Login login) {
         this.source = source;
         this.login = login;

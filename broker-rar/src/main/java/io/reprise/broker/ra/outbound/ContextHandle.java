@@ -15,10 +15,7 @@ import org.apache.qpid.jms.JmsMessageProducer;
 import org.apache.qpid.jms.JmsSession;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The JMSContext that an application in a container holds [JMS 3.1 §12.2]. Its session is created on first use. Not
- * thread-safe.
- */
+/** The JMSContext in a container [JMS 3.1 §12.2]. Its session is created on first use. Not thread-safe. */
 final class ContextHandle extends SessionContext implements XAJMSContext {
     private final ConnectionHandle connection;
     private final int sessionMode;

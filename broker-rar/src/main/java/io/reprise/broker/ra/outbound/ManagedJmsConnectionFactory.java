@@ -100,7 +100,6 @@ public final class ManagedJmsConnectionFactory extends FactoryOverloads implemen
         return reference;
     }
 
-    /** Returns the name of the VPN that this factory connects to. */
     public String vpnName() {
         return managedFactory.getVpn();
     }

@@ -8,10 +8,7 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A local transaction that the container runs on this connection [JCA 2.1 §7.7]. It is implemented as an XA branch that
- * always commits in one phase.
- */
+/** A local transaction that the container runs [JCA 2.1 §7.7], as an XA branch that commits in one phase. */
 final class ManagedLocalTransaction implements LocalTransaction {
     private final VpnXaResource resource;
     private @Nullable LocalXid xid;

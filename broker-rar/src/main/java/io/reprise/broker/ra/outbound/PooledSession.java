@@ -41,10 +41,7 @@ public final class PooledSession implements AutoCloseable {
         }
     }
 
-    /**
-     * Closes the session because the container has taken the connection back. A JTA transaction keeps the work done so
-     * far.
-     */
+    /** Closes the session because the container took the connection back. A JTA transaction keeps its work. */
     void detach() {
         synchronized (this) {
             connection = null;

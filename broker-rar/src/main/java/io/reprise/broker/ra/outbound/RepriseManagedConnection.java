@@ -185,7 +185,6 @@ final class RepriseManagedConnection implements ManagedConnection {
         return participant.isJoined();
     }
 
-    /** Starts message delivery. */
     void start() throws JMSException {
         RepriseConnection open = currentConnection();
         if (open != null) {

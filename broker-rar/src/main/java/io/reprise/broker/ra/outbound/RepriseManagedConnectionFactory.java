@@ -115,10 +115,7 @@ public class RepriseManagedConnectionFactory
         return invalid;
     }
 
-    /**
-     * Returns any valid idle connection with the same VPN and user. Nothing else distinguishes them, because each
-     * handle gets a new session.
-     */
+    /** Returns any valid connection with the same VPN and user, because each handle gets a new session. */
     @Override
     public @Nullable ManagedConnection matchManagedConnections(
             Set connections, Subject subject, ConnectionRequestInfo request) {
@@ -194,10 +191,7 @@ public class RepriseManagedConnectionFactory
         password = value;
     }
 
-    /**
-     * Returns the classes and packages that an ObjectMessage may deserialize, separated by commas, or {@code *} for
-     * all.
-     */
+    /** Returns the comma-separated classes and packages that an ObjectMessage may contain; {@code *} for all. */
     public String getDeserializationAllowList() {
         return deserializationAllowList;
     }

@@ -2,11 +2,7 @@ package io.reprise.broker.ra.outbound;
 
 import jakarta.resource.spi.ManagedConnectionMetaData;
 
-/**
- * The metadata that a managed connection reports to the container.
- *
- * @param userName empty if no user name was given
- */
+/** The metadata that a managed connection reports to the container. The user name may be empty. */
 record RepriseManagedConnectionMetaData(String userName) implements ManagedConnectionMetaData {
     @Override
     public String getEISProductName() {

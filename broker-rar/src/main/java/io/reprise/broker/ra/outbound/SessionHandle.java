@@ -131,9 +131,7 @@ final class SessionHandle implements QueueSession, TopicSession, XAQueueSession,
         throw Forbidden.inContainer("Session.setMessageListener");
     }
 
-    /**
-     * Always throws. This method is meant for application servers, and applications must not call it [JMS 3.1 §12.2].
-     */
+    /** Always throws, because this method is meant only for application servers [JMS 3.1 §12.2]. */
     @Override
     public void run() {
         throw new java.lang.IllegalStateException("Session.run is not allowed in a container");

@@ -3,9 +3,5 @@ package io.reprise.broker.ra.outbound;
 import io.reprise.broker.ra.environment.Login;
 import jakarta.resource.spi.ConnectionRequestInfo;
 
-/**
- * A request for a pooled connection.
- *
- * @param login the credentials that the application supplied, if any
- */
+/** A request for a pooled connection, with the credentials that the application supplied, if any. */
 record SessionRequest(Login login) implements ConnectionRequestInfo {}

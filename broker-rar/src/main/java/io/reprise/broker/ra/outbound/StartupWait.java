@@ -24,11 +24,7 @@ final class StartupWait {
         this.clock = clock;
     }
 
-    /**
-     * Repeats the step while it fails with {@code VPN_STARTING}.
-     *
-     * @throws BrokerException any other failure immediately, or {@code VPN_STARTING} after the deadline or an interrupt
-     */
+    /** Repeats the step while it fails with {@code VPN_STARTING}, until the deadline or an interrupt. */
     void retry(Runnable step) {
         while (true) {
             try {

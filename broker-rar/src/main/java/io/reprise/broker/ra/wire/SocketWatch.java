@@ -146,10 +146,7 @@ final class SocketWatch extends ChannelDuplexHandler {
         context.fireChannelWritabilityChanged();
     }
 
-    /**
-     * Returns whether the socket has stopped accepting data, as opposed to the event loop being too busy to write.
-     * Thread-safe.
-     */
+    /** Returns whether the socket accepts no more data, as opposed to the event loop being busy. Thread-safe. */
     boolean isBlocked() {
         return blocked;
     }

@@ -36,9 +36,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One client socket, as its protocol sees it. Call the methods on its event loop unless they are marked thread-safe.
- */
+/** One client socket, as its protocol sees it. Call methods on its event loop unless marked thread-safe. */
 public final class WireConnection {
     static final String INTERNAL_ERROR = "Internal error; see the server log";
     private static final System.Logger LOG = SafeLogger.of(WireConnection.class);
@@ -159,10 +157,7 @@ public final class WireConnection {
         return client != null;
     }
 
-    /**
-     * Ends the handshake, registers the connection for the management API, and returns a view of the VPN that carries
-     * the client id.
-     */
+    /** Ends the handshake, registers the connection for management, and returns the VPN for this client id. */
     public VpnSpi opened(String clientId) {
         WireClient admitted = Objects.requireNonNull(client, "The client has not logged in");
         watch.handshakeCompleted();
@@ -214,10 +209,7 @@ public final class WireConnection {
         }
     }
 
-    /**
-     * Charges received bytes to the buffer budget until {@link #release} or the close. If this returns false, the
-     * caller must disconnect.
-     */
+    /** Charges received bytes until {@link #release} or the close. On false, the caller must disconnect. */
     public boolean reserve(long bytes) {
         inbound.add(bytes);
         inbound.relieve();
@@ -229,10 +221,7 @@ public final class WireConnection {
         context.budget().release(this, bytes);
     }
 
-    /**
-     * Counts bytes of the {@link #outbound} account towards the listeners' limit too. If this returns false, the caller
-     * must disconnect.
-     */
+    /** Counts {@link #outbound} bytes towards the listeners' limit too. On false, the caller must disconnect. */
     public boolean reserveUnread(long bytes) {
         unreadBytes += bytes;
         return !unregistered && context.budget().reserve(this, bytes);
@@ -252,10 +241,7 @@ public final class WireConnection {
         return inbound.slowness() + outbound.slowness();
     }
 
-    /**
-     * Disconnects the client because the buffer budget is exhausted. Thread-safe. If called on the event loop, the
-     * connection is closed when this returns.
-     */
+    /** Disconnects because the buffer budget is exhausted. Thread-safe; immediate if called on the event loop. */
     public void disconnectOverBudget() {
         String reason = WireKeys.BUFFER_SIZE + " is used up, and this connection is the slowest";
         (outbound.slowness() > inbound.slowness() ? outbound : inbound).shed(reason);

@@ -60,11 +60,7 @@ public final class WireContext {
         return threads.workers();
     }
 
-    /**
-     * Checks that a client may create another endpoint. Blocks.
-     *
-     * @throws BrokerException {@code SUBSCRIPTION_LIMIT}
-     */
+    /** Throws {@code SUBSCRIPTION_LIMIT} unless the client may create another endpoint. Blocks. */
     public void requireEndpointAllowance(WireClient client) {
         VpnEndpoints vpn = broker.routing().endpoints(Caller.management(client.vpnName()));
         int limit = settings.maxEndpointsPerUser();

@@ -21,9 +21,7 @@ public record WireHost(
         Function<String, SSLContext> sslContexts,
         BooleanSupplier suspended,
         InstantSource clock) {
-    /**
-     * Returns the host for a JVM without an application server. Its only TLS context is {@code default}, the JVM's own.
-     */
+    /** Returns the host for a JVM without a server. Its only TLS context is {@code default}, the JVM's own. */
     public static WireHost plain(ThreadFactory threads) {
         return new WireHost(threads, 0, WireHost::jvmContext, () -> false, InstantSource.system());
     }

@@ -66,7 +66,6 @@ public final class WireServer implements AutoCloseable {
         return server;
     }
 
-    /** Adds a listener. */
     public synchronized void listen(ListenerView configured) {
         if (closed) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "The broker has stopped");

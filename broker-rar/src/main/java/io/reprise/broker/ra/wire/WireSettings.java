@@ -19,11 +19,7 @@ public final class WireSettings {
         this.values = values;
     }
 
-    /**
-     * Reads the properties whose names start with {@code reprise.wire.}.
-     *
-     * @throws BrokerException {@code INVALID_PARAMETER}, naming every unknown name and invalid value
-     */
+    /** Reads {@code reprise.wire.*}. Throws {@code INVALID_PARAMETER}, naming each unknown name and bad value. */
     public static WireSettings read(Map<?, ?> properties) {
         WireSettings settings = new WireSettings(WireKeys.ALL.readProperties(WireKeys.PREFIX, properties));
         settings.listeners().forEach(settings::requireSecure);

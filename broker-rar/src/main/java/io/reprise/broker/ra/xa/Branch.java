@@ -93,9 +93,7 @@ public final class Branch {
 
     /**
      * Moves the branch to {@code DECIDING} if it is in one of the given states, which gives the caller the exclusive
-     * right to prepare, commit or roll back.
-     *
-     * @return the previous state; if it is not one of the given states, nothing has changed
+     * right to prepare, commit or roll back. Returns the previous state in either case.
      */
     synchronized BranchState beginDecision(Set<BranchState> from) {
         BranchState before = state;
@@ -126,7 +124,7 @@ public final class Branch {
         notifyParticipants(BranchParticipant::settled);
     }
 
-    /** Completes the branch, and has the participants return its deliveries to their endpoints. */
+    /** Completes the branch, and has the participants fail its deliveries. */
     void completeAndReturnDeliveries(BranchState finalState) {
         registry.forget(this);
         synchronized (this) {
@@ -167,10 +165,7 @@ public final class Branch {
         }
     }
 
-    /**
-     * Logs a participant's failure instead of throwing it, because an XAResource may report only the outcome [LOG.md
-     * L25].
-     */
+    /** Only logs a participant's failure, because an XAResource may report only the outcome [LOG.md L25]. */
     private void notifyParticipants(BranchParticipant participant, BiConsumer<BranchParticipant, Branch> notification) {
         try {
             notification.accept(participant, this);

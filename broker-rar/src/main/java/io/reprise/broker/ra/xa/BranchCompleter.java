@@ -36,10 +36,7 @@ final class BranchCompleter {
     private final VpnAccess access;
     private final boolean waitsInOutage;
 
-    /**
-     * @param waitsInOutage whether to wait while the VPN is unavailable; false for recovery, because a stopping server
-     *     waits for the recovery scan
-     */
+    /** Recovery must not wait while the VPN is unavailable, because a stopping server waits for its scan. */
     BranchCompleter(VpnAccess access, boolean waitsInOutage) {
         this.access = access;
         this.waitsInOutage = waitsInOutage;
@@ -104,10 +101,7 @@ final class BranchCompleter {
         }
     }
 
-    /**
-     * Commits a branch that is not in the registry, for example one from before a restart. Returns the engine's
-     * outcome.
-     */
+    /** Commits a branch that is not in the registry, for example one from before a restart. */
     CommitOutcome commitRecovered(Xid xid) {
         return callEngine(vpn -> vpn.commitPrepared(xid));
     }
@@ -184,10 +178,7 @@ final class BranchCompleter {
         return before;
     }
 
-    /**
-     * Calls the engine. Failing to reach it counts as a rejection. An exception from the call itself makes the outcome
-     * unknown.
-     */
+    /** Failing to reach the engine is a rejection. An exception from the call itself is an unknown outcome. */
     private CommitOutcome callEngine(Function<VpnSpi, CommitOutcome> operation) {
         VpnSpi vpn;
         try {

@@ -7,24 +7,17 @@ package io.reprise.broker.ra.xa;
  */
 public interface BranchParticipant {
     /**
-     * Directs further work into the branch's work unit (XA start, including TMJOIN and TMRESUME).
-     *
-     * @throws IllegalStateException if another branch is joined
+     * Directs further work into the branch (XA start, including TMJOIN and TMRESUME). Throws {@code
+     * IllegalStateException} if another branch is joined.
      */
     void join(Branch branch);
 
     /** Stops adding work to the branch (XA end, including TMSUSPEND). Does nothing if no branch is joined. */
     void leave();
 
-    /**
-     * Called when the branch was committed, or rolled back after a prepare. The engine is responsible for its
-     * deliveries.
-     */
+    /** Called after a commit, or a rollback after a prepare. The engine is responsible for the deliveries. */
     void settled(Branch branch);
 
-    /**
-     * Called when the branch was rolled back before a prepare, or its outcome is unknown. The participant must return
-     * its deliveries to their endpoints.
-     */
+    /** Fails the branch's deliveries, because it was rolled back before a prepare or its outcome is unknown. */
     void returned(Branch branch);
 }

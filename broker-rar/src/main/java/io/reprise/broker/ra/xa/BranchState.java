@@ -17,7 +17,6 @@ public enum BranchState {
     /** The outcome could not be determined, for example that of an interrupted one-phase commit. */
     OUTCOME_UNKNOWN;
 
-    /** Returns whether this is a terminal state. */
     public boolean isFinal() {
         return this == COMMITTED || this == ROLLED_BACK || this == OUTCOME_UNKNOWN;
     }

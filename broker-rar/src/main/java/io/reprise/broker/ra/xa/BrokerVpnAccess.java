@@ -5,11 +5,7 @@ import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * Finds a VPN by name at each use. Thread-safe.
- *
- * @param broker throws while the engine is not running
- */
+/** Finds a VPN by name at each use. {@code broker} throws while the engine is not running. Thread-safe. */
 public record BrokerVpnAccess(Supplier<BrokerSpi> broker, Supplier<BranchRegistry> registry, String name)
         implements VpnAccess {
     @Override

@@ -4,10 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.UUID;
 import javax.transaction.xa.Xid;
 
-/**
- * The Xid of a local transaction, which no transaction manager knows. Such a branch is never prepared, so this id is
- * never stored.
- */
+/** The Xid of a local transaction, which no transaction manager knows. It is never prepared or stored. */
 public record LocalXid(UUID id) implements Xid {
     private static final int FORMAT = 0x4C4F434C;
 

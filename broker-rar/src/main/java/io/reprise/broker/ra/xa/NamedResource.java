@@ -23,9 +23,7 @@ public final class NamedResource implements XAResourceWrapper {
     private final XAResource resource;
     private final String jndiName;
 
-    /**
-     * @param jndiName the JNDI name of the connection factory that recovery uses
-     */
+    /** {@code jndiName} names the connection factory that recovery uses. */
     public NamedResource(XAResource resource, String jndiName) {
         this.resource = resource;
         this.jndiName = jndiName;

@@ -38,10 +38,7 @@ public final class OnePhaseCommits {
 
     private volatile @Nullable TransactionHost host;
 
-    /**
-     * @param minWait the minimum wait for an outcome, however short the transaction's timeout
-     * @param stopWait the wait for an outcome once the server is stopping
-     */
+    /** The least wait for an outcome, whatever the transaction's timeout, and the wait in a stopping server. */
     record Limits(Duration minWait, Duration stopWait) {
         /** Both waits are longer than a failover. */
         static final Limits DEFAULT = new Limits(Duration.ofSeconds(30), Duration.ofSeconds(10));
@@ -64,10 +61,7 @@ public final class OnePhaseCommits {
         return server != null && server.isStopping();
     }
 
-    /**
-     * @param timeout the transaction's timeout, which is also how long to wait for an unknown outcome
-     * @param commit commits the branch's unit
-     */
+    /** Runs {@code commit}, and waits up to the transaction's timeout if the outcome is unknown. */
     CommitOutcome commit(VpnAccess access, Branch branch, Duration timeout, Supplier<CommitOutcome> commit) {
         CommitTicket last = idle.pollFirst();
         CommitTicket ticket =

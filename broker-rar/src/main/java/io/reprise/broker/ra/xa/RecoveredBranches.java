@@ -26,9 +26,7 @@ final class RecoveredBranches {
     private final VpnAccess primaryVpn;
     private final boolean allVpns;
 
-    /**
-     * @param primaryVpn the only VPN, or the first one to query
-     */
+    /** {@code primaryVpn} is the only VPN, or the first one to query. */
     RecoveredBranches(VpnAccess primaryVpn, boolean allVpns) {
         this.primaryVpn = primaryVpn;
         this.allVpns = allVpns;
@@ -143,7 +141,6 @@ final class RecoveredBranches {
         return XaFailure.of(code, BranchName.of(vpn.name(), xid), outcome);
     }
 
-    /** Returns whether the branch is unknown to the VPN, or the VPN does not exist. */
     private static boolean isUnknown(CommitOutcome outcome) {
         return BranchCompleter.isUnknownBranch(outcome)
                 || outcome instanceof Rejected rejected && rejected.code() == ErrorCode.NOT_FOUND;

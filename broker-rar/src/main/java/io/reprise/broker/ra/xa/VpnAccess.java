@@ -9,11 +9,7 @@ public interface VpnAccess {
     /** Returns the VPN's name, which identifies the resource manager. */
     String name();
 
-    /**
-     * Returns the VPN.
-     *
-     * @throws io.reprise.broker.model.error.BrokerException if the engine or the VPN is unavailable
-     */
+    /** Returns the VPN, or throws a {@code BrokerException} if it or the engine is unavailable. */
     VpnSpi vpn();
 
     /** Returns the uncompleted branches of this broker's adapters. Fails like {@link #vpn}. */

@@ -42,10 +42,7 @@ public final class VpnXaResource implements XAResource {
         return new VpnXaResource(access, participant);
     }
 
-    /**
-     * Creates a resource that lists and completes this VPN's branches but cannot be enlisted. It holds no resources, so
-     * scans leak nothing.
-     */
+    /** Creates a resource that recovers this VPN's branches but cannot be enlisted. It needs no closing. */
     public static VpnXaResource forRecovery(VpnAccess access) {
         return new VpnXaResource(access, null);
     }

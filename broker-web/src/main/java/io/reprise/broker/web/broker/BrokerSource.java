@@ -5,10 +5,6 @@ import io.reprise.broker.model.spi.BrokerSpi;
 /** Supplies the broker to resources, which call it for each request. Thread-safe. */
 @FunctionalInterface
 public interface BrokerSource {
-    /**
-     * Returns the broker.
-     *
-     * @throws io.reprise.broker.model.error.BrokerException VPN_DOWN while the broker is not running
-     */
+    /** Returns the broker, or throws VPN_DOWN while it is not running. */
     BrokerSpi broker();
 }

@@ -17,7 +17,6 @@ import java.util.Optional;
  * body [CloudEvents HTTP binding 1.0.2 §3.1]. Stateless.
  */
 public final class BinaryEvent {
-    /** The prefix of the attribute headers. */
     public static final String HEADER_PREFIX = "ce-";
 
     private BinaryEvent() {}
@@ -81,10 +80,7 @@ public final class BinaryEvent {
         }
     }
 
-    /**
-     * Encodes a value for a header [§3.1.3.2]. Spaces, quotation marks, percent signs and all bytes outside printable
-     * ASCII are percent-encoded.
-     */
+    /** Percent-encodes spaces, quotation marks, percent signs and bytes outside printable ASCII [§3.1.3.2]. */
     public static String encodeHeaderValue(String value) {
         StringBuilder text = new StringBuilder(value.length());
         for (byte octet : value.getBytes(StandardCharsets.UTF_8)) {

@@ -16,14 +16,12 @@ import java.util.Optional;
  * @param attributes the valid attributes by name, in the order given
  */
 public record CloudEvent(Map<String, String> attributes) {
-    /** The prefix of the attribute properties. */
     public static final String PROPERTY_PREFIX = "cloudEvents_";
 
     static final String SPEC_VERSION = "specversion";
     static final String CONTENT_TYPE = "datacontenttype";
     static final List<String> REQUIRED = List.of(SPEC_VERSION, "id", "source", "type");
 
-    /** Sets the attributes as properties of the message. */
     public void applyTo(MessageBuilder message) {
         attributes.forEach((name, value) -> message.property(PROPERTY_PREFIX + name, value));
     }

@@ -6,18 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/**
- * Collects and validates the attributes of a CloudEvent in a request, and adds errors to a {@link Problems}. Not
- * thread-safe.
- */
+/** Collects the attributes of a CloudEvent, and adds validation errors to {@link Problems}. Not thread-safe. */
 final class CloudEventBuilder {
     private final UnaryOperator<String> label;
     private final Problems problems;
     private final Map<String, String> attributes = new LinkedHashMap<>();
 
-    /**
-     * @param label maps an attribute name to its name in error messages, such as the header's name
-     */
+    /** {@code label} maps an attribute's name to its name in error messages, such as that of the header. */
     CloudEventBuilder(UnaryOperator<String> label, Problems problems) {
         this.label = label;
         this.problems = problems;

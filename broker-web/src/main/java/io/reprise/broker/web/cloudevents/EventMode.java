@@ -12,10 +12,7 @@ public final class EventMode {
 
     private EventMode() {}
 
-    /**
-     * Returns whether the content type is {@link #STRUCTURED_TYPE} in UTF-8. Batches and other formats are not
-     * supported.
-     */
+    /** Returns whether the content type is {@link #STRUCTURED_TYPE} in UTF-8. Batches are not supported. */
     public static boolean isStructured(MultivaluedMap<String, String> headers) {
         String type = headers.getFirst(HttpHeaders.CONTENT_TYPE);
         if (type == null) {

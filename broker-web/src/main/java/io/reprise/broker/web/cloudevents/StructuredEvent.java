@@ -1,6 +1,5 @@
 package io.reprise.broker.web.cloudevents;
 
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
@@ -32,11 +31,7 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
     private static final String DATA_BASE64 = "data_base64";
     private static final String JSON = "application/json";
 
-    /**
-     * Parses an event, and adds validation errors to {@code problems}.
-     *
-     * @throws BrokerException PARSE_ERROR if the body is not a JSON object
-     */
+    /** Adds validation errors to {@code problems}, and throws PARSE_ERROR if the body is not a JSON object. */
     public static StructuredEvent read(byte[] body, Problems problems) {
         JsonObject json = JsonText.parseObject(body);
         CloudEventBuilder event = new CloudEventBuilder(name -> "attribute " + name, problems);
@@ -110,7 +105,6 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
         return new byte[0];
     }
 
-    /** Sets the attributes and the data on the message. */
     public void applyTo(MessageBuilder message) {
         event.applyTo(message);
         dataType.putInto(message, data);

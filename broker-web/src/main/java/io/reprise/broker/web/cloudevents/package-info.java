@@ -1,6 +1,4 @@
-/**
- * Converts between messages and CloudEvents 1.0 over HTTP, in binary and structured mode. See docs/http-messaging.md.
- */
+/** Converts between messages and CloudEvents 1.0 in binary and structured mode. See docs/http-messaging.md. */
 @NullMarked
 package io.reprise.broker.web.cloudevents;
 

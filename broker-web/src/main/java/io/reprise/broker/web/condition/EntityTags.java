@@ -10,10 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The entity tags in an {@code If-Match} or {@code If-None-Match} header [RFC 9110 §13.1.1, §13.1.2]. Immutable.
- *
- * @param any whether the header is {@code *}, which matches any version
- * @param tags the listed tags; empty if {@code any} is set
+ * The tags of {@code If-Match} or {@code If-None-Match} [RFC 9110 §13.1.1, §13.1.2]. For the header {@code *}, which
+ * matches any version, {@code any} is set and the list is empty. Immutable.
  */
 record EntityTags(boolean any, List<EntityTag> tags) {
     private static final String ALLOWED = "*, or ETags joined by commas: \"…\" or W/\"…\"";
@@ -21,12 +19,7 @@ record EntityTags(boolean any, List<EntityTag> tags) {
     private static final Pattern ELEMENT =
             Pattern.compile("[ \t]*((W/)?\"([\\x21\\x23-\\x7E\\x80-\\xFF]*)\")?[ \t]*(,|$)");
 
-    /**
-     * Parses a header.
-     *
-     * @param lines the header's field lines, which together form one list [RFC 9110 §5.3]
-     * @throws BrokerException INVALID_PARAMETER if the list is malformed or empty
-     */
+    /** Parses a header's lines as one list [RFC 9110 §5.3]. Throws INVALID_PARAMETER if malformed or empty. */
     static EntityTags parse(String header, List<String> lines) {
         String value = String.join(", ", lines);
         if (value.strip().equals("*")) {
@@ -53,9 +46,7 @@ record EntityTags(boolean any, List<EntityTag> tags) {
                 ErrorCode.INVALID_PARAMETER, "header " + header, value.isBlank() ? "empty" : value, ALLOWED);
     }
 
-    /**
-     * Returns whether the version matches by strong comparison, in which a weak tag never matches [RFC 9110 §8.8.3.2].
-     */
+    /** Compares by strong comparison, in which a weak tag never matches [RFC 9110 §8.8.3.2]. */
     boolean matchStrongly(EntityTag version) {
         return any || tags.contains(new EntityTag(version.getValue()));
     }

@@ -1,6 +1,5 @@
 package io.reprise.broker.web.condition;
 
-import io.reprise.broker.model.error.BrokerException;
 import jakarta.ws.rs.core.EntityTag;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
@@ -18,12 +17,7 @@ public final class Preconditions {
     private final Optional<EntityTags> ifNoneMatch;
     private final String objectDescription;
 
-    /**
-     * Reads the conditions of a request.
-     *
-     * @param objectDescription names the object in error messages
-     * @throws BrokerException INVALID_PARAMETER if a header is malformed
-     */
+    /** Throws INVALID_PARAMETER if a header is malformed. The description names the object in error messages. */
     public Preconditions(HttpHeaders headers, String objectDescription) {
         this.ifMatch = tags(headers, HttpHeaders.IF_MATCH);
         this.ifNoneMatch = tags(headers, HttpHeaders.IF_NONE_MATCH);
@@ -39,7 +33,6 @@ public final class Preconditions {
         return new EntityTag(Long.toString(version));
     }
 
-    /** Returns whether the request has any conditions. */
     public boolean isPresent() {
         return ifMatch.isPresent() || ifNoneMatch.isPresent();
     }
@@ -49,11 +42,7 @@ public final class Preconditions {
         return notModifiedResponse(tag(version));
     }
 
-    /**
-     * Returns a 304 response if the client already has this version, and otherwise null.
-     *
-     * @throws BrokerException VERSION_CONFLICT if {@code If-Match} names another version
-     */
+    /** Returns a 304 response if the client has this version, or null. Throws if {@code If-Match} names another. */
     public @Nullable Response notModifiedResponse(EntityTag version) {
         return notModifiedResponse(Optional.of(version));
     }
@@ -70,11 +59,7 @@ public final class Preconditions {
                 : null;
     }
 
-    /**
-     * Rejects a change unless the conditions hold for the current version.
-     *
-     * @throws BrokerException VERSION_CONFLICT
-     */
+    /** Throws VERSION_CONFLICT unless the conditions hold for the current version. */
     public void require(long version) {
         require(tag(version));
     }
@@ -96,11 +81,7 @@ public final class Preconditions {
         }
     }
 
-    /**
-     * Rejects the creation of an object if the request has {@code If-Match}, and so expects it to exist.
-     *
-     * @throws BrokerException VERSION_CONFLICT
-     */
+    /** Rejects a creation with VERSION_CONFLICT if {@code If-Match} expects the object to exist. */
     public void requireMissing() {
         if (ifMatch.isPresent()) {
             throw new PreconditionFailed(

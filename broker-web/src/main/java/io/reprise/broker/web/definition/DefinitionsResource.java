@@ -152,9 +152,7 @@ public final class DefinitionsResource extends EngineResource {
         return Optional.of(current);
     }
 
-    /**
-     * @param vpns returns the VPNs whose definitions the document replaces
-     */
+    /** {@code vpns} returns the VPNs whose definitions the document replaces. */
     private Response importDefinitions(
             SempCall call,
             Preconditions conditions,

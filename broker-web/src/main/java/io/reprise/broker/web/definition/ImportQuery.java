@@ -55,9 +55,7 @@ record ImportQuery(boolean dryRun, boolean prune, boolean pruneMessages, OnConfl
         return match.orElse(OnConflict.FAIL);
     }
 
-    /**
-     * @param expected the definitions that must still be current when the import is applied
-     */
+    /** {@code expected} holds the definitions that must still be current when the import is applied. */
     ImportOptions options(Optional<Definitions> expected) {
         return new ImportOptions(dryRun, prune, pruneMessages, onConflict, expected);
     }

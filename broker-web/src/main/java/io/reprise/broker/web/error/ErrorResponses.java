@@ -29,7 +29,6 @@ public final class ErrorResponses {
         return of(code, status, text, method, uri);
     }
 
-    /** Builds a response with the given HTTP status. */
     public static Response of(ErrorCode code, int status, String text, String method, UriInfo uri) {
         boolean semp = isSemp(uri.getPath());
         byte[] body = body(semp, code, status, text, method, uri.getRequestUri().toString());

@@ -31,12 +31,7 @@ public final class HttpExceptionMapper extends ErrorMapper implements ExceptionM
                         .build();
     }
 
-    /**
-     * The error code and text for an HTTP status.
-     *
-     * @param code the closest error code
-     * @param text the description for the user
-     */
+    /** The closest error code for an HTTP status, and a description for the user. */
     record HttpStatusText(ErrorCode code, String text) {
         static HttpStatusText of(int status) {
             return switch (status) {

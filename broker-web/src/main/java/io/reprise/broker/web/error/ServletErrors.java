@@ -15,7 +15,6 @@ public final class ServletErrors {
         writeProblem(response, refusal.code(), refusal.code().httpStatus(), String.valueOf(refusal.getMessage()));
     }
 
-    /** Writes an error response with the given HTTP status. */
     public static void writeProblem(HttpServletResponse response, ErrorCode code, int status, String text)
             throws IOException {
         byte[] body = ErrorResponses.body(false, code, status, text, "", "");

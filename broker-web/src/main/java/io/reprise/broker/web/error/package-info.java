@@ -1,7 +1,4 @@
-/**
- * Converts exceptions to HTTP responses: a SEMP envelope for the management API, and a problem document elsewhere. See
- * docs/errors.md.
- */
+/** Converts exceptions to SEMP envelopes or problem documents. See docs/errors.md. */
 @NullMarked
 package io.reprise.broker.web.error;
 

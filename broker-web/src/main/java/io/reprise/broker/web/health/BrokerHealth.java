@@ -12,10 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * Computes liveness and readiness for the HTTP endpoints and for MicroProfile Health. Thread-safe, and does not access
- * the database.
- */
+/** Computes liveness and readiness, without accessing the database. Thread-safe. */
 final class BrokerHealth {
     /** The components that must have reported. A component that never started reports nothing [WILDFLY.md 19]. */
     private static final List<String> REQUIRED = List.of("adapter", "database");
@@ -44,10 +41,7 @@ final class BrokerHealth {
         }
     }
 
-    /**
-     * Returns the failure that only a server restart can fix, if there is one. Its cause is omitted, because the
-     * callers are anonymous.
-     */
+    /** Returns the failure that only a restart can fix, if any. The cause is hidden from the anonymous callers. */
     List<HealthCheck> fatalFailures() {
         try {
             return ThreadFailures.of(source.broker()).check().stream()
@@ -80,9 +74,8 @@ final class BrokerHealth {
     }
 
     /**
-     * Returns the checks that concern one VPN. It is ready if all of them are up.
-     *
-     * @throws BrokerException {@code NOT_FOUND} if the server has loaded its VPNs and this is not one of them
+     * Returns the checks that one VPN needs to be ready. Throws {@code NOT_FOUND} if the server has loaded its VPNs and
+     * this is not one of them.
      */
     List<HealthCheck> checksOf(String vpn) {
         List<HealthCheck> checks = checks().stream()

@@ -30,10 +30,7 @@ final class HealthProcedures {
         return new HealthCheckResponse("reprise-live", status(failures.isEmpty()), Optional.empty());
     }
 
-    /**
-     * Reports the state of each component. Failure reasons are omitted, because most servers expose health checks
-     * without authentication.
-     */
+    /** Omits the reasons for failures, because most servers expose health checks without authentication. */
     static HealthCheckResponse ready(List<HealthCheck> checks) {
         Map<String, Object> states = new TreeMap<>();
         checks.forEach(check -> states.put(check.name(), status(check.up()).name()));

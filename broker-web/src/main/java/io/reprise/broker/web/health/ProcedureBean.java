@@ -11,10 +11,7 @@ import java.util.Set;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Exposes a health procedure as a CDI bean that the server's MicroProfile Health can find. Immutable; there is one per
- * procedure.
- */
+/** Exposes a health procedure as a CDI bean that the server's MicroProfile Health can find. Immutable. */
 final class ProcedureBean implements Bean<HealthCheck> {
     private final Annotation qualifier;
     private final HealthCheck procedure;

@@ -34,21 +34,13 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /**
-     * Reads one JSON object, keeping the order of its members. An empty stream yields an empty object.
-     *
-     * @throws BrokerException PARSE_ERROR if the stream holds anything else
-     */
+    /** Reads one JSON object, keeping its order, or throws PARSE_ERROR. An empty stream is an empty object. */
     public static Map<String, @Nullable Object> readObject(InputStream in) {
         String text = StrictJson.decode(readBytes(in, MAX_BYTES), BODY);
         return text.isBlank() ? new LinkedHashMap<>() : StrictJson.toMap(StrictJson.parse(text, BODY));
     }
 
-    /**
-     * Parses one JSON object, without a size limit.
-     *
-     * @throws BrokerException PARSE_ERROR if the bytes hold anything else
-     */
+    /** Parses one JSON object, without a size limit, or throws PARSE_ERROR. */
     public static JsonObject parseObject(byte[] utf8) {
         return StrictJson.parse(utf8, BODY);
     }
@@ -91,11 +83,7 @@ public final class JsonText {
         return BUILDERS.createArrayBuilder(values).build().toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /**
-     * Reads the whole stream.
-     *
-     * @throws BrokerException PARSE_ERROR if it is longer than {@code maxBytes} or cannot be read to its end
-     */
+    /** Reads the whole stream. Throws PARSE_ERROR if it exceeds {@code maxBytes} or cannot be read to its end. */
     public static byte[] readBytes(InputStream in, int maxBytes) {
         try {
             byte[] bytes = in.readNBytes(maxBytes + 1);

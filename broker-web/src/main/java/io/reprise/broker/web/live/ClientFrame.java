@@ -40,15 +40,9 @@ sealed interface ClientFrame {
         }
     }
 
-    /** Ends a subscription. */
     record Unsubscribe(String subject) implements ClientFrame {}
 
-    /**
-     * Publishes a message.
-     *
-     * @param subject the subject as the client wrote it
-     * @param closure null to use the time of receipt
-     */
+    /** Publishes a message. The subject is as the client wrote it. A null closure means the time of receipt. */
     record Publish(
             String subject,
             TopicName topic,

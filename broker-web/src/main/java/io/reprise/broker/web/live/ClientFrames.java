@@ -25,9 +25,7 @@ final class ClientFrames {
 
     private ClientFrames() {}
 
-    /**
-     * @throws BrokerException if the frame is invalid; the message lists all of its problems
-     */
+    /** Throws a {@link BrokerException} that lists all problems if the frame is invalid. */
     static ClientFrame read(JsonFields fields) {
         String type = requiredText(fields, "type");
         fields.problems().throwIfAny();

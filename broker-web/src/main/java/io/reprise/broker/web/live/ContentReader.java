@@ -9,10 +9,7 @@ import io.reprise.broker.model.live.LiveSubscription;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Reads a subject's current content by subscribing, collecting the initial messages and unsubscribing. Blocks the
- * request thread.
- */
+/** Reads a subject's current content from a short-lived subscription. Blocks the request thread. */
 final class ContentReader {
     private static final long TIMEOUT_SECONDS = 30;
 
@@ -23,9 +20,7 @@ final class ContentReader {
         this.live = live;
     }
 
-    /**
-     * @throws BrokerException VPN_DOWN if the subscription ends or times out before all initial messages have arrived
-     */
+    /** Throws VPN_DOWN if the subscription ends or times out before all initial messages have arrived. */
     SubjectContent read(LiveRequest request, SubjectContent content) {
         try (LiveSubscription subscription = live.subscribe(request, ready::release)) {
             while (!drainInitialMessages(subscription, content)) {

@@ -1,6 +1,5 @@
 package io.reprise.broker.web.live;
 
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
@@ -45,12 +44,7 @@ final class EventStream implements LiveConnection, WriteListener {
         this.memory = new StreamMemory(client, this::close, work::signal);
     }
 
-    /**
-     * Subscribes. Nothing is written before {@link #start}.
-     *
-     * @throws BrokerException if the subscription is rejected, or TOO_MANY_CONNECTIONS; nothing has changed in that
-     *     case
-     */
+    /** Writes nothing before {@link #start}. A rejection, such as TOO_MANY_CONNECTIONS, changes nothing. */
     void subscribe(LiveSubjects live, LiveRequest request) {
         try {
             connections.add(this);

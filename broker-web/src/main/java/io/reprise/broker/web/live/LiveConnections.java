@@ -17,15 +17,12 @@ final class LiveConnections {
         this.limit = limit;
     }
 
-    /** @throws BrokerException TOO_MANY_CONNECTIONS; VPN_DOWN if the application is stopping */
     synchronized void add(LiveConnection connection) {
         requireRoom();
         open.add(connection);
     }
 
-    /**
-     * @throws BrokerException if {@link #add} would throw
-     */
+    /** Throws TOO_MANY_CONNECTIONS at the limit, and VPN_DOWN if the application is stopping. */
     synchronized void requireRoom() {
         if (stopped) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "the broker is stopping");

@@ -28,7 +28,6 @@ public final class LiveStreams implements ServletContextListener {
     static final String EVENTS_PATH = "/rest/subscribe";
     static final String SOCKET_PATH = "/rest/ws";
 
-    /** The interval between heartbeats. */
     private static final long HEARTBEAT_SECONDS = 15;
 
     private @Nullable LiveConnections connections;
@@ -46,7 +45,6 @@ public final class LiveStreams implements ServletContextListener {
                 pools.timer());
     }
 
-    /** Registers the servlet and the endpoint with the given dependencies. */
     public void start(
             ServletContext context,
             BrokerSource source,

@@ -41,10 +41,7 @@ public final class ProduceResource extends EngineResource {
         this.clock = clock;
     }
 
-    /**
-     * Open to every authenticated user ({@code web.xml}), so that a user without the role gets this API's {@code DENY}
-     * response.
-     */
+    /** Open to all authenticated users ({@code web.xml}), so that one without the role gets {@code DENY}. */
     @POST
     @PermitAll
     public Response produce(

@@ -23,11 +23,7 @@ record ProduceResult(
         return new ProduceResult(subject, closure, ProduceStatus.OK, null);
     }
 
-    /**
-     * Returns the result for a rejected message.
-     *
-     * @throws BrokerException {@code refusal} itself, if the request as a whole is invalid
-     */
+    /** Returns the result for a rejected message, or throws {@code refusal} if the whole request is invalid. */
     static ProduceResult refused(String subject, String closure, BrokerException refusal) {
         return new ProduceResult(subject, closure, ProduceStatus.of(refusal), refusal);
     }

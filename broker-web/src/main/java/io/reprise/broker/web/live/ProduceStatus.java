@@ -24,11 +24,7 @@ enum ProduceStatus {
         return httpStatus;
     }
 
-    /**
-     * Returns the status for an error.
-     *
-     * @throws BrokerException {@code refusal} itself, if the request as a whole is invalid
-     */
+    /** Returns the status for an error, or throws {@code refusal} if the whole request is invalid. */
     static ProduceStatus of(BrokerException refusal) {
         ErrorCode code = refusal.code();
         if (code == ErrorCode.MESSAGE_TOO_BIG) {

@@ -162,9 +162,7 @@ final class SocketConnection implements LiveConnection {
         }
     }
 
-    /**
-     * Returns the next frame and marks it as being sent. Returns null if there is none, or if a send is in progress.
-     */
+    /** Marks the next frame as being sent and returns it; null if there is none or a send is in progress. */
     private synchronized @Nullable String next() {
         if (closed || sending) {
             return null;

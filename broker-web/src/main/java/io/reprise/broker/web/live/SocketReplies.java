@@ -28,7 +28,6 @@ final class SocketReplies {
         return true;
     }
 
-    /** Schedules a heartbeat frame. */
     void scheduleHeartbeat() {
         heartbeatDue = true;
     }

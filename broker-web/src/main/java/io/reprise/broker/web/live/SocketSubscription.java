@@ -3,11 +3,7 @@ package io.reprise.broker.web.live;
 import io.reprise.broker.model.live.LiveSubscription;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One subscription of a WebSocket client.
- *
- * @param subject the subject or filter as the client wrote it
- */
+/** One subscription of a WebSocket client, with its subject or filter as the client wrote it. */
 record SocketSubscription(String subject, LiveSubscription events, StreamFrames frames) {
 
     /** Returns the text of the next frame, or null if none is available. */

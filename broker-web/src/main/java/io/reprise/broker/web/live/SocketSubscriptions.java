@@ -15,9 +15,6 @@ final class SocketSubscriptions {
                 .anyMatch(subscription -> subscription.subject().equals(subject));
     }
 
-    /**
-     * @throws BrokerException INVALID_PARAMETER if the client has reached the subscription limit
-     */
     void requireRoom() {
         if (subscriptions.size() >= StreamQuery.MAX_SUBJECTS) {
             throw BrokerException.refused(
@@ -61,10 +58,7 @@ final class SocketSubscriptions {
         return null;
     }
 
-    /**
-     * Returns the end reason of a subscription that the broker has ended and that is fully read, or an empty string if
-     * there is none.
-     */
+    /** Returns why the broker ended a subscription that is fully read, or an empty string if there is none. */
     String endReason() {
         return subscriptions.stream()
                 .filter(subscription -> subscription.events().isEnded())

@@ -4,10 +4,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.web.undertow.ClientConnection;
 import java.security.Principal;
 
-/**
- * The principal of a WebSocket. It carries the client's identity, including its address and administrator status, and
- * its connection. Immutable.
- */
+/** The principal of a WebSocket, which carries the client's identity and connection. Immutable. */
 record SocketUser(ClientIdentity client, ClientConnection connection) implements Principal {
     @Override
     public String getName() {

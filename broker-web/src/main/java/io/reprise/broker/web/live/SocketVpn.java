@@ -14,10 +14,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The VPN of one WebSocket. It is looked up at each use, because it may stop and restart.
- *
- * @param client the client whose access rules apply
- * @param id the WebSocket's id, for display
+ * The VPN of one WebSocket, with the client's access rules. It is looked up at each use, because it may stop and
+ * restart. {@code id} identifies the WebSocket for display.
  */
 record SocketVpn(BrokerSource source, String name, ClientIdentity client, String id) {
 
@@ -26,7 +24,6 @@ record SocketVpn(BrokerSource source, String name, ClientIdentity client, String
         return source.broker().administration(name).vpn().origin();
     }
 
-    /** @throws io.reprise.broker.model.error.BrokerException as {@code LiveSubjects.subscribe} */
     LiveSubscription subscribe(ClientFrame.Subscribe frame, StreamStart start, Runnable ready) {
         LiveRequest request = new LiveRequest(
                 List.of(frame.filter()),

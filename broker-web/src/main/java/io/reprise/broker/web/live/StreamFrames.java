@@ -15,12 +15,7 @@ final class StreamFrames {
     private final long origin;
     private StartStatus status;
 
-    /**
-     * Creates the converter for one subscription.
-     *
-     * @param origin the origin of the VPN's message ids
-     * @param status see {@link StreamStart#status}
-     */
+    /** {@code origin} is that of the VPN's message ids. For the status, see {@link StreamStart#status}. */
     StreamFrames(long origin, StartStatus status) {
         this.origin = origin;
         this.status = status;

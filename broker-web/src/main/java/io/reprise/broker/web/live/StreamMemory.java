@@ -16,10 +16,7 @@ final class StreamMemory {
     /** The budget and the client connection with which a stream opens its memory account. */
     record Client(MemoryBudget budget, ClientConnection connection) {}
 
-    /**
-     * @param close ends the stream; it is called before the connection is dropped
-     * @param resume makes the stream look for its next frame
-     */
+    /** {@code close} ends the stream before its connection is dropped; {@code resume} wakes the stream. */
     StreamMemory(Client client, Consumer<String> close, Runnable resume) {
         this.resume = resume;
         this.account = client.budget().open(MemoryUse.OUTBOUND, reason -> {

@@ -13,11 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The parameters of a request for an event stream. Immutable.
- *
- * @param origin the origin of the VPN's message ids
- */
+/** The parameters of a request for an event stream, and the origin of the VPN's message ids. Immutable. */
 record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamStart start, Duration conflation) {
     /** The limit per request and per WebSocket. */
     static final int MAX_SUBJECTS = 100;
@@ -26,9 +22,7 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
 
     private static final Set<String> PARAMETERS = Set.of("history", "conflate");
 
-    /**
-     * @throws io.reprise.broker.model.error.BrokerException if the request is invalid
-     */
+    /** Throws a {@code BrokerException} if the request is invalid. */
     static StreamQuery read(HttpServletRequest request, BrokerSource source) {
         RequestTarget.requireUtf8("query", request.getQueryString());
         SubjectQuery query = SubjectQuery.forMultipleSubjects(parameters(request), PARAMETERS);
@@ -50,10 +44,7 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
         return new StreamQuery(query.vpn(), origin, filters, start, Duration.ofMillis(conflationMillis));
     }
 
-    /**
-     * Reads {@code LastResource-Event-ID}. It takes precedence over {@code history}, because a reconnecting browser repeats the
-     * original URL.
-     */
+    /** The header takes precedence over {@code history}, because a reconnecting browser repeats its URL. */
     private static Optional<ReplicationGroupMsgId> lastEventId(HttpServletRequest request, SubjectQuery query) {
         String text = request.getHeader("Last-Event-ID");
         return text == null || text.isEmpty()

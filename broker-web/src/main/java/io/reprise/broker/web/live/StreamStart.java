@@ -4,11 +4,7 @@ import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 
-/**
- * Selects the initial messages of a stream. Immutable.
- *
- * @param status the status to send after them, unless a recovery reports its own
- */
+/** A stream's initial messages, and the status that follows unless a recovery reports its own. Immutable. */
 record StreamStart(LiveStart start, StartStatus status) {
 
     /** Starts with the given number of recent messages, or with snapshots if that is 0. */

@@ -25,9 +25,7 @@ final class SubjectContent {
         this.memory = memory;
     }
 
-    /**
-     * @throws BrokerException MESSAGE_TOO_BIG if the response would exceed {@link #MAX_BYTES}
-     */
+    /** Throws MESSAGE_TOO_BIG if the response would exceed {@link #MAX_BYTES}. */
     void add(LiveMessageType type, LiveMessage message) {
         bytes += message.message().body().length;
         if (bytes > MAX_BYTES) {

@@ -33,12 +33,10 @@ final class SubjectQuery {
         parameters = QueryParameters.read(query, known, repeatable, problems);
     }
 
-    /** Parses the query of a path that takes one subject. */
     static SubjectQuery forSingleSubject(MultivaluedMap<String, String> query, Set<String> pathSpecificNames) {
         return new SubjectQuery(query, pathSpecificNames, Set.of());
     }
 
-    /** Parses the query of a path that takes one or more subjects. */
     static SubjectQuery forMultipleSubjects(MultivaluedMap<String, String> query, Set<String> pathSpecificNames) {
         return new SubjectQuery(query, pathSpecificNames, Set.of(SUBJECT));
     }

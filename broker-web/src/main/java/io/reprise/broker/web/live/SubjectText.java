@@ -5,38 +5,23 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 
-/**
- * Parses the subjects and filters of the live HTTP API, which accepts any topic except the reserved ones that address
- * queues. Stateless.
- */
+/** Parses subjects and filters. Rejects the reserved topics that address queues with INVALID_TOPIC. */
 final class SubjectText {
     private SubjectText() {}
 
-    /**
-     * Parses a subject, in which {@code *}, {@code >} and {@code !} are literals.
-     *
-     * @throws BrokerException INVALID_TOPIC
-     */
+    /** Parses a subject, in which {@code *}, {@code >} and {@code !} are literals. */
     static TopicName subject(String text) {
         requireUnreserved(text);
         return TopicName.of(text);
     }
 
-    /**
-     * Parses a subject, or a filter that matches several.
-     *
-     * @throws BrokerException INVALID_TOPIC
-     */
+    /** Parses a subject, or a filter that matches several. */
     static TopicFilter filter(String text) {
         requireUnreserved(text);
         return TopicFilter.ofDirectSubscriber(text);
     }
 
-    /**
-     * Returns the filter that matches only this subject.
-     *
-     * @throws BrokerException INVALID_TOPIC if the subject's text contains a wildcard
-     */
+    /** Returns the filter that matches only this subject, or throws INVALID_TOPIC if it contains a wildcard. */
     static TopicFilter exactFilter(TopicName subject) {
         if (hasWildcard(subject.text())) {
             throw refused(

@@ -16,10 +16,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 
-/**
- * Serves {@code GET /rest/subscribe} asynchronously: a live stream of one or more subjects as server-sent events. See
- * docs/live-http.md.
- */
+/** Streams subjects asynchronously as server-sent events at {@code /rest/subscribe}. See docs/live-http.md. */
 final class SubscribeServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 

@@ -10,11 +10,8 @@ interface WebSocketSender {
      */
     void send(String frame, Runnable onSent, Runnable onFailure);
 
-    /**
-     * Sends a ping. The client's pong keeps the HTTP listener's read timeout from closing a client that only receives.
-     */
+    /** The client's pong keeps the HTTP listener's read timeout from closing a client that only receives. */
     void ping();
 
-    /** Closes the WebSocket with a reason. */
     void close(CloseReason.CloseCode code, String reason);
 }

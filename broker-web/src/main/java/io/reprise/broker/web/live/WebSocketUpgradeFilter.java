@@ -17,9 +17,7 @@ import java.security.Principal;
 import java.util.Collections;
 import java.util.Set;
 
-/**
- * Rejects invalid WebSocket requests before the upgrade, while the reason can still be returned as an HTTP response.
- */
+/** Rejects invalid WebSocket requests before the upgrade, while an HTTP response can still say why. */
 final class WebSocketUpgradeFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
     private static final Set<String> PARAMETERS = Set.of("vpn", "token");

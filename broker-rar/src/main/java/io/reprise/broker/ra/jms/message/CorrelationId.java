@@ -5,9 +5,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts between the text and byte forms of a correlation id, so that both getters work after either setter [JMS 3.1
- * §3.4.5]. The id is stored as text. Bytes are stored as {@code ID:REPRISE_BINARY:} followed by hex digits. The byte
- * form of any other text is its UTF-8 encoding.
+ * Converts between the text and byte forms of a correlation id [JMS 3.1 §3.4.5]. The id is stored as text: bytes as
+ * {@code ID:REPRISE_BINARY:} and hex digits. The byte form of any other text is its UTF-8 encoding.
  */
 public final class CorrelationId {
     private static final String BINARY_PREFIX = "ID:REPRISE_BINARY:";

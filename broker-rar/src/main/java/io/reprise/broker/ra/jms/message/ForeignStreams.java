@@ -17,9 +17,7 @@ public final class ForeignStreams {
 
     private ForeignStreams() {}
 
-    /**
-     * Wraps a foreign StreamMessage so that it returns the marker for null items. Returns any other message unchanged.
-     */
+    /** Wraps a foreign StreamMessage so that it returns the marker for null items. Other messages are unchanged. */
     public static Message withNullMarkers(Message message) {
         if (message instanceof JmsMessage || !(message instanceof StreamMessage)) {
             return message;

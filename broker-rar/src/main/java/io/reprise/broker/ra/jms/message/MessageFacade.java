@@ -34,7 +34,6 @@ class MessageFacade implements MessageFacadeDefaults {
         return properties;
     }
 
-    /** Returns the encoding of the stored body. */
     BodyKind kind() {
         return BodyKind.NONE;
     }

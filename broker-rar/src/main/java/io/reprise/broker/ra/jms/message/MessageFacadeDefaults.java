@@ -5,10 +5,7 @@ import java.util.function.BiConsumer;
 import org.apache.qpid.jms.message.facade.JmsMessageFacade;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Default implementations of the facade methods that derive from other methods. The tracing methods do nothing, because
- * the client library's tracing is disabled.
- */
+/** The facade methods that derive from others. Tracing does nothing, because the library's is disabled. */
 interface MessageFacadeDefaults extends JmsMessageFacade {
     @Override
     default int getRedeliveryCount() {

@@ -82,10 +82,7 @@ final class MessageProperties {
         received = null;
     }
 
-    /**
-     * Returns the user properties to store, which the caller may keep. Vendor properties are omitted, because they are
-     * stored as fields of the message.
-     */
+    /** Returns the user properties, which the caller may keep. Vendor properties are stored as message fields. */
     Map<String, Object> toStore() {
         shared = true;
         for (String name : values.keySet()) {

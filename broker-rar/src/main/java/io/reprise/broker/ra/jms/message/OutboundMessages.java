@@ -17,10 +17,8 @@ public final class OutboundMessages {
     private OutboundMessages() {}
 
     /**
-     * Returns the message to store. It shares no state that the application can still modify.
-     *
-     * @throws BrokerException if the destination is missing or invalid, or if only one of publisher id and sequence is
-     *     set
+     * Returns the message to store, which shares no state that the application can still modify. Throws if the
+     * destination is missing or invalid, or if only one of publisher id and sequence is set.
      */
     static Message toStore(MessageFacade facade) {
         MessageHeaders headers = facade.headers();
@@ -41,11 +39,7 @@ public final class OutboundMessages {
         return builder.build();
     }
 
-    /**
-     * Sets a remote client's properties, and the message fields that its vendor properties represent.
-     *
-     * @throws BrokerException if a vendor property is unknown or invalid
-     */
+    /** Sets a remote client's properties and the fields that they stand for. Rejects invalid vendor properties. */
     public static void applyProperties(MessageBuilder builder, Map<String, Object> values) {
         values.forEach(VendorProperty::check);
         MessageProperties properties = new MessageProperties(values, null);
@@ -67,10 +61,7 @@ public final class OutboundMessages {
                 .properties(properties.toStore());
     }
 
-    /**
-     * Returns the delivery time, or 0 if the message is not delayed. A time that overflowed becomes {@code
-     * Long.MAX_VALUE}.
-     */
+    /** Returns the delivery time: 0 if the message is not delayed, {@code Long.MAX_VALUE} after an overflow. */
     private static long deliveryTimeMillis(MessageHeaders headers, MessageProperties properties) {
         if (!headers.delayed) {
             return ArtemisProperties.scheduledTimeMillis(properties);

@@ -26,7 +26,6 @@ public final class ReceivedProperties {
         return delivery.message();
     }
 
-    /** Returns the named property, or null if there is none. */
     @Nullable
     Object value(String name) {
         VendorProperty property = VendorProperty.find(name);
@@ -39,7 +38,6 @@ public final class ReceivedProperties {
         return value(property);
     }
 
-    /** Returns the property's value, or null if the message does not have it. */
     public @Nullable Object value(VendorProperty property) {
         return delivery instanceof LiveDelivery live ? liveValue(live, property) : storedValue(property);
     }

@@ -10,9 +10,7 @@ import java.util.List;
 import org.apache.qpid.jms.message.facade.JmsStreamMessageFacade;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The body of a StreamMessage and its read position. It is decoded on first use and encoded when the message is sent.
- */
+/** The body of a StreamMessage and its read position. It is decoded on first use and encoded when sent. */
 final class StreamBody extends MessageFacade implements JmsStreamMessageFacade {
     private byte @Nullable [] stored;
     private @Nullable List<@Nullable Object> items;

@@ -59,9 +59,7 @@ final class TextBody extends MessageFacade implements JmsTextMessageFacade {
         return BodyKind.TEXT;
     }
 
-    /**
-     * @throws io.reprise.broker.model.error.BrokerException if the text cannot be encoded in UTF-8 without loss
-     */
+    /** Throws a {@code BrokerException} if the text cannot be encoded in UTF-8 without loss. */
     @Override
     byte[] storedBody() {
         if (stored != null) {

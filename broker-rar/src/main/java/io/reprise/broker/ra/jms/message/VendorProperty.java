@@ -10,27 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The message properties through which a Jakarta Messaging client uses Reprise-specific features. */
 public enum VendorProperty {
-    /**
-     * Set to {@code DIRECT} to send a direct message. On a received message, the mode in which it was delivered; see
-     * {@link ReceivedProperties}.
-     */
+    /** Set to {@code DIRECT} to send a direct message. On a received message, the mode of its delivery. */
     DELIVERY_MODE("JMS_Reprise_DeliveryMode", String.class, true, message -> null),
     /** Whether the message becomes its subject's snapshot. */
     RETAINED("JMS_Reprise_Retained", Boolean.class, true, message -> message.retained() ? true : null),
     CLOSURE("JMS_Reprise_Closure", String.class, true, Message::closure),
     CONTENT_TYPE("JMS_Reprise_ContentType", String.class, true, VendorProperty::contentType),
-    /**
-     * Omitted from the property names, so that code which copies all properties to a new message does not create a
-     * duplicate.
-     */
+    /** Omitted from the property names, so that copying all properties does not create a duplicate message. */
     PUBLISHER_ID(
             "JMS_Reprise_PublisherId", String.class, false, message -> stamp(message, PublisherStamp::publisherId)),
     PUBLISHER_SEQUENCE(
             "JMS_Reprise_PublisherSequence", Long.class, false, message -> stamp(message, PublisherStamp::sequence)),
-    /**
-     * Present only on received messages; see {@link ReceivedProperties}. As with JMSXDeliveryCount, a value set by the
-     * sender is ignored.
-     */
+    /** Present only on received messages. As with JMSXDeliveryCount, a value set by the sender is ignored. */
     REPLICATION_GROUP_MSG_ID("JMS_Reprise_ReplicationGroupMsgId", String.class, true, message -> null),
     /** The four DEATH properties are present only on messages received from a dead message queue. */
     DEATH_REASON("JMS_Reprise_DeathReason", String.class, true, message -> null),
@@ -46,19 +37,13 @@ public enum VendorProperty {
     HEAD_SEQ("JMS_Reprise_HeadSeq", Long.class, true, message -> null),
     /** The number of direct messages that the consumer lost before this one. Absent if it lost none. */
     DISCARDED("JMS_Reprise_Discarded", Long.class, true, message -> null),
-    /**
-     * The result of a recovery, {@code DATA_SYNC} or {@code DATA_RESYNC}. Present only on the first message after the
-     * recovery.
-     */
+    /** {@code DATA_SYNC} or {@code DATA_RESYNC}. Present only on the first message after a recovery. */
     RECOVERY("JMS_Reprise_Recovery", String.class, true, message -> null);
 
     /** The prefix of all vendor properties. An unknown property with this prefix is rejected. */
     static final String PREFIX = "JMS_Reprise_";
 
-    /**
-     * A TIBCO property. An explicit false makes a message ineligible for a dead message queue. In all other respects it
-     * is a user property.
-     */
+    /** A TIBCO property, stored as a user property. False makes a message ineligible for a dead message queue. */
     static final String PRESERVE_UNDELIVERED = "JMS_TIBCO_PRESERVE_UNDELIVERED";
 
     private final String propertyName;
@@ -82,13 +67,11 @@ public enum VendorProperty {
         return listed;
     }
 
-    /** Returns this property's value in a stored message, or null if the message has none. */
     @Nullable
     Object valueIn(Message message) {
         return reader.apply(message);
     }
 
-    /** Returns the vendor property with that name, or null if there is none. */
     static @Nullable VendorProperty find(String name) {
         if (!name.startsWith(PREFIX)) {
             return null;

@@ -26,12 +26,7 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
     private static final String REPLAY_OPTIONS = ReplayOptions.FROM + " with " + ReplayOptions.ID;
     private static final String ALLOWED = REPLAY_OPTIONS + "; " + String.join(", ", LiveOptions.NAMES);
 
-    /**
-     * Parses the options of a destination.
-     *
-     * @throws BrokerException INVALID_PARAMETER, naming the destination and the option that is unknown, repeated,
-     *     malformed or missing
-     */
+    /** Throws INVALID_PARAMETER, naming the option that is unknown, repeated, malformed or missing. */
     public static DestinationOptions of(JmsDestination destination) {
         return of(destination.isQueue(), destination.getAddress());
     }
@@ -47,13 +42,7 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
                 address.substring(0, optionsIndex), replay(address, values), LiveOptions.read(address, values));
     }
 
-    /**
-     * Rejects a destination that has options, for operations that would ignore them.
-     *
-     * @param code the error code to throw
-     * @param operation describes the operation in the error message
-     * @throws BrokerException if the destination has options
-     */
+    /** Throws {@code code} if the destination has options, which the named operation would ignore. */
     public static void requireNone(JmsDestination destination, ErrorCode code, String operation) {
         int optionsIndex = optionsIndex(destination.isQueue(), destination.getAddress());
         if (optionsIndex >= 0) {

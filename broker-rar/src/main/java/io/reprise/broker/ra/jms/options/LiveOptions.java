@@ -31,10 +31,7 @@ final class LiveOptions {
         this.options = options;
     }
 
-    /**
-     * Returns the requested live subscription. The result is empty if no live option is given, or if guaranteed
-     * delivery is requested.
-     */
+    /** Returns the requested live subscription; empty without live options, or for guaranteed delivery. */
     static Optional<LiveSubscriptionSpec> read(String address, Map<String, String> options) {
         return NAMES.stream().anyMatch(options::containsKey)
                 ? new LiveOptions(address, options).read()

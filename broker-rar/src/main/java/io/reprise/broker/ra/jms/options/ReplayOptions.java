@@ -25,11 +25,7 @@ public record ReplayOptions(String text, ReplayLocation from, String id) {
     public static final String ID_ALLOWED = "1–200 characters";
     private static final int MAX_ID_CHARACTERS = 200;
 
-    /**
-     * Parses the two options.
-     *
-     * @throws BrokerException INVALID_PARAMETER, naming the malformed option
-     */
+    /** Parses the two options. Throws INVALID_PARAMETER, naming the malformed one. */
     public static ReplayOptions of(String from, String id) {
         if (!isValidId(id)) {
             throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, ID, "'" + id + "'", ID_ALLOWED);
@@ -37,7 +33,6 @@ public record ReplayOptions(String text, ReplayLocation from, String id) {
         return new ReplayOptions(from, ReplayLocation.parse(FROM, from), id);
     }
 
-    /** Returns whether the text is a valid replay id. */
     public static boolean isValidId(String id) {
         return !id.isBlank() && id.codePointCount(0, id.length()) <= MAX_ID_CHARACTERS;
     }

@@ -6,11 +6,7 @@ import io.reprise.broker.model.selector.SelectorParser;
 public final class SelectorSyntax {
     private SelectorSyntax() {}
 
-    /**
-     * Returns the text unchanged if it is a valid selector.
-     *
-     * @throws BrokerException {@code INVALID_SELECTOR} with the position and the reason
-     */
+    /** Returns a valid selector unchanged, or throws {@code INVALID_SELECTOR} with the position and the reason. */
     public static String validate(String text) {
         SelectorParser.parse(text);
         return text;

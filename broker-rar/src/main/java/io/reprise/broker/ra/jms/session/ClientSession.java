@@ -9,10 +9,7 @@ import java.util.function.Consumer;
 import org.apache.qpid.jms.meta.JmsConsumerId;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 
-/**
- * The provider's state for one client session: its pending work and its consumers. Thread-safe to the extent that those
- * are.
- */
+/** The provider's state for one client session: its pending work and consumers. As thread-safe as those. */
 public final class ClientSession {
     private final SessionWork work;
     private final Executor executor;
@@ -22,8 +19,6 @@ public final class ClientSession {
     private final Map<JmsConsumerId, ListenerDelivery> listeners = new ConcurrentHashMap<>();
 
     /**
-     * Creates a session without consumers.
-     *
      * @param dispatch passes a buffered message to the client library
      * @param failures receives the errors that occur while a listener waits for messages
      */
@@ -55,10 +50,7 @@ public final class ClientSession {
         }
     }
 
-    /**
-     * Fetches a message for a synchronous receive, on the application's thread. See {@link ConsumerLink#receive} for
-     * the timeout.
-     */
+    /** Fetches a message on the application's thread. See {@link ConsumerLink#receive} for the timeout. */
     public void pull(JmsConsumerId id, long timeoutMillis) throws JMSException {
         ConsumerLink link = links.get(id);
         work.requireNotRolledBack(null);
@@ -94,7 +86,6 @@ public final class ClientSession {
         }
     }
 
-    /** Closes the session and its consumers. */
     public void close() {
         List.copyOf(links.keySet()).forEach(this::removeConsumer);
         work.close();

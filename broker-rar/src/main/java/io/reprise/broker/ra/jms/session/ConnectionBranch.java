@@ -17,27 +17,20 @@ import java.util.function.BooleanSupplier;
  */
 public interface ConnectionBranch {
     /**
-     * Directs further work into {@code unit}, which is either new (XA start) or was left earlier (TMJOIN, TMRESUME).
-     *
-     * @throws IllegalStateException if a unit is already joined
+     * Directs further work into a new (XA start) or resumed (TMJOIN, TMRESUME) unit. Throws {@code
+     * IllegalStateException} if a unit is already joined.
      */
     void join(WorkUnit unit);
 
-    /**
-     * Stops adding work to the joined unit (XA end, including TMSUSPEND), which can then be committed. Does nothing if
-     * no unit is joined.
-     */
+    /** Stops adding work to the joined unit, if any (XA end, including TMSUSPEND). It can then be committed. */
     void leave();
 
-    /**
-     * Stops tracking the unit's deliveries, because the unit was stored, or was rolled back after a prepare. The engine
-     * is now responsible for them.
-     */
+    /** Leaves the unit's deliveries to the engine, after the unit was stored or rolled back after a prepare. */
     void settled(WorkUnit unit);
 
     /**
-     * The unit was not prepared and will not be committed, or its commit was refused or is unknown: each delivery in it fails,
-     * its attempt counted [spec 4.3].
+     * Fails the unit's deliveries, counting their attempts. Called if the unit was discarded without a prepare, or if
+     * its commit was rejected or has an unknown outcome.
      */
     void returned(WorkUnit unit);
 

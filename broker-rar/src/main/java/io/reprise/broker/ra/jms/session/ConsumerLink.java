@@ -30,7 +30,9 @@ public final class ConsumerLink {
     /** The longest single wait in the engine. A receive without a timeout repeats the wait. */
     private static final Duration LONG_WAIT = Duration.ofHours(1);
 
-    /** How long a receive that doesn't wait waits for what has just failed, which is there again once that is on disk. */
+    /**
+     * How long {@code receiveNoWait} waits for a failed message, which is available again once its attempt is stored.
+     */
     private static final Duration RETURN_WAIT = Duration.ofSeconds(1);
 
     private final JmsConsumerInfo info;
@@ -133,7 +135,7 @@ public final class ConsumerLink {
         }
     }
 
-    /** Buffers a delivery. If the consumer is closing, returns the message to its endpoint uncounted instead. */
+    /** Buffers a delivery, or releases it if the consumer is closing. */
     private synchronized @Nullable ClientDelivery buffer(Delivery delivery) {
         if (closing) {
             deliverySession.apply(delivery, DeliveryAction.RELEASE);
@@ -152,7 +154,7 @@ public final class ConsumerLink {
         return unsettled.stream().anyMatch(delivery -> delivery.is(State.BUFFERED));
     }
 
-    /** Returns the messages that the application has not seen to their endpoint, without counting an attempt. */
+    /** Releases the messages that the application has not seen, without counting an attempt. */
     void releaseBuffered() {
         unsettledMatching(delivery -> delivery.is(State.BUFFERED)).forEach(ClientDelivery::returnToEndpoint);
     }
@@ -170,14 +172,12 @@ public final class ConsumerLink {
         closeSessionIfSettled();
     }
 
-    /** Returns the message to its endpoint and counts a failed attempt. */
     void fail(ClientDelivery delivery) {
         failed = true;
         deliverySession.apply(delivery.delivery(), DeliveryAction.FAIL);
         settled(delivery);
     }
 
-    /** Returns the message to its endpoint without counting an attempt. */
     void release(ClientDelivery delivery) {
         deliverySession.apply(delivery.delivery(), DeliveryAction.RELEASE);
         settled(delivery);

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class ListenerDelivery implements ConsumerHandler {
     /** Receives the failures that cannot be thrown to a listener. */
     public interface FailureListener {
-        /** Reports that the broker ended the consumer. */
         void onConsumerEnded(ConsumerLink link, JMSException cause);
 
         /** Reports that a message could not be read. The read will be retried. */
@@ -72,10 +71,7 @@ public final class ListenerDelivery implements ConsumerHandler {
         }
     }
 
-    /**
-     * Reports the end of the flow. If the listener is running, it finishes first, and the end is reported at its next
-     * request.
-     */
+    /** Reports the end of the flow. If the listener is running, the end is reported at its next request. */
     @Override
     public void onEnd(FlowEnd end) {
         resume();

@@ -53,10 +53,7 @@ public final class SessionParticipant implements BranchParticipant {
         enlistment.returned(branch.unit());
     }
 
-    /**
-     * Leaves the branch if it is still joined. A branch can be completed through another XAResource without having been
-     * ended on this one.
-     */
+    /** Leaves the branch if it is still joined, as when another XAResource completes it before it ends here. */
     private synchronized void onBranchCompleted(Branch branch) {
         if (current != null && current.branch().equals(branch)) {
             leave();

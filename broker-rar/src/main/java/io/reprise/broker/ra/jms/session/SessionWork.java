@@ -102,10 +102,8 @@ public final class SessionWork {
     }
 
     /**
-     * Throws if the caller's JTA transaction has been rolled back.
-     *
-     * @param pendingDelivery a delivery that was about to reach the application, and is returned to its endpoint in
-     *     that case
+     * Throws if the caller's JTA transaction has been rolled back. In that case the delivery that was about to reach
+     * the application is returned to its endpoint.
      */
     public void requireNotRolledBack(@Nullable ClientDelivery pendingDelivery) {
         if (!enlistment.refusesWork()) {
@@ -124,10 +122,7 @@ public final class SessionWork {
         return vpn.submit(WorkUnit.publishing(message));
     }
 
-    /**
-     * Records that the application receives the delivery. In an XA branch this also acknowledges it, whatever the
-     * acknowledge mode.
-     */
+    /** Records that the application receives the delivery. In an XA branch this always acknowledges it too. */
     public void present(ClientDelivery delivery) {
         if (delivery.isLive()) {
             delivery.present();
@@ -163,9 +158,7 @@ public final class SessionWork {
         }
     }
 
-    /**
-     * A live delivery needs no acknowledgement, but the client library treats its consumer as part of the transaction.
-     */
+    /** A live delivery needs no acknowledgement, but the library counts its consumer as part of the transaction. */
     private void acknowledgeLive(ClientDelivery delivery) {
         delivery.settle();
         if (mode == AcknowledgeMode.TRANSACTED) {
@@ -263,10 +256,7 @@ public final class SessionWork {
         copyPresented().forEach(this::fail);
     }
 
-    /**
-     * Commits the local transaction. If it is not stored, its sends are discarded and its deliveries are returned as
-     * failed attempts.
-     */
+    /** Commits the local transaction. If it is not stored, its sends are discarded and its deliveries fail. */
     public CommitOutcome commit() throws JMSException {
         if (enlistment.isJoined()) {
             throw new jakarta.jms.IllegalStateException(

@@ -11,11 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class StartGate {
     /** A receive call of the client library. */
     public interface Receive<T> {
-        /**
-         * Receives a message.
-         *
-         * @param timeoutMillis 0 not to wait, or negative to wait indefinitely
-         */
+        /** Does not wait if the timeout is 0, and waits indefinitely if it is negative. */
         @Nullable
         T receive(long timeoutMillis) throws JMSException;
     }
@@ -35,17 +31,13 @@ public final class StartGate {
             this.consumerClosed = consumerClosed;
         }
 
-        /**
-         * @param timeoutMillis 0 or negative to wait indefinitely
-         */
+        /** Waits indefinitely if the timeout is 0 or negative. */
         public <T> @Nullable T receive(long timeoutMillis, Receive<T> receive) throws JMSException {
             usableCheck.run();
             return StartGate.this.receive(timeoutMillis == 0 ? -1 : timeoutMillis, consumerClosed, receive);
         }
 
-        /**
-         * @param timeoutMillis 0 not to wait, or negative to wait indefinitely, as in the library's {@code receiveBody}
-         */
+        /** As in the library's {@code receiveBody}, a timeout of 0 does not wait and a negative one has no limit. */
         public <T> @Nullable T receiveBody(long timeoutMillis, Receive<T> receive) throws JMSException {
             usableCheck.run();
             return timeoutMillis == 0
@@ -68,12 +60,7 @@ public final class StartGate {
      */
     private long closeCount;
 
-    /**
-     * Creates the receiver for one consumer.
-     *
-     * @param usableCheck throws if the consumer is closed or has a listener
-     * @param consumerClosed returns whether the consumer is closed
-     */
+    /** Creates the receiver for one consumer. {@code usableCheck} throws if it is closed or has a listener. */
     public Receiver receiver(Check usableCheck, BooleanSupplier consumerClosed) {
         return new Receiver(usableCheck, consumerClosed);
     }
@@ -89,11 +76,8 @@ public final class StartGate {
     }
 
     /**
-     * Receives while the gate is open.
-     *
-     * @param timeoutMillis positive, or negative to wait indefinitely
-     * @param consumerClosed returns whether the consumer is closed
-     * @return null if no message arrived in time, the consumer was closed or the thread was interrupted
+     * Receives while the gate is open; a negative timeout waits indefinitely. Returns null if no message arrived in
+     * time, the consumer was closed or the thread was interrupted.
      */
     private <T> @Nullable T receive(long timeoutMillis, BooleanSupplier consumerClosed, Receive<T> receive)
             throws JMSException {
@@ -124,10 +108,8 @@ public final class StartGate {
     }
 
     /**
-     * Waits until the gate is open.
-     *
-     * @return the number of times that the gate has closed, or {@link #ABORTED} if the timeout passed, the consumer was
-     *     closed or the thread was interrupted
+     * Waits for the gate to open and returns {@link #closeCount}, or {@link #ABORTED} if the timeout passed, the
+     * consumer was closed or the thread was interrupted.
      */
     private synchronized long await(long timeoutMillis, BooleanSupplier consumerClosed) {
         long startNanos = System.nanoTime();
