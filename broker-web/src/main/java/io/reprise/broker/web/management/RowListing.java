@@ -47,8 +47,7 @@ public final class RowListing implements Listing {
                 .filter(row -> row.name().compareTo(afterName) > 0)
                 .limit(limit)
                 .toList();
-        String lastName = page.isEmpty() ? "" : page.get(page.size() - 1).name();
-        return new Batch(page, lastName, page.size() < limit);
+        return Batch.of(page, limit);
     }
 
     @Override

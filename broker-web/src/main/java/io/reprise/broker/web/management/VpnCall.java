@@ -67,12 +67,8 @@ public class VpnCall {
 
     /** Returns whether the caller may see message payloads. */
     public final boolean maySeePayloads() {
-        return maySeePayloads(Objects.requireNonNull(caller, "not injected"));
-    }
-
-    /** Returns whether the given caller may see message payloads. */
-    public static boolean maySeePayloads(SecurityContext caller) {
-        return List.of(Roles.ADMIN, Roles.BROWSE).stream().anyMatch(caller::isUserInRole);
+        return Stream.of(Roles.ADMIN, Roles.BROWSE)
+                .anyMatch(Objects.requireNonNull(caller, "not injected")::isUserInRole);
     }
 
     /**

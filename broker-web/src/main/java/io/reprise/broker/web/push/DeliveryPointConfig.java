@@ -31,7 +31,7 @@ record DeliveryPointConfig(String vpn, ObjectView point, List<ObjectView> consum
 
     private static List<ObjectView> readAll(VpnObjects objects, ObjectKind kind, String parent) {
         List<ObjectView> all = new ArrayList<>();
-        List<ObjectView> page = List.of();
+        List<ObjectView> page;
         do {
             String after = all.isEmpty() ? "" : all.get(all.size() - 1).name().name();
             page = objects.page(kind, parent, after, PAGE_SIZE);

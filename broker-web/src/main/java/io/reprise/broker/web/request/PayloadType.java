@@ -181,12 +181,12 @@ public record PayloadType(
      */
     public static byte[] readBytes(InputStream body, @Nullable String contentLength) {
         if (contentLength != null && new BigInteger(contentLength).compareTo(BigInteger.valueOf(MAX_BYTES)) > 0) {
-            throw tooBig(contentLength + " bytes", MAX_BYTES + " bytes");
+            throw tooBig(contentLength + " bytes");
         }
         try {
             byte[] bytes = body.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw tooBig("more than " + MAX_BYTES + " bytes", MAX_BYTES + " bytes");
+                throw tooBig("more than " + MAX_BYTES + " bytes");
             }
             return bytes;
         } catch (IOException truncated) {
@@ -211,7 +211,8 @@ public record PayloadType(
         }
     }
 
-    private static BrokerException tooBig(String actual, String allowed) {
-        return BrokerException.refused(ErrorCode.MESSAGE_TOO_BIG, "the request's body", actual, "at most " + allowed);
+    private static BrokerException tooBig(String actual) {
+        return BrokerException.refused(
+                ErrorCode.MESSAGE_TOO_BIG, "the request's body", actual, "at most " + MAX_BYTES + " bytes");
     }
 }

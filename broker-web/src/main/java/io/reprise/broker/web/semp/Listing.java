@@ -42,5 +42,11 @@ public interface Listing {
      * @param lastName the name of the last object examined; empty if there was none
      * @param atEnd whether this is the last batch
      */
-    record Batch(List<Row> rows, String lastName, boolean atEnd) {}
+    record Batch(List<Row> rows, String lastName, boolean atEnd) {
+        /** Returns the batch of a read that skipped no object. Fewer rows than {@code limit} mean the end. */
+        public static Batch of(List<Row> rows, int limit) {
+            return new Batch(
+                    rows, rows.isEmpty() ? "" : rows.get(rows.size() - 1).name(), rows.size() < limit);
+        }
+    }
 }

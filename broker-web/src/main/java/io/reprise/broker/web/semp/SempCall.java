@@ -81,11 +81,7 @@ public record SempCall(String method, UriInfo uri) {
     }
 
     /** Encodes a name as one path segment. */
-    public String encodeSegment(String name) {
-        return encode(name);
-    }
-
-    static String encode(String text) {
+    public static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

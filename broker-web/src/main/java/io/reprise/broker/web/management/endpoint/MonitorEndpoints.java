@@ -39,8 +39,8 @@ public final class MonitorEndpoints extends EngineResource {
     public Response list(@BeanParam EndpointCall call) {
         VpnEndpoints vpn = routing.endpoints(call.managementCaller());
         VpnTraffic traffic = broker().administration(call.vpn()).traffic();
-        EndpointListing all =
-                new EndpointListing(vpn, call.kind(), columns(call), view -> row(call, vpn, traffic, view));
+        EndpointListing all = new EndpointListing(
+                vpn, call.kind(), columns(call.collection()), view -> row(call, vpn, traffic, view));
         return ListQuery.respond(
                 call.semp(),
                 EndpointSearch.PARAMETERS,
@@ -51,14 +51,10 @@ public final class MonitorEndpoints extends EngineResource {
     @Path(COLLECTION + "/{name}")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam EndpointCall call) {
-        ObjectQuery query = ObjectQuery.read(call.semp(), columns(call));
+        ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.collection()));
         VpnEndpoints vpn = routing.endpoints(call.managementCaller());
         VpnTraffic traffic = broker().administration(call.vpn()).traffic();
         return query.respond(row(call, vpn, traffic, call.requireEndpoint(vpn))).build();
-    }
-
-    private static Columns columns(EndpointCall call) {
-        return columns(call.collection());
     }
 
     public static Columns columns(EndpointCollection collection) {

@@ -43,10 +43,7 @@ public record MessageListing(EndpointMessages messages, EndpointCall call, boole
     public Batch readAfter(String afterName, int limit) {
         long afterMsgId = afterName.isEmpty() ? 0 : parseMsgId(afterName);
         List<MessageView> views = messages.after(afterMsgId, limit);
-        String lastName =
-                views.isEmpty() ? "" : Long.toString(views.get(views.size() - 1).msgId());
-        return new Batch(
-                views.stream().map(view -> MessageRows.row(call, view)).toList(), lastName, views.size() < limit);
+        return Batch.of(views.stream().map(view -> MessageRows.row(call, view)).toList(), limit);
     }
 
     @Override

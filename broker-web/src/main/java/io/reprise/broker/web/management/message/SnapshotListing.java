@@ -48,8 +48,7 @@ public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi admini
     @Override
     public Batch readAfter(String afterName, int limit) {
         List<SnapshotView> page = administration.snapshots(afterName, limit);
-        String lastName = page.isEmpty() ? "" : page.get(page.size() - 1).subject();
-        return new Batch(page.stream().map(this::row).toList(), lastName, page.size() < limit);
+        return Batch.of(page.stream().map(this::row).toList(), limit);
     }
 
     @Override

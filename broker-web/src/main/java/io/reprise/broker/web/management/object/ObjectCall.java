@@ -125,12 +125,8 @@ public final class ObjectCall extends VpnCall {
         if (!kind.syntaxAttribute().isEmpty()) {
             result = result.and(kind.syntaxAttribute(), String.class);
         }
-        result = result.and(kind.nameAttribute(), String.class);
-        for (Map.Entry<String, Object> setting :
-                kind.attributes().defaults().toMap().entrySet()) {
-            result = result.and(setting.getKey(), setting.getValue().getClass());
-        }
-        return result;
+        return result.and(kind.nameAttribute(), String.class)
+                .andTypesOf(kind.attributes().defaults().toMap());
     }
 
     Row row(ObjectView view, String api, BrokerSpi broker) {
@@ -154,6 +150,6 @@ public final class ObjectCall extends VpnCall {
         path.add(kind().collection());
         String collectionLink = semp().link(path.toArray(String[]::new));
         String prefix = kind().syntaxAttribute().isEmpty() ? "" : SYNTAX_PREFIX;
-        return collectionLink + "/" + prefix + semp().encodeSegment(name.name());
+        return collectionLink + "/" + prefix + SempCall.encode(name.name());
     }
 }

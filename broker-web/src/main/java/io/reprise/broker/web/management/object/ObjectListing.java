@@ -17,9 +17,7 @@ record ObjectListing(ObjectCall call, String api, BrokerSpi broker, VpnObjects o
     @Override
     public Batch readAfter(String afterName, int limit) {
         List<ObjectView> page = objects.page(call.kind(), call.owner(), afterName, limit);
-        String lastName = page.isEmpty() ? "" : page.get(page.size() - 1).name().name();
-        return new Batch(
-                page.stream().map(view -> call.row(view, api, broker)).toList(), lastName, page.size() < limit);
+        return Batch.of(page.stream().map(view -> call.row(view, api, broker)).toList(), limit);
     }
 
     @Override

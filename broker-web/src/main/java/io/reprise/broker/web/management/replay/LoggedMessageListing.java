@@ -97,10 +97,7 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
     public Batch readAfter(String afterName, int limit) {
         List<LoggedMessage> messages =
                 afterName.isEmpty() ? first(limit) : next(MessageListing.parseMsgId(afterName), limit);
-        String lastName = messages.isEmpty()
-                ? ""
-                : Long.toString(messages.get(messages.size() - 1).msgId());
-        return new Batch(messages.stream().map(rows::row).toList(), lastName, messages.size() < limit);
+        return Batch.of(messages.stream().map(rows::row).toList(), limit);
     }
 
     private List<LoggedMessage> next(long msgId, int limit) {

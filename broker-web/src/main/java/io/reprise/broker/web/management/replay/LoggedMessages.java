@@ -5,7 +5,6 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.message.MessageListing;
 import io.reprise.broker.web.management.message.Payloads;
 import io.reprise.broker.web.security.Roles;
@@ -18,10 +17,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.time.InstantSource;
 
 /** Browses the replay log in either direction, starting from a time or a message. */
@@ -41,28 +38,23 @@ public final class LoggedMessages extends EngineResource {
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
-    public Response list(@BeanParam ReplayLogCall call, @Context SecurityContext caller) {
-        ReplayLogAdministration vpn = replay.logs(call.managementCaller());
-        call.requireLog(vpn);
-        LoggedMessageRows rows = rows(call, vpn, caller);
+    public Response list(@BeanParam ReplayLogCall call) {
+        LoggedMessageRows rows = new LoggedMessageRows(call, log(call), call.maySeePayloads());
         return ListQuery.respond(call.semp(), LoggedMessageListing.PARAMETERS, (parameters, problems) -> {
             LoggedMessageListing.SortOrder order = LoggedMessageListing.SortOrder.read(
                     parameters, broker().administration(call.vpn()).vpn().origin(), clock, problems);
-            return new LoggedMessageListing(vpn.replayLog(), rows, order);
+            return new LoggedMessageListing(rows.log(), rows, order);
         });
     }
 
     @GET
     @Path(COLLECTION + "/{msgId}")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
-    public Response read(
-            @BeanParam ReplayLogCall call, @PathParam("msgId") String text, @Context SecurityContext caller) {
-        ReplayLogAdministration vpn = replay.logs(call.managementCaller());
-        call.requireLog(vpn);
-        LoggedMessageRows rows = rows(call, vpn, caller);
+    public Response read(@BeanParam ReplayLogCall call, @PathParam("msgId") String text) {
+        LoggedMessageRows rows = new LoggedMessageRows(call, log(call), call.maySeePayloads());
         ObjectQuery query = ObjectQuery.read(call.semp(), rows.columns());
         long msgId = MessageListing.parseMsgId(text);
-        Row row = vpn.replayLog().after(msgId - 1, 1).stream()
+        Row row = rows.log().after(msgId - 1, 1).stream()
                 .filter(message -> message.msgId() == msgId)
                 .findFirst()
                 .map(rows::row)
@@ -94,9 +86,5 @@ public final class LoggedMessages extends EngineResource {
         ReplayLogAdministration vpn = replay.logs(call.managementCaller());
         call.requireLog(vpn);
         return vpn.replayLog();
-    }
-
-    private static LoggedMessageRows rows(ReplayLogCall call, ReplayLogAdministration vpn, SecurityContext caller) {
-        return new LoggedMessageRows(call, vpn.replayLog(), VpnCall.maySeePayloads(caller));
     }
 }

@@ -47,12 +47,10 @@ public final class ReplayLogCall extends VpnCall {
 
     /** Returns the columns of a log's configuration: names first, then settings. */
     public static Columns columns() {
-        Columns result = Columns.none().and(VpnCall.VPN_NAME, String.class).and(NAME, String.class);
-        for (Map.Entry<String, Object> setting :
-                ReplayLogSettings.DEFAULTS.toMap().entrySet()) {
-            result = result.and(setting.getKey(), setting.getValue().getClass());
-        }
-        return result;
+        return Columns.none()
+                .and(VpnCall.VPN_NAME, String.class)
+                .and(NAME, String.class)
+                .andTypesOf(ReplayLogSettings.DEFAULTS.toMap());
     }
 
     public Map<String, Object> attributes(ReplayLogView view) {

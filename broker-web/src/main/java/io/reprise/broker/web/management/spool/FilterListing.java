@@ -11,12 +11,12 @@ import java.util.function.Function;
 record FilterListing(List<TopicFilter> filters, Columns columns, Function<TopicFilter, Row> toRow) implements Listing {
     @Override
     public Batch readAfter(String afterName, int limit) {
-        List<TopicFilter> page = filters.stream()
+        List<Row> page = filters.stream()
                 .filter(filter -> filter.text().compareTo(afterName) > 0)
                 .limit(limit)
+                .map(toRow)
                 .toList();
-        String lastName = page.isEmpty() ? "" : page.get(page.size() - 1).text();
-        return new Batch(page.stream().map(toRow).toList(), lastName, page.size() < limit);
+        return Batch.of(page, limit);
     }
 
     @Override

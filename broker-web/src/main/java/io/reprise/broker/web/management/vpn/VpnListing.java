@@ -10,12 +10,12 @@ import java.util.function.Function;
 record VpnListing(List<String> names, Columns columns, Function<String, Row> toRow) implements Listing {
     @Override
     public Batch readAfter(String afterName, int limit) {
-        List<String> page = names.stream()
+        List<Row> page = names.stream()
                 .filter(name -> name.compareTo(afterName) > 0)
                 .limit(limit)
+                .map(toRow)
                 .toList();
-        String lastName = page.isEmpty() ? "" : page.get(page.size() - 1);
-        return new Batch(page.stream().map(toRow).toList(), lastName, page.size() < limit);
+        return Batch.of(page, limit);
     }
 
     @Override

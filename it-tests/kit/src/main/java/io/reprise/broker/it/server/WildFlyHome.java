@@ -33,8 +33,4 @@ public record WildFlyHome(Path folder) {
     Path standalone() {
         return folder.resolve("standalone");
     }
-
-    Path modules() {
-        return folder.resolve("modules");
-    }
 }

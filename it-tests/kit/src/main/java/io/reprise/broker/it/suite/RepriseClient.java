@@ -84,7 +84,7 @@ public final class RepriseClient {
 
     /** Deletes a queue with its messages. */
     public void deleteQueue(String queue) {
-        call("DELETE", "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + urlEncode(queue), new ModelNode());
+        configure("DELETE", queuePath(queue), Map.of());
     }
 
     /** Sends a persistent text message to a topic; returns when it is stored durably. */
@@ -122,47 +122,31 @@ public final class RepriseClient {
 
     /** Changes attributes of a queue, by their SEMP names. */
     public void changeQueue(String queue, Map<String, Object> attributes) {
-        ModelNode body = new ModelNode();
-        attributes.forEach((name, value) -> body.get(name).set(modelValue(value)));
-        call("PATCH", "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + urlEncode(queue), body);
+        configure("PATCH", queuePath(queue), attributes);
     }
 
     /** Subscribes a queue to a topic filter. */
     public void subscribe(String queue, String filter) {
-        ModelNode body = new ModelNode();
-        body.get("subscriptionTopic").set(filter);
-        call("POST", "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + urlEncode(queue) + "/subscriptions", body);
+        configure("POST", queuePath(queue) + "/subscriptions", Map.of("subscriptionTopic", filter));
     }
 
     /** Returns whether the queue exists. */
     public boolean hasQueue(String queue) {
-        return !call(
-                        "GET",
-                        "SEMP/v2/config/msgVpns/" + vpn + "/queues?where=queueName==" + urlEncode(queue),
-                        new ModelNode())
-                .get("data")
+        return !configure("GET", "queues?where=queueName==" + urlEncode(queue), Map.of())
                 .asList()
                 .isEmpty();
     }
 
     /** Returns the number of temporary topic endpoints. */
     public int temporaryTopicEndpoints() {
-        return call(
-                        "GET",
-                        "SEMP/v2/monitor/msgVpns/" + vpn + "/topicEndpoints?where=topicEndpointName=="
-                                + urlEncode("#TEMP/*"),
-                        new ModelNode())
-                .get("data")
+        return monitor("topicEndpoints?where=topicEndpointName==" + urlEncode("#TEMP/*"))
                 .asList()
                 .size();
     }
 
     /** Removes a subscription from a queue. Messages that are already queued stay. */
     public void unsubscribe(String queue, String filter) {
-        call(
-                "DELETE",
-                "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + urlEncode(queue) + "/subscriptions/" + urlEncode(filter),
-                new ModelNode());
+        configure("DELETE", queuePath(queue) + "/subscriptions/" + urlEncode(filter), Map.of());
     }
 
     /**
@@ -180,24 +164,19 @@ public final class RepriseClient {
 
     /** Changes attributes of the VPN's replay log, by their SEMP names. */
     public void changeReplayLog(String log, Map<String, Object> attributes) {
-        ModelNode body = new ModelNode();
-        attributes.forEach((name, value) -> body.get(name).set(modelValue(value)));
-        call("PATCH", "SEMP/v2/config/msgVpns/" + vpn + "/replayLogs/" + urlEncode(log), body);
+        configure("PATCH", "replayLogs/" + urlEncode(log), attributes);
     }
 
     /** Returns the name of the VPN's replay log, if it has one. */
     public Optional<String> replayLog() {
-        return call("GET", "SEMP/v2/config/msgVpns/" + vpn + "/replayLogs", new ModelNode())
-                .get("data")
-                .asList()
-                .stream()
+        return configure("GET", "replayLogs", Map.of()).asList().stream()
                 .map(log -> log.get("replayLogName").asString())
                 .findFirst();
     }
 
     /** Deletes the VPN's replay log with its messages. */
     public void deleteReplayLog(String log) {
-        call("DELETE", "SEMP/v2/config/msgVpns/" + vpn + "/replayLogs/" + urlEncode(log), new ModelNode());
+        configure("DELETE", "replayLogs/" + urlEncode(log), Map.of());
     }
 
     /**
@@ -245,9 +224,7 @@ public final class RepriseClient {
 
     /** Returns the queue's statistics by their names in the monitor API, such as {@code spooledMsgCount}. */
     public Map<String, ModelNode> statistics(String queue) {
-        ModelNode data = call("GET", "SEMP/v2/monitor/msgVpns/" + vpn + "/queues/" + urlEncode(queue), new ModelNode())
-                .get("data");
-        return data.asPropertyList().stream()
+        return monitor(queuePath(queue)).asPropertyList().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         org.jboss.dmr.Property::getName, org.jboss.dmr.Property::getValue));
     }
@@ -270,8 +247,7 @@ public final class RepriseClient {
 
     /** Returns the details of the active alarms of one name, such as {@code destination-split}; at most 100. */
     public List<String> alarms(String name) {
-        String path = "SEMP/v2/monitor/msgVpns/" + vpn + "/alarms?count=100&where=active==true,alarmName==" + name;
-        return call("GET", path, new ModelNode()).get("data").asList().stream()
+        return monitor("alarms?count=100&where=active==true,alarmName==" + name).asList().stream()
                 .map(alarm -> alarm.get("detail").asString())
                 .toList();
     }
@@ -290,10 +266,7 @@ public final class RepriseClient {
     }
 
     private Stream<URI> listeners() {
-        return call("GET", "SEMP/v2/monitor/msgVpns/" + vpn + "/listeners", new ModelNode())
-                .get("data")
-                .asList()
-                .stream()
+        return monitor("listeners").asList().stream()
                 .map(row -> new ListenerView(
                                 Protocol.valueOf(row.get("protocol").asString().toUpperCase(Locale.ROOT)),
                                 row.get("tlsEnabled").asBoolean(),
@@ -361,6 +334,15 @@ public final class RepriseClient {
     public String health() {
         return exchange("GET", "health", BodyPublishers.noBody(), "application/json")
                 .body();
+    }
+
+    private ModelNode monitor(String path) {
+        return call("GET", "SEMP/v2/monitor/msgVpns/" + vpn + "/" + path, new ModelNode())
+                .get("data");
+    }
+
+    private static String queuePath(String queue) {
+        return "queues/" + urlEncode(queue);
     }
 
     private void send(String path, String text) {
