@@ -12,10 +12,7 @@ public final class OptimisticRetry {
 
     private OptimisticRetry() {}
 
-    /**
-     * Runs the change, and retries it if another request changed or created the same object. Each attempt evaluates the
-     * request's preconditions again.
-     */
+    /** Runs the change, and retries it after a concurrent change. Each attempt rechecks the preconditions. */
     public static <T> T run(Supplier<T> change) {
         for (int attempt = 1; ; attempt++) {
             try {

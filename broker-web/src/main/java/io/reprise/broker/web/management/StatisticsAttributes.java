@@ -4,10 +4,7 @@ import io.reprise.broker.model.management.Statistic;
 import java.lang.reflect.RecordComponent;
 import java.util.Map;
 
-/**
- * Converts statistics records to API attributes. Each record component becomes an attribute of the same name, so that
- * none can be left out by mistake. Stateless.
- */
+/** Converts each component of a statistics record to an API attribute, so that none can be forgotten. */
 public final class StatisticsAttributes {
     private StatisticsAttributes() {}
 

@@ -15,10 +15,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
-/**
- * Rejects requests for SEMP collections that this version does not support. They are reported as unsupported, so that a
- * tool can distinguish them from a mistyped path.
- */
+/** Reports the SEMP collections that this version lacks as unsupported, to tell them from a mistyped path. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class UnsupportedCollections {

@@ -71,9 +71,7 @@ public class VpnCall {
                 .anyMatch(Objects.requireNonNull(caller, "not injected")::isUserInRole);
     }
 
-    /**
-     * Returns the {@link Caller} to pass to a singleton, from a method whose roles have already authorized the request.
-     */
+    /** Returns the {@link Caller} for engine calls, once the resource's roles have authorized the request. */
     public final Caller managementCaller() {
         return Caller.management(vpn);
     }

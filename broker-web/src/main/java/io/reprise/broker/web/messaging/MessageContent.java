@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The content of a publish request: a plain payload, or a CloudEvent in binary or structured mode. Not thread-safe. */
 sealed interface MessageContent {
-    /** Returns whether the content is a CloudEvent. */
     boolean isEvent();
 
     /**
@@ -47,10 +46,7 @@ sealed interface MessageContent {
         return new Structured(event);
     }
 
-    /**
-     * The headers of a structured event may repeat its attributes, but must have the same values [CloudEvents HTTP
-     * binding 1.0.2 §3.2.2].
-     */
+    /** Headers must not contradict a structured event [CloudEvents HTTP binding 1.0.2 §3.2.2]. */
     private static void requireSame(String name, String value, CloudEvent event, Problems problems) {
         String eventValue = event.attributes().get(name);
         if (!value.equals(eventValue)) {
@@ -61,11 +57,7 @@ sealed interface MessageContent {
         }
     }
 
-    /**
-     * A request body that is the message's payload.
-     *
-     * @param event the CloudEvent, if the body is the data of an event in binary mode
-     */
+    /** A request body that is the message's payload. It has an {@code event} if it is a binary-mode CloudEvent. */
     record Payload(
             Optional<CloudEvent> event,
             PayloadType type,

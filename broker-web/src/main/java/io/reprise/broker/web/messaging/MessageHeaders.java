@@ -48,10 +48,7 @@ final class MessageHeaders {
         return result;
     }
 
-    /**
-     * Sets the fields on the message. A missing message id is generated, and a missing timestamp becomes the current
-     * time.
-     */
+    /** Sets the fields on the message. A missing message id is generated, and the timestamp defaults to now. */
     void applyTo(MessageBuilder builder, long nowMillis) {
         builder.deliveryMode(deliveryMode);
         builder.messageId(messageId == null ? "ID:" + UUID.randomUUID() : messageId);
@@ -73,9 +70,7 @@ final class MessageHeaders {
         properties.forEach(property -> builder.property(property.name(), property.value()));
     }
 
-    /**
-     * Rejects user properties that could collide with a CloudEvent's attributes, which are also stored as properties.
-     */
+    /** Rejects user properties that could collide with the properties that store a CloudEvent's attributes. */
     void rejectEventProperties() {
         for (UserProperty property : properties) {
             if (property.name().startsWith(CloudEvent.PROPERTY_PREFIX)) {

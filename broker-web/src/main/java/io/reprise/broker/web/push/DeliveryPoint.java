@@ -67,10 +67,7 @@ final class DeliveryPoint {
         return MemoryBudget.of(broker).open(MemoryUse.UNSETTLED, reason -> submit(this::freeMemory));
     }
 
-    /**
-     * Aborts all requests to free memory, and continues with a new account. The messages return without counting an
-     * attempt.
-     */
+    /** Aborts all requests to free memory, and opens a new account. The messages are released uncounted. */
     private void freeMemory() {
         posts.forEach(InFlightPost::abortForMemory);
         memory = openAccount(broker);
@@ -272,10 +269,7 @@ final class DeliveryPoint {
         post.settle(Outcome.RELEASE);
     }
 
-    /**
-     * Acknowledges a message that the target has accepted. If the broker fails before this is stored, the message is
-     * posted again.
-     */
+    /** Acknowledges an accepted message. If the broker fails before this is stored, it is posted again. */
     private void acknowledge(InFlightPost post) {
         try {
             post.settle(Outcome.ACCEPT)
@@ -295,10 +289,7 @@ final class DeliveryPoint {
         }
     }
 
-    /**
-     * Counts a failed attempt. The queue's settings determine the redelivery delay and when the message is
-     * dead-lettered.
-     */
+    /** Counts a failed attempt. The queue's settings determine the redelivery delay and dead-lettering. */
     private void fail(InFlightPost post, String reason) {
         LOG.log(
                 System.Logger.Level.DEBUG,

@@ -10,10 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The configuration of a REST delivery point and its child objects. Equal configurations behave identically. Immutable.
- *
- * @param consumers in name order
- * @param bindings in name order
+ * The configuration of a REST delivery point, with its consumers and bindings in name order. Equal configurations
+ * behave identically. Immutable.
  */
 record DeliveryPointConfig(String vpn, ObjectView point, List<ObjectView> consumers, List<ObjectView> bindings) {
     private static final int PAGE_SIZE = 1_000;

@@ -100,9 +100,7 @@ final class HttpPoster implements AutoCloseable {
         }
     }
 
-    /**
-     * Returns the error that terminated one of the client's threads, or null. No requests are sent after such an error.
-     */
+    /** Returns the error that terminated one of the client's threads, after which nothing is sent; or null. */
     @Nullable
     Error failure() {
         return failure;
@@ -163,9 +161,7 @@ final class HttpPoster implements AutoCloseable {
         /** Holds the connection; null until one is established. Guarded by this. */
         private @Nullable AsyncExecRuntime runtime;
 
-        /**
-         * Set if the exchange ended before it had a connection, so that the request must not be sent. Guarded by this.
-         */
+        /** Set if the exchange ended before it connected, so that the request must not be sent. Guarded by this. */
         private boolean abortedBeforeSend;
 
         Exchange(Consumer<PostOutcome> onComplete) {

@@ -18,9 +18,6 @@ final class InFlightPost {
     private Runnable abortAction = () -> {};
     private boolean abortedForMemory;
 
-    /**
-     * @param counters the counters that this request updates
-     */
     InFlightPost(
             WebhookTarget target,
             Binding binding,
@@ -63,7 +60,6 @@ final class InFlightPost {
         counters.forEach(PushCounters::recordStarted);
     }
 
-    /** Records the action that aborts the request, once it has been sent. */
     void setAbortAction(Runnable aborter) {
         abortAction = aborter;
     }
@@ -73,7 +69,6 @@ final class InFlightPost {
         abortAction.run();
     }
 
-    /** Aborts the request because the broker needs the memory. */
     void abortForMemory() {
         abortedForMemory = true;
         abort();

@@ -112,10 +112,7 @@ final class MessageRequest {
         });
     }
 
-    /**
-     * Formats a property value, with a type suffix unless it is plain text. Returns null if the type has no header
-     * form.
-     */
+    /** Formats a property value, with a type suffix unless it is plain text; null if it has no header form. */
     private static @Nullable String formatWithType(Object value) {
         String type = type(value);
         if (type == null) {
@@ -157,9 +154,7 @@ final class MessageRequest {
         }
     }
 
-    /**
-     * Adds a header if it is valid. A line break in a publisher's text would otherwise inject headers [RFC 9110 §5.5].
-     */
+    /** Adds a header if it is valid, so that a publisher's line break cannot inject headers [RFC 9110 §5.5]. */
     private void put(String name, @Nullable String value) {
         boolean property = name.startsWith("Solace-User-Property-");
         if (value == null && !property) {

@@ -7,7 +7,6 @@ import java.util.Map;
 /**
  * The HTTP request for one message.
  *
- * @param tls whether to use HTTPS
  * @param host the target's host name, for the request and for certificate validation
  * @param address the address to connect to, already checked against the allowed targets
  * @param path the URL-encoded path and query

@@ -6,11 +6,7 @@ import io.reprise.broker.web.settings.AllowedTargets;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
-/**
- * The dependencies that all delivery points share.
- *
- * @param executor the server's executor, for all work that may block
- */
+/** The dependencies that all delivery points share. The executor runs all work that may block. */
 record PushServices(
         HttpPoster poster,
         HostResolver resolver,

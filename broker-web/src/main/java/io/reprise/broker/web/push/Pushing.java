@@ -89,10 +89,7 @@ public final class Pushing implements ServletContextListener {
         }
     }
 
-    /**
-     * Returns the delivery points of the current broker, and replaces them if the broker has changed. Returns null if
-     * there is no broker or this listener has stopped.
-     */
+    /** Returns the delivery points, replaced if the broker has changed; null without a broker or after a stop. */
     private synchronized @Nullable DeliveryPoints currentDeliveryPoints(
             BrokerSource source, Dependencies dependencies, HttpPoster httpPoster) {
         BrokerSpi broker = brokerOrNull(source);
@@ -133,7 +130,7 @@ public final class Pushing implements ServletContextListener {
         stop();
     }
 
-    /** Ends everything: what is being posted returns to its queue, counted. */
+    /** Stops all delivery points. Messages in flight return to their queues, and their attempts are counted. */
     public synchronized void stop() {
         stopped = true;
         if (tickTask != null) {

@@ -58,7 +58,6 @@ final class WebhookTarget {
         return lastReason;
     }
 
-    /** Returns the time limit of one request. */
     Duration requestTimeout() {
         return Duration.ofSeconds(settings.get(RestConsumerAttributes.MAX_POST_WAIT_TIME));
     }
@@ -188,7 +187,6 @@ final class WebhookTarget {
                         services.clock().instant());
     }
 
-    /** Builds the request that posts a message to this target. */
     PostRequest request(InetAddress address, String path, Delivery delivery) {
         List<Map.Entry<String, String>> headers = new ArrayList<>(MessageRequest.headers(delivery));
         credentials.header().ifPresent(headers::add);

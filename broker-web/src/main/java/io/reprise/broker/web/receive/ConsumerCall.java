@@ -56,12 +56,10 @@ public final class ConsumerCall {
         return Objects.requireNonNull(request, "not injected");
     }
 
-    /** Returns the web application's consumer registry. */
     HttpConsumers consumers() {
         return Receiving.of(request().getServletContext());
     }
 
-    /** Returns the name of the authenticated user. */
     String user() {
         Principal user = Objects.requireNonNull(caller, "not injected").getUserPrincipal();
         return user == null ? "" : user.getName();
@@ -72,9 +70,6 @@ public final class ConsumerCall {
         return new ConsumerKey(vpn, kind(), endpoint, Objects.requireNonNullElse(id, ""), user());
     }
 
-    /**
-     * @throws io.reprise.broker.model.error.BrokerException INVALID_PARAMETER if the request has a query parameter
-     */
     void requireNoParameters() {
         Problems problems = new Problems();
         QueryParameters.read(uri().getQueryParameters(), Set.of(), problems);

@@ -2,10 +2,7 @@ package io.reprise.broker.web.receive;
 
 import jakarta.ws.rs.container.AsyncResponse;
 
-/**
- * The operations on one consumer, on this node or another. Results are JSON bodies; an unknown consumer is {@code
- * NOT_FOUND}.
- */
+/** One consumer, on this node or another. Results are JSON bodies; an unknown consumer is {@code NOT_FOUND}. */
 interface ConsumerHandle {
     void delete();
 

@@ -2,12 +2,7 @@ package io.reprise.broker.web.receive;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 
-/**
- * Identifies a consumer and its owner.
- *
- * @param id a random, unguessable id
- * @param user the user who created the consumer, and the only one who may use it
- */
+/** Identifies a consumer by a random, unguessable id. Only the user who created it may use it. */
 record ConsumerKey(String vpn, EndpointKind kind, String endpoint, String id, String user) {
     @Override
     public String toString() {

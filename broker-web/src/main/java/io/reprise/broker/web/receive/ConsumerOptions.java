@@ -77,10 +77,6 @@ record ConsumerOptions(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /**
-     * Returns the request that binds the consumer. {@code defaultClientName} is used if the options give no client
-     * name.
-     */
     BindRequest bindRequest(EndpointKind kind, String endpoint, String defaultClientName) {
         return new BindRequest(
                 kind, endpoint, clientName.isEmpty() ? defaultClientName : clientName, selector, prefetch, redelivery);

@@ -34,9 +34,7 @@ import java.util.Optional;
  */
 @Path("rest/v1/{vpn}/{kind:QUEUE|TOPIC_ENDPOINT}/{endpoint}/consumers")
 public final class ConsumerResource extends EngineResource {
-    /**
-     * Responses with messages are unbuffered, because a buffer would hide whether they were written to the connection.
-     */
+    /** Responses with messages are unbuffered, because a buffer would hide whether they were written. */
     private static final int NO_BUFFER_BYTES = 1;
 
     @POST

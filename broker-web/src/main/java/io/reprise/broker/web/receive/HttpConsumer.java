@@ -131,7 +131,7 @@ final class HttpConsumer implements ConsumerHandler {
         }
     }
 
-    /** A receive without a waiting time searches the whole backlog. */
+    /** Returns whether a waiting receive is past its deadline. One without a wait searches the whole backlog. */
     boolean isOverdue() {
         return hasPassedDeadline(PendingReceive::waits);
     }
@@ -274,10 +274,7 @@ final class HttpConsumer implements ConsumerHandler {
         }
     }
 
-    /**
-     * Removes a receive from the waiting list. Returns false if it was not there, because ending the consumer has
-     * already completed it.
-     */
+    /** Removes a waiting receive. Returns false if ending the consumer has already completed it. */
     private synchronized boolean removeWaiting(PendingReceive receive) {
         lastCalledMillis = clock.millis();
         return waiting.remove(receive);
@@ -293,11 +290,7 @@ final class HttpConsumer implements ConsumerHandler {
         requestDelivery();
     }
 
-    /**
-     * Marks the start of a request, which must be followed by {@link #endCall}.
-     *
-     * @throws BrokerException if the consumer has ended
-     */
+    /** Marks the start of a request, which {@link #endCall} must follow. Throws if the consumer has ended. */
     synchronized void beginCall() {
         throwIfEnded();
         activeCalls++;

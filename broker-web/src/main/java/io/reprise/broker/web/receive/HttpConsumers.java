@@ -136,11 +136,7 @@ final class HttpConsumers {
                         + "' does not exist; it may have been deleted or exceeded its idleTimeout");
     }
 
-    /**
-     * Deletes a consumer.
-     *
-     * @throws BrokerException NOT_FOUND
-     */
+    /** Deletes a consumer, or throws NOT_FOUND. */
     void delete(ConsumerKey key) {
         HttpConsumer found = get(key);
         remove(found);

@@ -5,7 +5,6 @@ import java.util.List;
 
 /** A pending receive request, which is completed exactly once. */
 interface PendingReceive {
-    /** Returns the maximum number of messages to return. */
     int maxMessages();
 
     /** Returns the time at which waiting ends, in epoch milliseconds. */
@@ -17,6 +16,5 @@ interface PendingReceive {
     /** Responds with the messages. The list is empty if none arrived in time. */
     void respond(List<UnsettledMessage> messages);
 
-    /** Responds with an error. */
     void fail(BrokerException error);
 }

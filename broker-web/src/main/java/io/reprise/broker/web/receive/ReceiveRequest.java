@@ -1,18 +1,12 @@
 package io.reprise.broker.web.receive;
 
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.web.request.JsonFields;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Set;
 
-/**
- * The parameters of a receive request.
- *
- * @param max the maximum number of messages to return
- * @param maxWait how long to wait for the first message; zero means no waiting
- */
+/** A request for up to {@code max} messages, which waits up to {@code maxWait} for the first one. */
 record ReceiveRequest(int max, Duration maxWait) {
     private static final String MAX = "max";
     private static final String WAIT = "wait";
@@ -20,11 +14,7 @@ record ReceiveRequest(int max, Duration maxWait) {
     private static final Duration MAX_WAIT = Duration.ofMinutes(5);
     private static final Duration DEFAULT_WAIT = Duration.ofSeconds(20);
 
-    /**
-     * Parses an optional JSON body.
-     *
-     * @throws BrokerException INVALID_PARAMETER listing all validation errors
-     */
+    /** Parses an optional JSON body, or throws INVALID_PARAMETER with all validation errors. */
     static ReceiveRequest read(UriInfo uri, InputStream json) {
         JsonFields fields = JsonFields.ofBody(uri, json, Set.of(MAX, WAIT));
         ReceiveRequest request = new ReceiveRequest(

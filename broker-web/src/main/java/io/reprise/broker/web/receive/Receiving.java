@@ -14,10 +14,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates the registry of HTTP consumers when the web application starts, and ends the consumers when it stops.
- * Registered in {@code web.xml}.
- */
+/** Keeps the registry of HTTP consumers while the web application runs. Registered in {@code web.xml}. */
 public final class Receiving implements ServletContextListener {
     /** The interval at which receive deadlines and idle timeouts are checked. */
     private static final long TICK_SECONDS = 1;

@@ -10,11 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * A request to settle received messages.
- *
- * @param settlements the requested result for each token, in request order: ACCEPTED, RELEASED, FAILED or REJECTED
- */
+/** The requested result for each token, in request order: ACCEPTED, RELEASED, FAILED or REJECTED. */
 record SettleRequest(Map<String, Settlement> settlements) {
     private static final Map<String, Settlement> FIELDS = new LinkedHashMap<>();
 

@@ -8,9 +8,7 @@ enum Settlement {
     ACCEPTED,
     /** The message was returned unprocessed, without counting an attempt. */
     RELEASED,
-    /**
-     * The failed attempt is durably counted. The endpoint's settings determine the redelivery delay and dead-lettering.
-     */
+    /** The attempt is durably counted. The endpoint's settings decide the redelivery delay and dead-lettering. */
     FAILED,
     /** The message cannot be processed, and has been durably dead-lettered. */
     REJECTED,

@@ -2,11 +2,7 @@ package io.reprise.broker.web.receive;
 
 import io.reprise.broker.model.delivery.Delivery;
 
-/**
- * A message that was delivered to an HTTP client.
- *
- * @param token the token with which the client settles the message; unique within its consumer
- */
+/** A message delivered to an HTTP client, which settles it by a token that is unique within its consumer. */
 record UnsettledMessage(String token, Delivery delivery) {
     int sizeBytes() {
         return delivery.message().sizeBytes();

@@ -1,4 +1,4 @@
-/** Receiving over HTTP: consumers that clients poll for messages and then settle them; see docs/http-messaging.md. */
+/** Receiving over HTTP: clients poll consumers and settle their messages; see docs/http-messaging.md. */
 @NullMarked
 package io.reprise.broker.web.receive;
 

@@ -5,16 +5,11 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/**
- * Decodes header values. The server exposes their bytes as ISO 8859-1, but clients send UTF-8 [RFC 9110 §5.5].
- * Stateless.
- */
+/** Decodes header values, which the server exposes as ISO 8859-1 but clients send as UTF-8 [RFC 9110 §5.5]. */
 public final class HeaderText {
     private HeaderText() {}
 
-    /**
-     * Returns the decoded text. If the bytes are not valid UTF-8, adds an error to {@code problems} and returns empty.
-     */
+    /** Returns the decoded text, or empty after adding an error to {@code problems} if it is not valid UTF-8. */
     public static Optional<String> decode(String name, String asLatin1, Problems problems) {
         byte[] bytes = asLatin1.getBytes(StandardCharsets.ISO_8859_1);
         try {

@@ -195,11 +195,7 @@ public final class JsonFields {
         return this;
     }
 
-    /**
-     * Takes the required field that names a new object.
-     *
-     * @param rule throws if the name is invalid
-     */
+    /** Takes the required field that names a new object. The rule throws if the name is invalid. */
     public String takeName(String name, String allowed, Consumer<String> rule) {
         Object value = fields.remove(name);
         if (value instanceof String text) {

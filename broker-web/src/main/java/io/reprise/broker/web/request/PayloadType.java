@@ -63,11 +63,7 @@ public record PayloadType(
         return type.toLowerCase(Locale.ROOT).startsWith("application/cloudevents");
     }
 
-    /**
-     * Parses a content type that does not come from the request's header.
-     *
-     * @param description names the field in error messages
-     */
+    /** Parses a content type that is not from the request's header. The description names it in errors. */
     public static PayloadType of(String description, @Nullable String type, Problems problems) {
         return type == null ? new PayloadType(null, null) : ofContentType(description, type, problems);
     }
@@ -115,7 +111,6 @@ public record PayloadType(
         return subtype.equals("json") || subtype.endsWith("+json");
     }
 
-    /** Returns whether the content type is a JSON type. */
     public boolean isJson() {
         return contentType != null
                 && charset != null
@@ -141,11 +136,7 @@ public record PayloadType(
                         MediaType.valueOf(contentType).withCharset("UTF-8").toString(), StandardCharsets.UTF_8);
     }
 
-    /**
-     * Sets the message's body and content type.
-     *
-     * @throws BrokerException INVALID_PARAMETER if the text is not valid in its charset
-     */
+    /** Sets the message's body and content type. Text that is invalid in its charset is an INVALID_PARAMETER. */
     public void putInto(MessageBuilder builder, byte[] content) {
         builder.contentType(contentType);
         if (charset != null) {

@@ -45,11 +45,7 @@ public final class Problems {
         }
     }
 
-    /**
-     * Throws if any problem was recorded.
-     *
-     * @throws BrokerException with the problems' common error code, or INVALID_PARAMETER if their codes differ
-     */
+    /** Throws if there are problems, with their common error code or else with INVALID_PARAMETER. */
     public void throwIfAny() {
         if (problems.isEmpty()) {
             return;

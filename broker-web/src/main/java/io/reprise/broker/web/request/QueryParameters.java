@@ -20,10 +20,7 @@ public final class QueryParameters {
         return read(parameters, known, Set.of(), problems);
     }
 
-    /**
-     * Validates the parameters, allowing repetition of those in {@code repeatable}, which must also be in {@code
-     * known}.
-     */
+    /** Validates the parameters. Those in {@code repeatable}, a subset of {@code known}, may be repeated. */
     public static QueryParameters read(
             MultivaluedMap<String, String> parameters, Set<String> known, Set<String> repeatable, Problems problems) {
         parameters.forEach((name, values) -> {

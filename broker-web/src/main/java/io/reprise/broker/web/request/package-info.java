@@ -1,7 +1,4 @@
-/**
- * Request parsing and validation shared by all HTTP APIs. Unknown parameters are rejected, and all errors are reported
- * together.
- */
+/** Request parsing for all HTTP APIs. Unknown parameters are rejected, and all errors are reported together. */
 @NullMarked
 package io.reprise.broker.web.request;
 

@@ -10,10 +10,7 @@ import java.security.Principal;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Logs one line for each modifying request to the management API: the user, address, method, path and response status.
- * Bodies are not logged.
- */
+/** Logs the user, address, method, path and status, but not the body, of each modifying management request. */
 public final class AuditLog implements ContainerResponseFilter {
     private static final System.Logger LOG = SafeLogger.of("io.reprise.broker.audit");
     private static final Set<String> READ_ONLY_METHODS = Set.of("GET", "HEAD", "OPTIONS");

@@ -8,10 +8,7 @@ import io.reprise.broker.web.broker.BrokerSource;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 
-/**
- * Maps an HTTP request to the identity that a VPN's access rules use: an administrator, who is exempt from them, or a
- * named client. Stateless.
- */
+/** Maps an HTTP request to its identity under a VPN's access rules, from which administrators are exempt. */
 public final class Callers {
     private Callers() {}
 

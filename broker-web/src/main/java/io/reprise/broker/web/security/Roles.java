@@ -1,9 +1,6 @@
 package io.reprise.broker.web.security;
 
-/**
- * The roles in the server's security domain that grant access to this API; see docs/security.md. Also declared in
- * {@code web.xml}.
- */
+/** The security domain's roles for this API, also declared in {@code web.xml}; see docs/security.md. */
 public final class Roles {
     /** May change the configuration, and has all permissions of operators, monitors and clients. */
     public static final String ADMIN = "reprise-admin";

@@ -11,9 +11,7 @@ import org.wildfly.security.auth.server.SecurityDomain;
 import org.wildfly.security.auth.server.SecurityIdentity;
 import org.wildfly.security.evidence.PasswordGuessEvidence;
 
-/**
- * Checks credentials against an Elytron security domain, without changing the calling thread's identity. Thread-safe.
- */
+/** Checks credentials in an Elytron security domain, without changing the thread's identity. Thread-safe. */
 record SecurityDomainCheck(SecurityDomain domain) implements CredentialCheck {
     private static final System.Logger LOG = SafeLogger.of(SecurityDomainCheck.class);
 

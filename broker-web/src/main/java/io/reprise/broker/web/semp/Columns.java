@@ -21,7 +21,6 @@ public record Columns(Map<String, Class<?>> types) {
         return new Columns(Map.of());
     }
 
-    /** Returns a copy with one more column. */
     public Columns and(String name, Class<?> type) {
         Map<String, Class<?>> extended = new LinkedHashMap<>(types);
         extended.put(name, type);

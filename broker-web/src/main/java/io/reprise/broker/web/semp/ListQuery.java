@@ -13,10 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Executes a list request with the parameters {@code count}, {@code cursor}, {@code where} and {@code select}; see
- * docs/management-api.md. Immutable.
- */
+/** A list request with {@code count}, {@code cursor}, {@code where} and {@code select}. Immutable. */
 public final class ListQuery {
     private static final Set<String> STANDARD_PARAMETERS = Set.of("count", "cursor", "where", "select");
     private static final int DEFAULT_COUNT = 10;
@@ -62,11 +59,7 @@ public final class ListQuery {
         return respond(call, Set.of(), (parameters, problems) -> listing);
     }
 
-    /**
-     * Responds with the requested page of a collection that has additional parameters.
-     *
-     * @param extraParameters the names of those parameters
-     */
+    /** Responds with the requested page of a collection that has additional parameters. */
     public static Response respond(SempCall call, Set<String> extraParameters, ListingFactory factory) {
         Problems problems = new Problems();
         ListQuery query = new ListQuery(call, extraParameters, factory, problems);
@@ -126,9 +119,7 @@ public final class ListQuery {
         return allLoaded ? row : loadContent(row);
     }
 
-    /**
-     * A corrupt message is listed without its unreadable content, so that it does not fail the whole page [LOG.md L11].
-     */
+    /** Lists a corrupt message without its content, so that it does not fail the whole page [LOG.md L11]. */
     private Row loadContent(Row row) {
         try {
             return listing.loadDetails(row);

@@ -16,20 +16,12 @@ public interface Listing {
         return row;
     }
 
-    /**
-     * Returns whether the rows that match a {@code where} filter are counted, which requires reading the whole
-     * collection.
-     */
+    /** Returns whether the rows that match {@code where} are counted, which reads the whole collection. */
     default boolean countsMatching() {
         return true;
     }
 
-    /**
-     * Returns the rows whose names follow {@code afterName}.
-     *
-     * @param afterName exclusive; empty to start at the beginning
-     * @param limit the maximum number of rows, at least 1
-     */
+    /** Returns the rows after {@code afterName}, which is empty for the first batch. The limit is at least 1. */
     Batch readAfter(String afterName, int limit);
 
     /** Returns the current size of the collection. */

@@ -14,21 +14,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The method and URI of a management request, which the response envelope repeats and from which links are built.
- *
- * @param method the HTTP method
- * @param uri the request's URI
- */
+/** The HTTP method and URI of a management request, for the response envelope and for building links. */
 public record SempCall(String method, UriInfo uri) {
     String requestUri() {
         return uri.getRequestUri().toString();
     }
 
-    /**
-     * Returns whether the request was sent to the server's root, where values follow SEMP even if those under {@code
-     * /reprise} differ.
-     */
+    /** Returns whether the request went to the server's root, which follows SEMP where {@code /reprise} differs. */
     public boolean isAtRoot() {
         return uri.getBaseUri().getPath().equals("/");
     }
@@ -41,16 +33,11 @@ public record SempCall(String method, UriInfo uri) {
         return isAtRoot() ? SempDefaults.readable(objectType) : Map.of();
     }
 
-    /** Returns the query parameters. */
     public MultivaluedMap<String, String> parameters() {
         return uri.getQueryParameters();
     }
 
-    /**
-     * Rejects any query parameter.
-     *
-     * @throws io.reprise.broker.model.error.BrokerException INVALID_PARAMETER if there is one
-     */
+    /** Throws INVALID_PARAMETER if the request has a query parameter. */
     public void requireNoParameters() {
         Problems problems = new Problems();
         QueryParameters.read(parameters(), Set.of(), problems);
@@ -64,10 +51,7 @@ public record SempCall(String method, UriInfo uri) {
                 + Arrays.stream(segments).map(SempCall::encode).collect(Collectors.joining("/"));
     }
 
-    /**
-     * Returns the links of an object: its own URL as {@code uri}, and that of each child collection as {@code
-     * <collection>Uri}.
-     */
+    /** Returns an object's own URL as {@code uri}, and each child collection's as {@code <collection>Uri}. */
     public Map<String, String> links(List<String> collections, String... segments) {
         return links(link(segments), collections);
     }
@@ -80,7 +64,7 @@ public record SempCall(String method, UriInfo uri) {
         return links;
     }
 
-    /** Encodes a name as one path segment. */
+    /** Percent-encodes a path segment or a query value. */
     public static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }

@@ -1,7 +1,4 @@
-/**
- * The conventions of the management API: the envelope, paging, filtering and attribute selection; see
- * docs/management-api.md.
- */
+/** The management API's envelope, paging, filtering and attribute selection; see docs/management-api.md. */
 @NullMarked
 package io.reprise.broker.web.semp;
 

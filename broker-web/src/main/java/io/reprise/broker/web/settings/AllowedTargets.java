@@ -64,10 +64,7 @@ public final class AllowedTargets {
         return address.isLoopbackAddress() || address.isLinkLocalAddress();
     }
 
-    /**
-     * Loopback and link-local addresses require a range that starts in that block. For example, 0.0.0.0/0 does not
-     * allow the server itself.
-     */
+    /** Loopback and link-local addresses need a range that starts in their block, so 0.0.0.0/0 excludes them. */
     private static boolean isExplicitlyCovered(AddressRange range, InetAddress address) {
         InetAddress start = unwrapIpv4(address(range.start()));
         return (!address.isLoopbackAddress() || start.isLoopbackAddress())
@@ -90,11 +87,7 @@ public final class AllowedTargets {
         }
     }
 
-    /**
-     * Parses the property's value.
-     *
-     * @throws BrokerException INVALID_PARAMETER if an entry is invalid
-     */
+    /** Parses the property's value, or throws INVALID_PARAMETER if an entry is invalid. */
     public static AllowedTargets parse(String text) {
         return new AllowedTargets(Arrays.stream(text.split(","))
                 .map(String::strip)
@@ -129,12 +122,7 @@ public final class AllowedTargets {
         return BrokerException.refused(ErrorCode.INVALID_PARAMETER, NAME, "'" + text + "'", SYNTAX);
     }
 
-    /**
-     * Returns whether messages may be posted to a target.
-     *
-     * @param host the target's configured host
-     * @param address the address to which the host currently resolves
-     */
+    /** Returns whether messages may be posted to a configured host that currently resolves to the address. */
     public boolean allows(String host, InetAddress address, int port) {
         return !unwrapIpv4(address).isAnyLocalAddress()
                 && !unwrapIpv4(address).isMulticastAddress()

@@ -76,7 +76,6 @@ public record WebSettings(
         return ALL.declare(name, new AttributeType.Whole(min, max), "", defaultValue, "");
     }
 
-    /** Returns a copy with a different limit on live connections. */
     public WebSettings withMaxConnections(int connections) {
         return new WebSettings(
                 connections,

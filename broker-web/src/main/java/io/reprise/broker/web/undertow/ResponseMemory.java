@@ -26,11 +26,7 @@ public final class ResponseMemory {
         }
     }
 
-    /**
-     * Charges the messages from which the response is built.
-     *
-     * @throws BrokerException {@code BACK_PRESSURE} if the budget has reclaimed the response's memory
-     */
+    /** Charges the messages of the response. Throws BACK_PRESSURE if the budget has reclaimed its memory. */
     public void chargeMessages(long bytes) {
         account.add(bytes);
         account.relieve();
@@ -39,10 +35,7 @@ public final class ResponseMemory {
         }
     }
 
-    /**
-     * Charges the finished body, and returns it. If the budget reclaims the memory after this, the client's connection
-     * is closed.
-     */
+    /** Charges the finished body and returns it. From now on, reclaiming the memory closes the connection. */
     public byte[] chargeBody(byte[] body) {
         writing = true;
         account.add(body.length);

@@ -4,10 +4,7 @@ import io.undertow.websockets.jsr.UndertowSession;
 import jakarta.websocket.Session;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * Stops reading from a WebSocket while its frames are being handled. Undertow otherwise queues them for the endpoint without a bound.
- * Thread-safe.
- */
+/** Pauses a WebSocket's reads while frames are handled, or Undertow queues them without bound. Thread-safe. */
 public final class SocketBackPressure {
     private final UndertowSession session;
     private final AtomicBoolean suspended = new AtomicBoolean();

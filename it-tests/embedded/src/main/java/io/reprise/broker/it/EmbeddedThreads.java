@@ -8,12 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * The daemon threads of a broker in a plain JVM.
- *
- * @param pools the engine's thread pools
- * @param clientCallbacks runs the callbacks of clients
- */
+/** The daemon threads of a broker in a plain JVM: the engine's pools, and a pool for client callbacks. */
 record EmbeddedThreads(ThreadPools pools, ExecutorService clientCallbacks) implements AutoCloseable {
 
     static EmbeddedThreads start() {

@@ -25,10 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The flows (bound consumers) of an endpoint and their statistics, which SEMP calls {@code txFlows}. Times are Unix
- * seconds.
- */
+/** The flows (bound consumers) of an endpoint, which SEMP calls {@code txFlows}. Times are Unix seconds. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class FlowResource extends EngineResource {

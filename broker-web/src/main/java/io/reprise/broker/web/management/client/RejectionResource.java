@@ -20,9 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * Counts of rejected messages by reason: for a VPN since the broker started, and for a client since it was first seen.
- */
+/** Rejected messages by reason: of a VPN since the broker started, and of a client since it was first seen. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class RejectionResource extends EngineResource {

@@ -12,11 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * The endpoints of one kind in one VPN.
- *
- * @param toRow may throw NOT_FOUND for a concurrently deleted endpoint, which is then skipped
- */
+/** The endpoints of one kind in one VPN. One for which {@code toRow} throws NOT_FOUND is skipped. */
 public record EndpointListing(VpnEndpoints vpn, EndpointKind kind, Columns columns, Function<EndpointView, Row> toRow)
         implements Listing {
     @Override

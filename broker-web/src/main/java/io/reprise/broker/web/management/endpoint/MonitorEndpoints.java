@@ -24,10 +24,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * The monitor API for endpoints: their configuration, the components of {@link EndpointStatistics}, and their replay
- * status.
- */
+/** The monitor API for endpoints: their configuration, {@link EndpointStatistics} and replay status. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class MonitorEndpoints extends EngineResource {

@@ -25,9 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Operator actions on the messages of an endpoint. SEMP actions that this version lacks are reported as unsupported.
- */
+/** Operator actions on the messages of an endpoint. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
@@ -40,10 +38,7 @@ public final class EndpointActions extends EngineResource {
     private static final String MESSAGE = "replicationGroupMsgId";
     private static final String SOURCE_QUEUE = "sourceQueueName";
 
-    /**
-     * Moves dead-lettered messages back to their source endpoints. The response gives the number moved, and the reasons
-     * why the others were not.
-     */
+    /** Moves dead-lettered messages back to their source endpoints, and reports why any were not moved. */
     @PUT
     @Path(ENDPOINT + "/retryMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})

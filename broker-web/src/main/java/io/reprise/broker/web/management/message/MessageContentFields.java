@@ -5,14 +5,10 @@ import io.reprise.broker.web.semp.Columns;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The attributes that require reading a message's content: its headers, its properties and, for authorized callers, a
- * payload preview. Stateless.
- */
+/** The attributes that require reading a message: headers, properties and, if allowed, a payload preview. */
 public final class MessageContentFields {
     private MessageContentFields() {}
 
-    /** Returns the given columns plus the content columns. */
     public static Columns addTo(Columns columns, boolean showsPayloads) {
         Columns withContent = columns.and("messageId", String.class)
                 .and("correlationId", String.class)

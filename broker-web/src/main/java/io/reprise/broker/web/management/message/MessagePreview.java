@@ -40,10 +40,7 @@ final class MessagePreview {
         return message.bodyKind().name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Returns the first 256 bytes of the body. Text is cut at a character boundary, and other bodies are encoded in
-     * Base64.
-     */
+    /** Returns the first 256 bytes of the body: text cut at a character boundary, or other bodies in Base64. */
     static String payload(Message message) {
         int length = Math.min(message.body().length, PREVIEW_BYTES);
         ByteBuffer prefix = ByteBuffer.wrap(message.body(), 0, length);

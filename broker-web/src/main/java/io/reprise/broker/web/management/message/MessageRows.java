@@ -11,10 +11,7 @@ import io.reprise.broker.web.semp.Row;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Converts messages to rows of the management API. Times are Unix seconds. Exception details are included only if the
- * caller may see payloads. Stateless.
- */
+/** Converts messages to API rows. Times are Unix seconds. Exception details need permission to see payloads. */
 public final class MessageRows {
     private MessageRows() {}
 

@@ -12,11 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The snapshots of a VPN in subject order. Message content is read only for the rows that are returned.
- *
- * @param showsPayloads whether the caller may see payloads
- */
+/** The snapshots of a VPN in subject order. Message content is read only for the rows that are returned. */
 public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi administration, boolean showsPayloads)
         implements Listing {
     static final String SEGMENT = "snapshots";

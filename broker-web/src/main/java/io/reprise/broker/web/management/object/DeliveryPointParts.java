@@ -17,10 +17,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 
-/**
- * The child objects of REST delivery points: REST consumers, which are the HTTP targets, and queue bindings. Delegates
- * to {@link ConfigObjects}.
- */
+/** The child objects of REST delivery points: REST consumers (the HTTP targets) and queue bindings. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)

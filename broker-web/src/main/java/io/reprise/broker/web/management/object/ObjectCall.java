@@ -104,10 +104,7 @@ public final class ObjectCall extends VpnCall {
         return columns(kind(), api).andTypesOf(semp().sempDefaults(kind().text()));
     }
 
-    /**
-     * Returns the columns of a kind: names first, then settings. The {@code monitor} API adds delivery statistics for
-     * the kinds that have them.
-     */
+    /** Returns the columns of a kind: names, settings and, in the {@code monitor} API, any delivery statistics. */
     public static Columns columns(ObjectKind kind, String api) {
         Columns configured = columns(kind);
         return hasStatistics(kind, api) ? configured.andComponentsOf(PushStatistics.class) : configured;

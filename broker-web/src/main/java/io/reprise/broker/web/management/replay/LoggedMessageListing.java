@@ -18,10 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The messages of the replay log, in ascending or descending order. A row's name is its message id, so trimming does
- * not shift the pages.
- */
+/** The messages of the replay log. A row's name is its message id, so trimming does not shift the pages. */
 record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder order) implements Listing {
     private static final String ORDER = "order";
     private static final String FROM_TIME = "fromTime";
@@ -38,11 +35,7 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
      * @param msgId the first message, inclusive
      */
     record SortOrder(boolean descending, Optional<Instant> time, Optional<Long> msgId) {
-        /**
-         * Parses the parameters, and adds any errors to {@code problems}.
-         *
-         * @param origin the origin that a message id of this VPN must have
-         */
+        /** Parses the parameters, and adds any errors to {@code problems}. A message id must have the given origin. */
         static SortOrder read(QueryParameters parameters, long origin, InstantSource clock, Problems problems) {
             String order = parameters.get(ORDER);
             if (order != null && !order.equals("asc") && !order.equals("desc")) {

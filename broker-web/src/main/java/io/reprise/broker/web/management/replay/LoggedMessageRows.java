@@ -13,10 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Converts messages of the replay log to rows of the management API. The metadata is available without reading a
- * message. Properties and the payload preview are read only for the rows that are returned. Times are Unix seconds.
- *
- * @param showsPayloads whether the caller may see payloads
+ * Converts messages of the replay log to rows of the management API. Properties and the payload preview are read only
+ * for the rows that are returned. Times are Unix seconds.
  */
 public record LoggedMessageRows(ReplayLogCall call, ReplayLog log, boolean showsPayloads) {
     static final String SEGMENT = "msgs";
@@ -36,7 +34,6 @@ public record LoggedMessageRows(ReplayLogCall call, ReplayLog log, boolean shows
                 .and("expiryTime", Long.class);
     }
 
-    /** Returns the metadata columns plus the content columns. */
     public Columns columns() {
         return columns(showsPayloads);
     }

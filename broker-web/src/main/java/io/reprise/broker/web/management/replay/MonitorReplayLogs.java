@@ -22,10 +22,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The monitor API for a VPN's replay log: its size, its time range, and counts of logged and trimmed messages. Times
- * are Unix seconds.
- */
+/** The monitor API for a VPN's replay log: its size, time range and counters. Times are Unix seconds. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class MonitorReplayLogs extends EngineResource {

@@ -68,10 +68,7 @@ public final class ReplayActions extends EngineResource {
                         body.request(), replay.start(caller, call.kind(), call.name(), body.request()));
     }
 
-    /**
-     * Cancels the running replay. {@code forceComplete} is accepted for SEMP compatibility and has no effect, because
-     * cancellation never waits for consumers.
-     */
+    /** Cancels the running replay. It never waits for consumers, so SEMP's {@code forceComplete} has no effect. */
     @PUT
     @Path(ENDPOINT + "/cancelReplay")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})

@@ -14,13 +14,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The parsed body of a {@code startReplay} request.
- *
- * @param request the range and rate of the replay
- * @param dryRun whether to preview the replay without starting it
- * @param logName the name of the log, if the caller gave one
- */
+/** The body of a {@code startReplay} request. A dry run previews the replay without starting it. */
 record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> logName) {
     private static final String LOG_NAME = "replayLogName";
     private static final String FROM_TIME = "fromTime";

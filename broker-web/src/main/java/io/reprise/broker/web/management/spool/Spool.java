@@ -8,11 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The queue, topic endpoint or replay log that a request addresses. It need not exist.
- *
- * @param <S> the type of its settings
- */
+/** The queue, topic endpoint or replay log that a request addresses, which need not exist. */
 interface Spool<S> {
     /** One version of its configuration. */
     record Stored<S>(Row row, S settings, long version, List<TopicFilter> filters) {}

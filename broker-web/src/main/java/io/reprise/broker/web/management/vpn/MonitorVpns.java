@@ -30,10 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The monitor API for VPNs: the components of {@link VpnStatistics} and {@link LiveStatistics}, and the number of
- * replays in each state.
- */
+/** The monitor API for VPNs: {@link VpnStatistics}, {@link LiveStatistics} and {@link ReplayCounts}. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class MonitorVpns extends EngineResource {

@@ -120,7 +120,7 @@ public final class GaleraMember {
         }
     }
 
-    /** A thawed member reports its old state at first, so the query must pass through the cluster. */
+    /** A resumed member reports its old state at first, so the query must pass through the cluster. */
     private boolean isSynced() {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {

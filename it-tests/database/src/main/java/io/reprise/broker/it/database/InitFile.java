@@ -6,9 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/**
- * The SQL file that creates the database and user before the server accepts connections. Only its owner can read it.
- */
+/** The SQL file that creates the database and user before clients can connect. Only its owner can read it. */
 final class InitFile {
 
     private InitFile() {}

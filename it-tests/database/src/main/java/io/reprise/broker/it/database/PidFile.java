@@ -14,10 +14,7 @@ final class PidFile {
         return folder.resolve("mariadb.pid");
     }
 
-    /**
-     * Returns the id of the MariaDB process that is running in a folder. An id that another program has reused is
-     * ignored.
-     */
+    /** Returns the id of the MariaDB process in a folder, ignoring an id that another program has reused. */
     static Optional<Long> runningPid(Path folder) {
         try {
             long pid = Long.parseLong(Files.readString(path(folder)).strip());

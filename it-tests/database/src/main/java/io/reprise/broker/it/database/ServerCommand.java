@@ -47,10 +47,7 @@ final class ServerCommand {
         return command;
     }
 
-    /**
-     * Returns 1 GB if the disk has enough space. A smaller redo log raises the p99.9 commit latency from 8 ms to 49 ms
-     * (LOG.md L9).
-     */
+    /** Returns 1 GB if it fits. A smaller redo log raises the p99.9 commit latency from 8 to 49 ms (LOG.md L9). */
     private static long redoLogBytes(Path folder) throws IOException {
         long usable = Files.getFileStore(folder).getUsableSpace();
         return usable >= MIN_FREE_BYTES_FOR_LARGE_REDO_LOG ? 1_024 * MB : 96 * MB;

@@ -92,9 +92,7 @@ public final class ChildProcess {
         return process.exitValue();
     }
 
-    /**
-     * Sends SIGTERM, resuming the process if it is paused, and waits. Kills the process if it does not exit in time.
-     */
+    /** Sends SIGTERM, resumes the process if it is paused, and kills it if it does not exit in time. */
     public void terminate(Duration timeout) {
         // Process.destroy() would close the output stream and lose the last lines, so use the handle.
         process.toHandle().destroy();

@@ -52,10 +52,7 @@ final class OutputWatch {
         return ready;
     }
 
-    /**
-     * Waits until all output of an exited process is in the log. The wait is bounded, because a child of that process
-     * may keep the stream open.
-     */
+    /** Waits until an exited process's output is logged; bounded, because its child may keep the stream open. */
     void awaitCopied(Duration timeout) throws InterruptedException {
         copied.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }

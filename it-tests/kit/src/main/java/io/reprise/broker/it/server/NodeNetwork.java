@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster node's ports, and the switches between it, its peers and its database. */
+/** A cluster node's ports, and the {@link TcpSwitch} proxies between it, its peers and its database. */
 final class NodeNetwork {
     /** Makes a node advertise the port of its switch. */
     static final String ADVERTISE =

@@ -8,10 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Properties;
 
-/**
- * Writes the server's system properties to a file that only its owner can read, which keeps passwords out of the
- * process list.
- */
+/** Writes the server's system properties to an owner-only file, to keep passwords out of the process list. */
 final class PropertiesFile {
 
     private PropertiesFile() {}

@@ -2,12 +2,7 @@ package io.reprise.broker.it.server;
 
 import io.reprise.broker.it.process.FreePort;
 
-/**
- * The two loopback ports of a server.
- *
- * @param http the port for applications
- * @param management the port for administration
- */
+/** The two loopback ports of a server. */
 record ServerPorts(int http, int management) {
 
     /** Returns the configured ports, with a free port in place of each 0. */

@@ -43,10 +43,7 @@ public final class SetupScript {
                 .toList();
     }
 
-    /**
-     * Returns the commands of the script's batch, except the deployment of the driver, which the kit installs as a
-     * module.
-     */
+    /** Returns the script's batch without the deployment of the driver, which the kit installs as a module. */
     List<String> commands() {
         return commands.stream().filter(line -> !line.startsWith("deploy ")).toList();
     }

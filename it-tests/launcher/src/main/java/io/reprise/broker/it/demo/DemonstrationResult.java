@@ -41,7 +41,6 @@ public record DemonstrationResult(int published, int all, int strong, boolean in
                 Integer.parseInt(matcher.group(5)));
     }
 
-    /** Formats this result as one line. */
     public String line() {
         return "result: published=" + published + " all=" + all + " strong=" + strong + " inOrder=" + inOrder
                 + " ofEarlierRuns=" + ofEarlierRuns;

@@ -11,7 +11,6 @@ import java.io.StringReader;
  * @param net the code of the network that reported it, such as {@code us}
  * @param type the kind of event, such as {@code earthquake} or {@code quarry blast}
  * @param magnitude the magnitude on the network's scale
- * @param place a description of the location
  * @param json the original JSON text
  */
 record Earthquake(String net, String type, double magnitude, String place, String json) {
@@ -28,15 +27,10 @@ record Earthquake(String net, String type, double magnitude, String place, Strin
         }
     }
 
-    /** Returns {@code quakes/<net>/<type>/<magnitude class>}. */
     String topic() {
         return "quakes/" + net + "/" + type + "/" + magnitudeClass();
     }
 
-    /**
-     * Returns {@code micro} below magnitude 2, {@code minor} below 4, {@code light} below 5, and otherwise {@code
-     * strong}.
-     */
     String magnitudeClass() {
         if (magnitude >= 5) {
             return "strong";

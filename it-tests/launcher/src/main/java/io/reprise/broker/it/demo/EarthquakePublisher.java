@@ -18,9 +18,7 @@ import java.util.Iterator;
 import java.util.Objects;
 import java.util.UUID;
 
-/**
- * Publishes each of the week's events as a persistent message. Each send returns when its message is stored durably.
- */
+/** Publishes each of the week's events as a persistent message. A send returns once it is stored durably. */
 @Stateless
 public class EarthquakePublisher {
 
@@ -31,12 +29,7 @@ public class EarthquakePublisher {
     @Inject
     private JMSContext context;
 
-    /**
-     * Publishes all events in file order, numbered from 1.
-     *
-     * @param run the run id with which the messages are tagged
-     * @return the number of events published
-     */
+    /** Publishes all events in file order, numbered from 1 and tagged with the run id. Returns their number. */
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public int publish(String run) throws IOException, JMSException {
         try (BufferedReader events = openEvents()) {

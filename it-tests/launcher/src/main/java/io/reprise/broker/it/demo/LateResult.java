@@ -26,7 +26,6 @@ public record LateResult(int received, boolean inOrder, int ofEarlierRuns) {
                 Integer.parseInt(matcher.group(3)));
     }
 
-    /** Formats this result as one line. */
     public String line() {
         return "result: received=" + received + " inOrder=" + inOrder + " ofEarlierRuns=" + ofEarlierRuns;
     }

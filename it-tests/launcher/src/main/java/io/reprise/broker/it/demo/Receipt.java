@@ -5,11 +5,8 @@ import java.util.Locale;
 /**
  * One committed delivery.
  *
- * @param queue the queue that delivered the message
  * @param run the id of the run that published it
  * @param number its position in the run, from 1
- * @param topic the topic to which it was published
- * @param event the earthquake
  * @param node the node whose bean received it; empty on a single server
  */
 record Receipt(String queue, String run, int number, String topic, Earthquake event, String node) {

@@ -16,9 +16,7 @@ final class ReceiptCounter {
         this.run = run;
     }
 
-    /**
-     * Counts a receipt, and returns whether it belongs to this run. Receipts from earlier runs are counted separately.
-     */
+    /** Counts a receipt, and returns whether it belongs to this run. Those of earlier runs are counted apart. */
     boolean add(Receipt receipt) {
         if (!receipt.run().equals(run)) {
             ofEarlierRuns++;

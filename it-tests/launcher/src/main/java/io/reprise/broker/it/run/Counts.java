@@ -27,7 +27,6 @@ final class Counts {
         inOrder &= asPublished;
     }
 
-    /** Adds a note to the report. */
     void remark(String text) {
         remarks.add(text);
     }

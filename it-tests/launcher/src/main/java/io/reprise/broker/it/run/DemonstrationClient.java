@@ -25,10 +25,7 @@ final class DemonstrationClient {
         this.server = server;
     }
 
-    /**
-     * Passes each response line except the last to the consumer as the response arrives. Returns the last line, or an
-     * empty string if there is none.
-     */
+    /** Passes each response line to the consumer as it arrives, except the last, which it returns ("" if none). */
     String call(String method, String path, Consumer<String> lineConsumer) {
         HttpRequest request = HttpRequest.newBuilder(server.resolve(path))
                 .method(method, BodyPublishers.noBody())

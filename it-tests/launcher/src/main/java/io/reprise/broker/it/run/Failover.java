@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 
-/** Kills the owner halfway through the earthquakes, and measures how long the other node takes to deliver again. */
+/** Kills the VPN's owner node halfway through publishing, and measures when the other node delivers again. */
 final class Failover {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -57,7 +57,7 @@ final class Failover {
         return String.format(Locale.ROOT, "Failover took %.1f s", (System.nanoTime() - killedNanos) / 1e9);
     }
 
-    /** Each owner counts from zero. */
+    /** Waits until a queue counter reaches the value. Counters restart from zero on a new owner node. */
     private static void awaitCount(RepriseClient node, int messages, String counter) {
         Awaitility.await(counter + " to reach " + messages)
                 .atMost(TIMEOUT)

@@ -9,10 +9,7 @@ import io.reprise.broker.it.suite.RepriseClient;
 import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * The demonstration step that deploys a bean after publishing has finished. The bean gets a full replay in order, and
- * then a live message.
- */
+/** The step that deploys a bean after publishing, which gets a full replay in order and then a live message. */
 final class LateJoinerStep {
 
     /** The number of lines to print; the rest of the 1,707 add nothing new. */
@@ -30,10 +27,7 @@ final class LateJoinerStep {
         this.out = out;
     }
 
-    /**
-     * Deletes the queue of an earlier run, and with it the used {@code replayId}, so that the bean replays in every
-     * run.
-     */
+    /** Deletes an earlier run's queue, and so its used {@code replayId}, so that the bean replays in every run. */
     void prepare() {
         if (client.hasQueue(LateJoiner.QUEUE)) {
             client.deleteQueue(LateJoiner.QUEUE);

@@ -21,12 +21,7 @@ record StockPrices(List<Price> earlier, List<Price> newest) {
 
     private static final String FILE = "/io/reprise/broker/it/demo/stocks.csv";
 
-    /**
-     * One price.
-     *
-     * @param subject {@code /Stocks/<market>/<symbol>}
-     * @param text month and price
-     */
+    /** One price, with the subject {@code /Stocks/<market>/<symbol>} and the month and price as its text. */
     record Price(String subject, String text) {
         static Price parse(String line) {
             String[] columns = line.split(",", -1);

@@ -6,10 +6,7 @@ import io.reprise.broker.it.suite.SubjectClient;
 import java.io.PrintStream;
 import java.util.List;
 
-/**
- * The demonstration step for snapshots. A late subscriber first receives the last price of each share, and then each
- * update.
- */
+/** The step for snapshots: a late subscriber receives the last price of each share, and then each update. */
 final class StockTicker {
 
     private static final String FILTER = "/Stocks/>";

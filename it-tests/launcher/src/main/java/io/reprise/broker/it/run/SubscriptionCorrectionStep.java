@@ -9,10 +9,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
-/**
- * The demonstration step with a misspelt subscription. After publishing, the subscription is corrected, and a replay
- * recovers the missed messages.
- */
+/** The step that corrects a misspelt subscription after publishing, and replays the missed messages. */
 final class SubscriptionCorrectionStep {
 
     private static final String QUEUE = "earthquakes-corrected";

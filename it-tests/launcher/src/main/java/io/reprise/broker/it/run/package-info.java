@@ -1,7 +1,4 @@
-/**
- * The launcher for {@code mvn -Prun verify}, which runs a database, a server, the broker and the demonstration until
- * Ctrl-C.
- */
+/** The launcher for {@code mvn -Prun verify}: runs a database, a server and the demonstration until Ctrl-C. */
 @NullMarked
 package io.reprise.broker.it.run;
 
