@@ -392,7 +392,7 @@ class PrefetchTest {
     }
 
     @Test
-    void replacedLastValueLeavesThePrefetchBuffer() {
+    void lastValueQueueWithPrefetchDeliversOnlyTheNewestValue() {
         broker.createQueue("q", nonExclusive().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
         DeliverySession session = broker.consume("q");
         broker.publish("q", "v1");

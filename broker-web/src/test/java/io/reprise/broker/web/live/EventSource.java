@@ -69,10 +69,10 @@ final class EventSource implements AutoCloseable {
 
     /** Waits for the next keep-alive comment. */
     void awaitComment() throws IOException {
-        String line = lines.readLine();
-        while (!":".equals(line)) {
-            line = lines.readLine();
-        }
+        String line;
+        do {
+            line = Objects.requireNonNull(lines.readLine(), "the stream has ended");
+        } while (!line.equals(":"));
     }
 
     @Override

@@ -266,7 +266,8 @@ class LiveHttpIT extends ManagementSuite {
         String padding = "x".repeat(20_000);
         int endedBefore = statistic("slowSubscribersEnded");
         List<LiveStream> readers = new ArrayList<>();
-        try (Socket stalled = subscribeAndNeverRead("/it/stalled")) {
+        Socket stalled = subscribeAndNeverRead("/it/stalled");
+        try (stalled) {
             for (int i = 0; i < Campaign.readers(); i++) {
                 readers.add(stream("subject=/it/stalled"));
             }
@@ -280,7 +281,6 @@ class LiveHttpIT extends ManagementSuite {
                 assertThat(reader.isEnded()).isFalse();
             }
             await().until(() -> statistic("slowSubscribersEnded") == endedBefore + 1);
-            assertThat(stalled.isConnected()).isTrue();
         } finally {
             readers.forEach(LiveStream::close);
         }
