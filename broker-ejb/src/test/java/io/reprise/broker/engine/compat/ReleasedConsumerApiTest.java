@@ -194,7 +194,7 @@ class ReleasedConsumerApiTest {
                 (proxy, method, arguments) -> method.invoke(session, arguments));
     }
 
-    /** Returns {@code text:count}, with {@code ?} for a doubted delivery. */
+    /** Returns {@code text:count}, with {@code ?} if a consumer may have seen the message in an uncounted attempt. */
     private static String shown(Delivery delivery) {
         return new String(delivery.message().body(), StandardCharsets.UTF_8) + ":" + delivery.deliveryCount()
                 + (delivery.doubted() ? "?" : "");

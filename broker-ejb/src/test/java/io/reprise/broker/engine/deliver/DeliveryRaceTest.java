@@ -161,7 +161,7 @@ class DeliveryRaceTest {
         }
 
         /**
-         * Submits an acknowledgement and releases the delivery before the outcome is known. Exactly one of the two may
+         * Submits an acknowledgement and fails the delivery before the outcome is known. Exactly one of the two may
          * take effect.
          */
         private void raceAcknowledgeAndRelease(Delivery delivery) {

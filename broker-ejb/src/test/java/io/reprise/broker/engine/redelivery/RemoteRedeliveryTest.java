@@ -21,7 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules for remote consumers in docs/guarantees.md. */
+/**
+ * Tests the rules for remote consumers in docs/guarantees.md. When a connection is lost, the oldest unsettled message
+ * of each link gets a strike. A probe is a suspect message that is sent alone.
+ */
 class RemoteRedeliveryTest extends ReceiverFixture {
     private record Link(RemoteConnection connection, RemoteReceiver receiver, RecordingHandler handler) {
         List<String> received() {

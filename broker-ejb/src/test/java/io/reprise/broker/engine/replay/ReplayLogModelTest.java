@@ -4,9 +4,9 @@ import io.reprise.broker.model.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /**
- * The replay log beside a naive list of what it should hold, through publishes, branches, acknowledgements, trims, other quotas, filters,
- * compaction, restarts and rebuilds. A failure names its seed; {@code -Dreprise.seed=<seed>} runs that one first.
- * {@code -Dlog.runs=<n>} sets the number of seeds.
+ * Compares the replay log with a list of its expected contents, over random steps: publishes, XA branches,
+ * acknowledgements, trims, quota and filter changes, compaction, restarts and recoveries. A failure reports its seed,
+ * and {@code -Dreprise.seed=<seed>} runs that seed first. {@code -Dlog.runs=<n>} sets the number of seeds.
  */
 class ReplayLogModelTest {
     private static final int STEPS = 120;

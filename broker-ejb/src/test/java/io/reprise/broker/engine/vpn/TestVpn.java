@@ -66,13 +66,14 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A VPN whole, on a store in memory that plays a script, with a clock and duties that a test drives. Steps down and recovers as
- * a real one does.
+ * A complete VPN on a scripted in-memory store. The test drives its clock and background tasks. It steps down and
+ * recovers like a real VPN.
  *
- * <p>By default deliveries are not marked in the log as they age. That entry is written after a few milliseconds of
+ * <p>By default, deliveries are not marked in the log as they age. That entry is written after a few milliseconds of
  * real time, so it could consume a fault that a test scripted for another entry.
  *
- * <p>Unlike the fixtures in {@code engine.fixture}, this one assembles package-private classes, so it has to stay in their package.
+ * <p>Unlike the fixtures in {@code engine.fixture}, this one assembles package-private classes, so it has to stay in
+ * their package.
  */
 public final class TestVpn implements AutoCloseable {
     public static final Duration SOON = Duration.ofSeconds(10);

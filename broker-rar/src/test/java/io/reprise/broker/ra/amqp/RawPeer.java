@@ -37,7 +37,9 @@ import org.apache.qpid.protonj2.types.transport.Open;
 import org.apache.qpid.protonj2.types.transport.Role;
 import org.apache.qpid.protonj2.types.transport.Transfer;
 
-/** A client that writes single frames, for what stock clients do not send. It uses channel 0 and link handle 0. */
+/**
+ * A client that writes single frames, for cases that stock clients do not produce. It uses channel 0 and link handle 0.
+ */
 final class RawPeer implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;

@@ -13,7 +13,10 @@ import io.reprise.broker.it.wire.HiveClient;
 import io.reprise.broker.it.wire.Listeners;
 import org.apache.qpid.jms.JmsConnectionFactory;
 
-/** Tries a {@link AccessOperation} as the user {@code client}. A name is both a topic and the name of an endpoint or MQTT session. */
+/**
+ * Attempts an {@link AccessOperation} as the user {@code client}. A name is both a topic and the name of an endpoint or
+ * MQTT session.
+ */
 enum AccessProtocol {
     IN_SERVER {
         @Override

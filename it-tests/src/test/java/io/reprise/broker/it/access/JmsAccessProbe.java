@@ -16,7 +16,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** Tries a {@link AccessOperation} with Jakarta Messaging: as a servlet inside the server, or with a factory for AMQP. */
+/**
+ * Attempts an {@link AccessOperation} with Jakarta Messaging: as a servlet inside the server, or with a factory for
+ * AMQP.
+ */
 @WebServlet("/try")
 public class JmsAccessProbe extends HttpServlet {
     private static final long serialVersionUID = 1L;

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 
-/** Runs the same load on the owner and on the other node in turn, first on one MariaDB server and then on Galera. One thread. */
+/**
+ * Runs the same load on the owner and on the other node in turn, first on one MariaDB server and then on Galera. Not
+ * thread-safe.
+ */
 final class ClusterBenchmark {
     private static final ApplicationUser USER =
             ApplicationUser.withGeneratedPassword("bench", "reprise-admin", "reprise-client");

@@ -23,17 +23,17 @@ enum Peer {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The file name of its application. */
+    /** Returns the file name of the benchmark application. */
     String application() {
         return "bench-" + label() + ".war";
     }
 
-    /** The JNDI name of the managed connection factory its senders use. */
+    /** Returns the JNDI name of the managed connection factory that the senders use. */
     String connectionFactory() {
         return connectionFactory;
     }
 
-    /** The name of its resource adapter. */
+    /** Returns the name of the resource adapter. */
     String adapter() {
         return adapter;
     }

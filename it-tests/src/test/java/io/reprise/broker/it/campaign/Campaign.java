@@ -14,7 +14,7 @@ import java.util.Random;
  * The sizes of long-running tests. The {@code campaign} profile sets them through system properties, and the defaults
  * give the short forms that every build runs.
  *
- * <p>Results are printed, and appended as table rows to {@code randomMessageCount/campaign/results.md}. The latest results are in
+ * <p>Results are printed, and appended as table rows to {@code target/campaign/results.md}. The latest results are in
  * docs/campaigns.md.
  */
 public final class Campaign {
@@ -73,7 +73,9 @@ public final class Campaign {
         return Integer.getInteger("campaign.mutations", 3_000);
     }
 
-    /** Whether elapsed times are asserted. They are only under {@code -Pbench}, which needs an idle machine. */
+    /**
+     * Returns whether elapsed times are asserted. That happens only under {@code -Pbench}, which needs an idle machine.
+     */
     public static boolean assertsTimes() {
         return Boolean.getBoolean("bench.assertTimes");
     }

@@ -24,7 +24,7 @@ import org.awaitility.Awaitility;
 
 /** Publishers on every node, and a sampler that measures how long each node's sends and beans stand still. Thread-safe. */
 final class ClusterLoad implements AutoCloseable {
-    /** More than all publishers of a node can have under way. */
+    /** Exceeds the number of messages that all publishers of a node can have in flight. */
     private static final int FRESH_MESSAGES = 30;
 
     private final Map<ClusterNode, NodeLoad> nodes = new ConcurrentHashMap<>();
