@@ -37,7 +37,7 @@ public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable 
      * A server-sent event.
      *
      * @param name the message type, or the status that follows the initial messages
-     * @param id the event id to send back as {@code LastResource-Event-ID}; empty if there is none
+     * @param id the event id to send back as {@code Last-Event-ID}; empty if there is none
      * @param data the message as JSON, or {@code {}} for a status
      */
     public record Event(String name, String id, String data) {
