@@ -58,17 +58,17 @@ public final class SpiRules {
             ReplayLog.class, ReplayLogSpi.class);
 
     /** The classes that hand adapters to applications. */
-    private static final Set<String> HAND_OUT_POINTS = Set.of("Lifecycle", "RoutingBean", "RedeliveryBean");
+    private static final Set<String> ADAPTER_PROVIDERS = Set.of("Lifecycle", "RoutingBean", "RedeliveryBean");
 
     private static final DescribedPredicate<JavaClass> PRODUCT = describe(
             "are product code",
             type -> !type.getPackageName().equals(COMPAT)
                     && !isDeprecated(type)
                     && !isAdapted(type)
-                    && !HAND_OUT_POINTS.contains(type.getSimpleName()));
+                    && !ADAPTER_PROVIDERS.contains(type.getSimpleName()));
 
     @ArchTest
-    static final ArchRule onlyHandOutPointsUseTheCompatibilityPackage =
+    static final ArchRule onlyAdapterProvidersUseTheCompatibilityPackage =
             noClasses().that(PRODUCT).should().dependOnClassesThat().resideInAPackage(COMPAT);
 
     @ArchTest

@@ -48,8 +48,8 @@ public record EngineSettings(
     }
 
     /** Returns a budget in which the configured cache and intake of one VPN fit, unless the budget is configured too. */
-    public MemoryBudget newMemoryBudget(Executor later) {
-        MemoryBudget budget = new MemoryBudget(memoryBytes, later);
+    public MemoryBudget newMemoryBudget(Executor executor) {
+        MemoryBudget budget = new MemoryBudget(memoryBytes, executor);
         budget.allowFor(cacheBytes);
         if (intakeKib > EngineKeys.INTAKE_SIZE.defaultValue()) {
             budget.allowFor(intakeKib * 1024L);

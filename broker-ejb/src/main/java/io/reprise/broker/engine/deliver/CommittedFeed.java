@@ -133,7 +133,7 @@ final class CommittedFeed {
         List<EngineFlow> selectorFlows = new ArrayList<>(0);
         monitor.changeAndWakeAll(() -> {
             monitor.reconfigure(changed);
-            monitor.messages().buffers().giveBackAll();
+            monitor.messages().buffers().releaseAll();
             monitor.assignPartitions();
             if (monitor.partitions().areUsed()) {
                 monitor.flows().all().stream()

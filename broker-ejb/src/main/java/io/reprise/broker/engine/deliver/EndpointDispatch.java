@@ -95,7 +95,7 @@ public final class EndpointDispatch {
             monitor.assignPartitions();
             if (flow.scan() != null) {
                 monitor.messages().free().addScan(flow.scan());
-                monitor.messages().buffers().giveBackAll();
+                monitor.messages().buffers().releaseAll();
             }
         }
         wakeReplay();
@@ -138,7 +138,7 @@ public final class EndpointDispatch {
                 monitor.messages().free().removeScan(flow.scan());
             }
             monitor.waiting().removeAll(flow);
-            monitor.messages().buffers().giveBackAll(flow);
+            monitor.messages().buffers().releaseAll(flow);
         });
     }
 

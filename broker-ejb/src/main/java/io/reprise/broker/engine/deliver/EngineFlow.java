@@ -121,7 +121,7 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
             SelectorScan all = new SelectorScan(Selector.compile("TRUE"));
             scan = all;
             messages.free().addScan(all);
-            messages.buffers().giveBackAll();
+            messages.buffers().releaseAll();
         }
     }
 

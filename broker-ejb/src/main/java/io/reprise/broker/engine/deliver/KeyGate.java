@@ -23,16 +23,16 @@ final class KeyGate {
         while (true) {
             long blocking;
             synchronized (monitor) {
-                MessageStateTable places = monitor.messages();
-                if (!places.claims().isClaimedBy(session, msgId)) {
+                MessageStateTable messages = monitor.messages();
+                if (!messages.claims().isClaimedBy(session, msgId)) {
                     return false;
                 }
-                blocking = places.blockedKeys().nextUnidentified(msgId);
-                if (blocking == FreeMessages.NONE && places.blockedKeys().admit(msgId, keyHash)) {
+                blocking = messages.blockedKeys().nextUnidentified(msgId);
+                if (blocking == FreeMessages.NONE && messages.blockedKeys().admit(msgId, keyHash)) {
                     return true;
                 }
                 if (blocking == FreeMessages.NONE) {
-                    places.park(msgId);
+                    messages.park(msgId);
                     break;
                 }
             }

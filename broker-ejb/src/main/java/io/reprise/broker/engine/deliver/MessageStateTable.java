@@ -184,7 +184,7 @@ final class MessageStateTable {
 
     /** Cleans up after a closed session. Its prepared deliveries stay in doubt, blocking only their own keys. */
     void sessionClosed(EngineSession session) {
-        buffers.giveBack(session);
+        buffers.release(session);
         remoteHistory.forget(session);
         claims.preparedBy(session).forEach(this::dropClaim);
     }
@@ -250,7 +250,7 @@ final class MessageStateTable {
         assert transitions.check(delivery.msgId(), deliveryState(delivery.msgId()));
     }
 
-    void giveBack(EngineSession session, long msgId) {
+    void release(EngineSession session, long msgId) {
         if (claims.isClaimedBy(session, msgId)) {
             dropClaim(msgId);
             free.putBack(msgId);
@@ -277,7 +277,7 @@ final class MessageStateTable {
     // ---- Operations of administrators and background tasks ----
 
     List<Long> reserve(int max, long lastMsgId) {
-        buffers.giveBackAll();
+        buffers.releaseAll();
         List<Long> taken = new ArrayList<>();
         while (taken.size() < max) {
             long msgId = free.takeUpTo(lastMsgId);

@@ -36,7 +36,7 @@ final class PrefetchBuffers {
     long next(EngineSession session, int prefetch, int idleSessions) {
         Set<Long> buffer = buffers.get(session);
         if (buffer != null && free.hasBefore(buffer.iterator().next())) {
-            giveBack(session);
+            release(session);
             buffer = null;
         }
         if (buffer == null) {
@@ -99,7 +99,7 @@ final class PrefetchBuffers {
     }
 
     /** Returns a session's prefetched messages to the free messages. */
-    void giveBack(EngineSession session) {
+    void release(EngineSession session) {
         Set<Long> buffer = buffers.remove(session);
         if (buffer != null) {
             size -= buffer.size();
@@ -108,16 +108,16 @@ final class PrefetchBuffers {
     }
 
     /** Returns all prefetched messages to the free messages. */
-    void giveBackAll() {
+    void releaseAll() {
         for (EngineSession session : List.copyOf(buffers.keySet())) {
-            giveBack(session);
+            release(session);
         }
     }
 
-    void giveBackAll(EngineFlow flow) {
+    void releaseAll(EngineFlow flow) {
         List<EngineSession> sessions = new ArrayList<>(buffers.keySet());
         sessions.removeIf(session -> session.flow() != flow);
-        sessions.forEach(this::giveBack);
+        sessions.forEach(this::release);
     }
 
     /** Returns the lowest prefetched id, or {@link FreeMessages#NONE}. */

@@ -76,7 +76,7 @@ final class RemoteReturns {
             monitor.change(() -> {
                 MessageStateTable messages = monitor.messages();
                 if (messages.claims().isClaimedBy(delivery)) {
-                    messages.giveBack(delivery.session(), delivery.msgId());
+                    messages.release(delivery.session(), delivery.msgId());
                     afterwards.accept(messages);
                 }
             });

@@ -44,7 +44,7 @@ public final class RemovalReservations {
     }
 
     /** Reserves a message, unless a replay has since started or failed, so that the id may denote another copy. */
-    public boolean reserveMessages(AckRef ref) {
+    public boolean reserveIfCurrent(AckRef ref) {
         synchronized (monitor) {
             return monitor.isCurrent(ref) && monitor.messages().reserve(ref.msgId());
         }

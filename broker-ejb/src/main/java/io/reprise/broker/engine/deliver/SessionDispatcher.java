@@ -289,14 +289,14 @@ final class SessionDispatcher {
     void releaseUnmarked(EngineDelivery delivery) {
         monitor.change(() -> {
             if (monitor.messages().claims().isClaimedBy(delivery)) {
-                monitor.messages().giveBack(delivery.session(), delivery.msgId());
+                monitor.messages().release(delivery.session(), delivery.msgId());
             }
         });
     }
 
     /** Frees a message without counting an attempt, if this session still holds the claim. */
     void release(EngineSession session, long msgId) {
-        monitor.change(() -> monitor.messages().giveBack(session, msgId));
+        monitor.change(() -> monitor.messages().release(session, msgId));
     }
 
     /**
@@ -314,7 +314,7 @@ final class SessionDispatcher {
             nothingPrefetched = monitor.messages().buffers().isEmpty(delivery.session());
         }
         if (!nothingPrefetched) {
-            monitor.changeAndWakeAll(() -> monitor.messages().buffers().giveBack(delivery.session()));
+            monitor.changeAndWakeAll(() -> monitor.messages().buffers().release(delivery.session()));
         }
     }
 

@@ -34,7 +34,7 @@ final class DelayedMessages {
 
     private final PriorityQueue<Direct> direct =
             new PriorityQueue<>(Comparator.comparingLong(Direct::dueMillis).thenComparingLong(Direct::order));
-    private final SerialWork release;
+    private final SerialWork dueWorker;
     private long directBytes;
     private long lastOrder;
     private long timerMillis = NEVER;
@@ -53,7 +53,7 @@ final class DelayedMessages {
     DelayedMessages(LiveContext context, Consumer<Direct> onDirectDue) {
         this.context = context;
         this.onDirectDue = onDirectDue;
-        this.release = new SerialWork(context.executor(), this::releaseNow);
+        this.dueWorker = new SerialWork(context.executor(), this::publishDueNow);
     }
 
     /** Adds a stored message. The caller follows up with {@link #releaseDue}. */
@@ -74,7 +74,7 @@ final class DelayedMessages {
     /** Passes on the messages that are due, and sets a timer for the next. Does not block. */
     void releaseDue() {
         if (isDue(context.clock().millis())) {
-            release.signal();
+            dueWorker.signal();
         } else {
             setTimer();
         }
@@ -101,7 +101,7 @@ final class DelayedMessages {
         return ended ? NEVER : Math.min(row == null ? NEVER : row[0], first == null ? NEVER : first.dueMillis());
     }
 
-    private void releaseNow() {
+    private void publishDueNow() {
         long nowMillis = context.clock().millis();
         for (Direct due = takeDirect(nowMillis); due != null; due = takeDirect(nowMillis)) {
             onDirectDue.accept(due);

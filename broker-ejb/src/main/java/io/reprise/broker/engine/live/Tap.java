@@ -56,7 +56,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     private long bytes;
     private long lastOrder;
     private long orderAtChange;
-    private @Nullable BrokerException end;
+    private @Nullable BrokerException endCause;
     private boolean closed;
 
     Tap(
@@ -85,13 +85,13 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     @Override
     public Snapshots change(List<TopicFilter> all, List<TopicFilter> directOnly, List<TopicFilter> snapshots) {
         requireAlive();
-        List<TopicFilter> both =
+        List<TopicFilter> combinedFilters =
                 Stream.concat(all.stream(), directOnly.stream()).distinct().toList();
-        both.forEach(check);
+        combinedFilters.forEach(check);
         snapshots.forEach(check);
         FilterSet selection = directOnly.isEmpty() ? null : new FilterSet(all);
         InitialMessages initial =
-                loop.call(() -> state.changeFilters(this, () -> setFilters(both, selection), snapshots));
+                loop.call(() -> state.changeFilters(this, () -> setFilters(combinedFilters, selection), snapshots));
         Cursor cursor = new Cursor(initial, orderAtChange);
         if (!cursor.isFinished()) {
             unread.add(cursor);
@@ -113,8 +113,8 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         }
     }
 
-    private synchronized void setFilters(List<TopicFilter> both, @Nullable FilterSet selection) {
-        filters = both;
+    private synchronized void setFilters(List<TopicFilter> combinedFilters, @Nullable FilterSet selection) {
+        filters = combinedFilters;
         guaranteed = selection;
         orderAtChange = lastOrder;
     }
@@ -225,8 +225,8 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     }
 
     private synchronized void requireAlive() {
-        if (end != null) {
-            throw end;
+        if (endCause != null) {
+            throw endCause;
         }
     }
 
@@ -239,7 +239,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         if (hasEnded()) {
             return false;
         }
-        end = new BrokerException(code, reason);
+        endCause = new BrokerException(code, reason);
         releaseMemory();
         return true;
     }
@@ -253,7 +253,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
 
     @Override
     public synchronized boolean hasEnded() {
-        return closed || end != null;
+        return closed || endCause != null;
     }
 
     @Override

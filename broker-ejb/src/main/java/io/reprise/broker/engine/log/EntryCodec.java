@@ -42,7 +42,7 @@ public final class EntryCodec {
     private static final int VERSION = 1;
     private static final int CHECKSUM_BYTES = 4;
 
-    private static final int OPENED = 1;
+    private static final int EPOCH_OPENED = 1;
     private static final int REMOVED = 2;
     private static final int COUNTED = 3;
     private static final int PUBLISHER_ACCEPTED = 4;
@@ -57,7 +57,7 @@ public final class EntryCodec {
     // Tags 11 and 16 are unused. They were reserved for retained messages [LOG.md L27].
     private static final int REPLAY_STARTED = 12;
     private static final int REPLAY_ENDED = 14;
-    private static final int FED = 15;
+    private static final int REPLAY_FED = 15;
     private static final int COUNTED_AND_DELAYED = 17;
     private static final int DELAYED = 18;
     private static final int QUIESCED = 19;
@@ -65,7 +65,7 @@ public final class EntryCodec {
     private static final int REPLAY_JOINED = 20;
     private static final int BRANCH_RESOLVED = 21;
     private static final int BRANCH_FORGOTTEN = 22;
-    private static final int RECOUNTED = 23;
+    private static final int BYTES_CORRECTED = 23;
     private static final int REPLAY_SKIPPED = 24;
     private static final int PUBLISHER_FORGOTTEN = 50;
 
@@ -178,9 +178,9 @@ public final class EntryCodec {
             out.writeByte(BRANCH_RESOLVED).writeBytes(HeuristicCodec.encode(resolved.outcome()));
         } else if (effect instanceof BranchForgotten forgotten) {
             writeBranch(out.writeByte(BRANCH_FORGOTTEN), forgotten.branch());
-        } else if (effect instanceof BytesCorrected recounted) {
-            out.writeByte(RECOUNTED).writeVarLong(recounted.endpointId()).writeVarInt(recounted.generation());
-            out.writeSigned(recounted.addedBytes());
+        } else if (effect instanceof BytesCorrected corrected) {
+            out.writeByte(BYTES_CORRECTED).writeVarLong(corrected.endpointId()).writeVarInt(corrected.generation());
+            out.writeSigned(corrected.addedBytes());
         } else if (effect instanceof EndpointCreated created) {
             out.writeByte(ENDPOINT_CREATED).writeVarLong(created.endpointId());
         } else if (effect instanceof Effect.SessionChanged changed) {
@@ -193,7 +193,7 @@ public final class EntryCodec {
         } else if (effect instanceof ReplayStarted started) {
             ReplayCodec.write(out.writeByte(REPLAY_STARTED), started);
         } else if (effect instanceof ReplayFed fed) {
-            ReplayCodec.write(out.writeByte(FED), fed);
+            ReplayCodec.write(out.writeByte(REPLAY_FED), fed);
         } else if (effect instanceof ReplaySkipped skipped) {
             ReplayCodec.write(out.writeByte(REPLAY_SKIPPED), skipped);
         } else if (effect instanceof ReplayJoined joined) {
@@ -201,7 +201,7 @@ public final class EntryCodec {
         } else if (effect instanceof ReplayEnded ended) {
             ReplayCodec.write(out.writeByte(REPLAY_ENDED), ended);
         } else if (effect instanceof EpochOpened opened) {
-            out.writeByte(OPENED).writeVarLong(opened.epoch());
+            out.writeByte(EPOCH_OPENED).writeVarLong(opened.epoch());
         } else {
             throw new AssertionError(effect);
         }
@@ -210,7 +210,7 @@ public final class EntryCodec {
     private static Effect readEffect(WireReader in) {
         int tag = in.readByte();
         return switch (tag) {
-            case OPENED -> new EpochOpened(in.readVarLong());
+            case EPOCH_OPENED -> new EpochOpened(in.readVarLong());
             case REMOVED -> readRemoved(in);
             case COUNTED -> new AttemptsCounted(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt());
             case COUNTED_AND_DELAYED ->
@@ -227,13 +227,13 @@ public final class EntryCodec {
             case BRANCH_DECIDED -> new BranchDecided(readBranch(in), readBoolean(in));
             case BRANCH_RESOLVED -> new BranchResolved(HeuristicCodec.decode(in.readBytes()));
             case BRANCH_FORGOTTEN -> new BranchForgotten(readBranch(in));
-            case RECOUNTED -> new BytesCorrected(in.readVarLong(), in.readVarInt(), in.readSigned());
+            case BYTES_CORRECTED -> new BytesCorrected(in.readVarLong(), in.readVarInt(), in.readSigned());
             case ENDPOINT_CREATED -> new EndpointCreated(in.readVarLong());
             case SESSION_CHANGED -> new Effect.SessionChanged(readSessionChange(in));
             case ENDPOINT_DELETED -> new EndpointDeleted(in.readVarLong());
             case TRIMMED -> new Trimmed(in.readVarLong(), in.readVarLong(), in.readVarLong());
             case REPLAY_STARTED -> ReplayCodec.readStarted(in);
-            case FED -> ReplayCodec.readFed(in);
+            case REPLAY_FED -> ReplayCodec.readFed(in);
             case REPLAY_SKIPPED -> ReplayCodec.readSkipped(in);
             case REPLAY_JOINED -> ReplayCodec.readJoined(in);
             case REPLAY_ENDED -> ReplayCodec.readEnded(in);

@@ -56,10 +56,9 @@ public final class Checkpointer implements BackgroundTask {
     }
 
     private Optional<CheckpointBatch> copy(VpnState state, boolean required) {
-        CheckpointCopier checkpointing = new CheckpointCopier(vpn, state);
-        boolean upToDate =
-                !required && checkpointing.pendingRows() == 0 && checkpointing.tailFrom() == durableTailFrom.get();
-        return upToDate ? Optional.empty() : Optional.of(checkpointing.copy());
+        CheckpointCopier copier = new CheckpointCopier(vpn, state);
+        boolean upToDate = !required && copier.pendingRows() == 0 && copier.tailFrom() == durableTailFrom.get();
+        return upToDate ? Optional.empty() : Optional.of(copier.copy());
     }
 
     /** Writes a batch, and returns whether it was full, so that another should follow immediately. */
@@ -78,12 +77,12 @@ public final class Checkpointer implements BackgroundTask {
             boolean success = done;
             HistoryChanges changes = unapplied;
             core.callOnCommitter(state -> {
-                CheckpointCopier checkpointing = new CheckpointCopier(vpn, state);
+                CheckpointCopier copier = new CheckpointCopier(vpn, state);
                 if (success) {
-                    checkpointing.batchWritten();
-                    checkpointing.historyWritten(changes);
+                    copier.batchWritten();
+                    copier.historyWritten(changes);
                 } else {
-                    checkpointing.batchFailed();
+                    copier.batchFailed();
                 }
                 return success;
             });

@@ -143,7 +143,7 @@ public final class Compactor implements BackgroundTask {
             }
         }
         core.callOnCommitter(state -> {
-            examined.forEach(entry -> checkpointing(state)
+            examined.forEach(entry -> checkpointCopier(state)
                     .entryMeasured(entry.commitNo(), usages.get(entry.commitNo()), entry.releases()));
             return true;
         });
@@ -193,7 +193,7 @@ public final class Compactor implements BackgroundTask {
             LOG.log(System.Logger.Level.WARNING, "Cannot compact log entry " + commitNo + ": " + damage.getMessage());
         }
         core.callOnCommitter(state -> {
-            checkpointing(state).entryMeasured(commitNo, null, 0);
+            checkpointCopier(state).entryMeasured(commitNo, null, 0);
             return true;
         });
     }
@@ -211,7 +211,7 @@ public final class Compactor implements BackgroundTask {
         batch.clear();
     }
 
-    private CheckpointCopier checkpointing(VpnState state) {
+    private CheckpointCopier checkpointCopier(VpnState state) {
         return new CheckpointCopier(core.store().vpn(), state);
     }
 }

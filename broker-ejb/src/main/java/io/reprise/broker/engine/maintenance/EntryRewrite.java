@@ -87,22 +87,25 @@ final class EntryRewrite {
         List<Integer> group = new ArrayList<>();
         long groupBytes = 0;
         for (int i = 0; i < slots.size(); i++) {
-            BodyLocation at = slots.get(i).body();
-            UploadRef upload = at.upload();
-            if (at.length() == 0 || (upload != null && !measured.replaces(upload))) {
+            BodyLocation location = slots.get(i).body();
+            UploadRef upload = location.upload();
+            if (location.length() == 0 || (upload != null && !measured.replaces(upload))) {
                 continue;
             }
             if (upload == null || inline) {
-                copies.set(i, slots.get(i).withBody(new BodyLocation(null, body.size(), at.length(), at.crc32c())));
+                copies.set(
+                        i,
+                        slots.get(i)
+                                .withBody(new BodyLocation(null, body.size(), location.length(), location.crc32c())));
                 body.writeBytes(core.reader().content(oldBody, slots.get(i)));
                 continue;
             }
-            if (groupBytes + at.length() > MAX_UPLOAD_BYTES) {
+            if (groupBytes + location.length() > MAX_UPLOAD_BYTES) {
                 upload(group, copies);
                 groupBytes = 0;
             }
             group.add(i);
-            groupBytes += at.length();
+            groupBytes += location.length();
         }
         upload(group, copies);
         return copies;
@@ -121,9 +124,9 @@ final class EntryRewrite {
 
         int offset = 0;
         for (int i : group) {
-            BodyLocation at = slots.get(i).body();
-            slots.set(i, slots.get(i).withBody(new BodyLocation(upload, offset, at.length(), at.crc32c())));
-            offset += at.length();
+            BodyLocation location = slots.get(i).body();
+            slots.set(i, slots.get(i).withBody(new BodyLocation(upload, offset, location.length(), location.crc32c())));
+            offset += location.length();
         }
         group.clear();
     }

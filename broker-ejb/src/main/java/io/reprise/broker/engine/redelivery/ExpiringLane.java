@@ -93,10 +93,10 @@ final class ExpiringLane {
 
     /** A message that has left the endpoint counts as available, so that the next sweep forgets it. */
     private boolean isAvailable(long msgId) {
-        MessageStatus where = dispatch.status(msgId);
-        return switch (where.state()) {
+        MessageStatus status = dispatch.status(msgId);
+        return switch (status.state()) {
             case IN_FLIGHT, IN_DOUBT, LEAVING -> false;
-            case HELD -> where.isDead();
+            case HELD -> status.isDead();
             default -> true;
         };
     }
@@ -145,13 +145,13 @@ final class ExpiringLane {
             if (dispatch.reservations().isHeldExpired(msgId)) {
                 continue;
             }
-            AckRef asLookedAt = dispatch.ref(msgId, 0);
+            AckRef refBeforeRead = dispatch.ref(msgId, 0);
             MessageSlot slot = core.reader().slot(msgId);
             long expirationMillis = slot == null ? 0 : dispatch.placement(slot).expirationMillis();
             if (expirationMillis > nowMillis) {
                 nextExpiryMillis = Math.min(nextExpiryMillis, expirationMillis);
             } else if (slot != null && expirationMillis != 0) {
-                expired.put(asLookedAt, slot);
+                expired.put(refBeforeRead, slot);
             }
         }
         return new Page(expired, nextExpiryMillis);
@@ -159,16 +159,16 @@ final class ExpiringLane {
 
     /** Messages are reserved only after the whole page was read, because a failed read would not give them back. */
     private boolean remove(Map<AckRef, MessageSlot> expired) {
-        List<MessageSlot> seized = new ArrayList<>();
-        expired.forEach((asLookedAt, slot) -> {
-            if (dispatch.reservations().reserveMessages(asLookedAt)) {
-                seized.add(slot);
+        List<MessageSlot> reserved = new ArrayList<>();
+        expired.forEach((refBeforeRead, slot) -> {
+            if (dispatch.reservations().reserveIfCurrent(refBeforeRead)) {
+                reserved.add(slot);
             } else if (unavailable.size() < PAGE_SIZE) {
                 unavailable.add(slot.msgId());
             }
         });
-        return seized.isEmpty()
-                || core.offer(new DeadLetterOperation(dispatch, seized, DeathReason.TTL, core))
+        return reserved.isEmpty()
+                || core.offer(new DeadLetterOperation(dispatch, reserved, DeathReason.TTL, core))
                                 .await()
                         instanceof CommitOutcome.Stored;
     }

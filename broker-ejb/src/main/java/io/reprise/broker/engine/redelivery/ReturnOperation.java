@@ -36,8 +36,8 @@ final class ReturnOperation extends Operation {
     }
 
     @Override
-    protected void onSettled(CommitOutcome how) {
-        if (how instanceof CommitOutcome.Rejected) {
+    protected void onSettled(CommitOutcome outcome) {
+        if (outcome instanceof CommitOutcome.Rejected) {
             delivery.returnNotStored(counts);
         }
     }
@@ -49,7 +49,7 @@ final class ReturnOperation extends Operation {
         AckRef ref = delivery.ref();
         // If the message returned after a replay and has been delivered again, only that newer attempt counts.
         boolean current = !delivery.isSuperseded();
-        int died = 0;
+        int deadLettered = 0;
         if (current && draft.isAcknowledgeable(ref)) {
             delivery.strikesAfterLoss()
                     .ifPresent(strikes -> draft.addEffect(
@@ -58,10 +58,10 @@ final class ReturnOperation extends Operation {
         if (current && draft.isRemovable(ref)) {
             if (!counts) {
                 draft.addEffect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), 0));
-            } else if (hasDied(draft)) {
-                died = 1;
+            } else if (tryDeadLetter(draft)) {
+                deadLettered = 1;
             } else {
-                count(draft);
+                countAttempt(draft);
             }
         } else if (current && draft.isAcknowledgeable(ref)) {
             // A replay has set the message aside. Record the attempt anyway, because the message may be restored.
@@ -71,11 +71,11 @@ final class ReturnOperation extends Operation {
                                     ref.endpointId(), ref.generation(), ref.msgId(), delivery.deliveryCount())
                             : new Presented(ref.endpointId(), ref.generation(), ref.msgId(), 0));
         }
-        draft.include(this, new Stored(0, died));
+        draft.include(this, new Stored(0, deadLettered));
         return true;
     }
 
-    private boolean hasDied(Draft draft) {
+    private boolean tryDeadLetter(Draft draft) {
         int deliveries = delivery.deliveryCount();
         DeathReason reason = delivery.deathReason();
         return (delivery.isRejected() || delivery.policy().isExhausted(deliveries))
@@ -83,7 +83,7 @@ final class ReturnOperation extends Operation {
                         delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);
     }
 
-    private void count(Draft draft) {
+    private void countAttempt(Draft draft) {
         AckRef ref = delivery.ref();
         int failures = delivery.deliveryCount();
         long delayMillis = delivery.policy().backoffMillis(failures);

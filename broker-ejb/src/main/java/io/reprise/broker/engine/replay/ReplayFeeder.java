@@ -38,7 +38,7 @@ final class ReplayFeeder {
     private final long endpointId;
 
     private FeederState last = FeederState.NONE;
-    private ReplayRateLimiter pace = new ReplayRateLimiter(EndpointReplay.NONE);
+    private ReplayRateLimiter rateLimiter = new ReplayRateLimiter(EndpointReplay.NONE);
     private long progressMillis;
 
     /** The size of the next message if the quota had no room for it, and otherwise 0. */
@@ -93,12 +93,12 @@ final class ReplayFeeder {
         }
         ReplayWindow window =
                 new ReplayWindow(dispatch.config().settings(), dispatch.metrics(), feederState.copies(), starved);
-        int room = window.room(pace.maxReady());
+        int room = window.room(rateLimiter.maxReady());
         if (room == 0 || waitsForQuota(window.settings(), feederState)) {
             reportStall(window, room > 0);
             return false;
         }
-        int allowedByRate = pace.available(clock.millis());
+        int allowedByRate = rateLimiter.available(clock.millis());
         if (allowedByRate <= 0) {
             core.replays().advanced(endpointId);
             setTimer(wake);
@@ -116,7 +116,7 @@ final class ReplayFeeder {
                         state.log().trimmedThroughMsgId()))
                 .orElse(FeederState.NONE));
         if (current.replay().generation() != last.replay().generation()) {
-            pace = new ReplayRateLimiter(current.replay());
+            rateLimiter = new ReplayRateLimiter(current.replay());
             refusedBytes = 0;
         }
         if (current.replay() != last.replay() || current.copies() != last.copies()) {
@@ -156,8 +156,8 @@ final class ReplayFeeder {
     }
 
     private void setTimer(Runnable wake) {
-        if (timerMillis != pace.dueMillis()) {
-            timerMillis = pace.dueMillis();
+        if (timerMillis != rateLimiter.dueMillis()) {
+            timerMillis = rateLimiter.dueMillis();
             core.timer().schedule(Math.max(1, timerMillis - clock.millis()), () -> {
                 timerMillis = 0;
                 wake.run();
@@ -178,7 +178,7 @@ final class ReplayFeeder {
                 .await();
         if (outcome instanceof CommitOutcome.Stored stored) {
             int placed = stored.messages();
-            pace.added(placed);
+            rateLimiter.added(placed);
             refusedBytes = placed < scanned.messages().size()
                     ? scanned.messages().get(placed).sizeBytes()
                     : 0;

@@ -37,7 +37,7 @@ final class LiveOperations implements LiveStore {
 
     @Override
     public PreparedSnapshots prepare(List<DirectSnapshot> snapshots) {
-        return writer.ready(snapshots);
+        return writer.prepare(snapshots);
     }
 
     @Override

@@ -100,8 +100,8 @@ final class PublishAcceptor {
     }
 
     /** Parks a direct message if a publish on its subject is already parked, and returns whether it did. */
-    boolean parkIfBehindParked(DirectOrderingOperation follow) {
-        return parked.parkIfBehind(follow, follow.subject());
+    boolean parkIfBehindParked(DirectOrderingOperation ordering) {
+        return parked.parkIfBehind(ordering, ordering.subject());
     }
 
     /** Plans a direct message's promotion. Full endpoints are skipped without notifying the publisher. */

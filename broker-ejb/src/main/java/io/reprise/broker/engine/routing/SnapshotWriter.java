@@ -40,7 +40,7 @@ final class SnapshotWriter {
         this.timeoutMillis = timeoutMillis;
     }
 
-    PreparedSnapshots ready(List<DirectSnapshot> snapshots) {
+    PreparedSnapshots prepare(List<DirectSnapshot> snapshots) {
         List<Item> items = snapshots.stream().map(this::toItem).toList();
         return isCurrent -> offer(items, isCurrent);
     }

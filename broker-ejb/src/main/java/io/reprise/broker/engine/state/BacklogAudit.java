@@ -23,7 +23,8 @@ public final class BacklogAudit {
     /** Copies the ids of a backlog and of those that share its byte count. Call it on the thread that owns the state. */
     public BacklogAudit(EndpointState endpoint, int generation) {
         endpoint.generationsOfRole(generation)
-                .forEach(like -> endpoint.forEach(like, (lane, msgId) -> msgIds.addLong(msgId)));
+                .forEach(sameRoleGeneration ->
+                        endpoint.forEach(sameRoleGeneration, (lane, msgId) -> msgIds.addLong(msgId)));
         countedBytes = endpoint.bytesOfRole(generation);
     }
 

@@ -280,16 +280,16 @@ public final class EndpointState {
         bytes.load(loadedBytes);
         totalAsOf = asOf;
         if (loadedReplay.length > 0) {
-            WireReader backlog = new WireReader(loadedReplay);
-            int format = backlog.readByte();
+            WireReader in = new WireReader(loadedReplay);
+            int format = in.readByte();
             if (format != FORMAT) {
                 throw new MalformedWireException("replay of format " + format + ", known: " + FORMAT);
             }
-            backlogs.roles().load(backlog);
-            replay = EndpointReplay.load(backlog);
-            bytes.load(backlog);
-            replaySkippedMessages = backlog.hasMore() ? backlog.readVarLong() : 0;
-            backlog.requireEnd();
+            backlogs.roles().load(in);
+            replay = EndpointReplay.load(in);
+            bytes.load(in);
+            replaySkippedMessages = in.hasMore() ? in.readVarLong() : 0;
+            in.requireEnd();
         }
     }
 

@@ -35,7 +35,7 @@ final class Heartbeat implements Liveness {
 
     private boolean beat() throws SQLException {
         Connection open = connection.get();
-        long askedNanos = System.nanoTime();
+        long requestStartNanos = System.nanoTime();
         // Verified first, because incrementing the counter could hide a lost write.
         if (writes.verify(open) != OwnerWrites.Verdict.OWNED || !writes.updateOwnerRow(open, "touch = touch + 1")) {
             status.endLease();
@@ -43,7 +43,7 @@ final class Heartbeat implements Liveness {
         }
         connection.tryLock();
         status.readSettings(open);
-        status.renewLease(askedNanos);
+        status.renewLease(requestStartNanos);
         return true;
     }
 

@@ -55,11 +55,11 @@ final class OwnershipCheck implements Liveness {
     }
 
     private void confirm(Connection connection) throws SQLException {
-        long askedNanos = System.nanoTime();
+        long requestStartNanos = System.nanoTime();
         requireOwner(connection);
         status.readSettings(connection);
         ServerCheck.requireWritable(connection);
-        status.renewLease(askedNanos);
+        status.renewLease(requestStartNanos);
     }
 
     private void requireOwner(Connection connection) throws SQLException {

@@ -11,7 +11,7 @@ public final class Meter {
     private final LongAdder bytes = new LongAdder();
 
     /** A ring of the totals at the start of each second. Idle seconds share one object. Empty until the first event. */
-    private Amount[] marks = {};
+    private Amount[] totalsBySecond = {};
 
     private volatile long second = Long.MIN_VALUE;
 
@@ -62,19 +62,21 @@ public final class Meter {
     }
 
     public synchronized Reading read(long nowMillis) {
-        if (marks.length == 0) {
+        if (totalsBySecond.length == 0) {
             return Reading.NONE;
         }
         advanceTo(nowMillis / 1_000);
-        Amount last = marks[slot(second)];
+        Amount last = totalsBySecond[slot(second)];
         return new Reading(
-                total(), last.minus(marks[slot(second - 1)]), last.minus(marks[slot(second - WINDOW_SECONDS)]));
+                total(),
+                last.minus(totalsBySecond[slot(second - 1)]),
+                last.minus(totalsBySecond[slot(second - WINDOW_SECONDS)]));
     }
 
     /** Returns the amount in the current, incomplete second and the 59 before it. */
     public synchronized Amount recent(long nowMillis) {
         long first = Math.max(nowMillis / 1_000, second) - WINDOW_SECONDS + 1;
-        return first > second ? Amount.NONE : total().minus(marks[slot(first)]);
+        return first > second ? Amount.NONE : total().minus(totalsBySecond[slot(first)]);
     }
 
     /** Returns a reading without rates. */
@@ -85,13 +87,13 @@ public final class Meter {
     /** A time slightly in the past comes from a slow thread and is ignored. A jump in either direction starts a new window. */
     private synchronized void advanceTo(long now) {
         Amount total = total();
-        if (marks.length == 0 || Math.abs(now - second) > WINDOW_SECONDS) {
-            marks = new Amount[WINDOW_SECONDS + 1];
-            Arrays.fill(marks, total);
+        if (totalsBySecond.length == 0 || Math.abs(now - second) > WINDOW_SECONDS) {
+            totalsBySecond = new Amount[WINDOW_SECONDS + 1];
+            Arrays.fill(totalsBySecond, total);
             second = now;
         }
         for (long next = second + 1; next <= now; next++) {
-            marks[slot(next)] = total;
+            totalsBySecond[slot(next)] = total;
             second = next;
         }
     }
@@ -101,6 +103,6 @@ public final class Meter {
     }
 
     private int slot(long ofSecond) {
-        return Math.floorMod(ofSecond, marks.length);
+        return Math.floorMod(ofSecond, totalsBySecond.length);
     }
 }

@@ -21,14 +21,14 @@ record BootReadiness(EngineDefinitions.Vpns vpns, @Nullable ClusterRoutes cluste
     }
 
     State of(String vpnName) {
-        VpnSupervisor life = vpns.find(vpnName);
+        VpnSupervisor supervisor = vpns.find(vpnName);
         if (cluster != null && !cluster.mayOwn()) {
             return State.STARTING;
         }
-        if (life == null || life.isReady()) {
+        if (supervisor == null || supervisor.isReady()) {
             return State.READY;
         }
-        if (life.damaged() != null || (cluster == null && life.isServedElsewhere())) {
+        if (supervisor.damaged() != null || (cluster == null && supervisor.isServedElsewhere())) {
             return State.DEFERRED;
         }
         if (cluster == null || cluster.link(vpnName) == null) {

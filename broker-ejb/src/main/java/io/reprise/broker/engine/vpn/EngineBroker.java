@@ -171,7 +171,7 @@ public final class EngineBroker implements BrokerSpi {
         boolean done = false;
         try {
             List<VpnSupervisor> otherVpns = broker.connect();
-            broker.vpns.ownership().awaitVerdict(Broker.DEFAULT_VPN);
+            broker.vpns.ownership().awaitOwnerStatus(Broker.DEFAULT_VPN);
             broker.supervisor(Broker.DEFAULT_VPN).openNow();
             otherVpns.forEach(VpnSupervisor::tryOpen);
             broker.startMonitoring();

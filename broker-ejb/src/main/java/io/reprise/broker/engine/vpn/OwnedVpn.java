@@ -343,7 +343,7 @@ final class OwnedVpn implements VpnEpoch {
     }
 
     /** Returns whether a jump of this machine's clock is being ignored [LOG.md L20]. */
-    boolean isClockRefused() {
+    boolean isIgnoringClockJump() {
         return clock.isIgnoringJump();
     }
 

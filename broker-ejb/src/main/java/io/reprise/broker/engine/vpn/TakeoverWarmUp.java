@@ -53,19 +53,19 @@ final class TakeoverWarmUp {
         Map<String, VpnSupervisor> vpns = new ConcurrentHashMap<>();
         FeatureHost features = new FeatureHost(name -> Objects.requireNonNull(vpns.get(name)));
         EngineBroker.startFeatures(features);
-        VpnSupervisor life = new VpnSupervisor(
+        VpnSupervisor supervisor = new VpnSupervisor(
                 store.vpn(),
                 () -> store,
                 new OwnedVpn.EngineContext(
                         withoutBackgroundTasks(context.threads()), context.settings(), context.clock(), features),
                 new CommitCounters(),
                 CommitListener.NONE);
-        vpns.put(store.vpn(), life);
+        vpns.put(store.vpn(), supervisor);
         try {
-            life.openNow();
-            passMessages(features, Caller.management(store.vpn()));
+            supervisor.openNow();
+            publishAndConsume(features, Caller.management(store.vpn()));
         } finally {
-            life.stop(TIMEOUT);
+            supervisor.stop(TIMEOUT);
         }
     }
 
@@ -80,7 +80,7 @@ final class TakeoverWarmUp {
                 threads.alarms());
     }
 
-    private static void passMessages(Singletons singletons, Caller caller) {
+    private static void publishAndConsume(Singletons singletons, Caller caller) {
         RoutingSpi routing = singletons.routing();
         routing.endpoints(caller)
                 .createEndpoint(

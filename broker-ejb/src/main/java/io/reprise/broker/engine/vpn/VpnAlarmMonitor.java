@@ -79,7 +79,7 @@ final class VpnAlarmMonitor implements BackgroundTask {
         }
         setAlarm(AlarmCode.VPN_NOT_SERVED, fault.isEmpty() && !failure.isEmpty(), failure);
         checkStandby();
-        setAlarm(AlarmCode.CLOCK_REFUSED, supervisor.isClockRefused(), "this machine's clock jumped");
+        setAlarm(AlarmCode.CLOCK_REFUSED, supervisor.isIgnoringClockJump(), "this machine's clock jumped");
         OwnedVpn ownedVpn = supervisor.epochOrNull();
         checkDatabase(ownedVpn);
         committer(ownedVpn);

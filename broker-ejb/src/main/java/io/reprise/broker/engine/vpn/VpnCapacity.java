@@ -47,14 +47,14 @@ final class VpnCapacity {
 
     /** Closes a VPN that was opened before the pool's size was known, if it turns out not to fit. */
     synchronized void recheck(VpnSupervisor supervisor) {
-        OwnedVpn tenure = supervisor.epochOrNull();
-        if (tenure == null || supervisor.isDeleted()) {
+        OwnedVpn ownedVpn = supervisor.epochOrNull();
+        if (ownedVpn == null || supervisor.isDeleted()) {
             return;
         }
         try {
             reserve(supervisor.vpn());
         } catch (BrokerException full) {
-            tenure.stepDown(String.valueOf(full.getMessage()));
+            ownedVpn.stepDown(String.valueOf(full.getMessage()));
         }
     }
 

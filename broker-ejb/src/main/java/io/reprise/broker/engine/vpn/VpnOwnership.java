@@ -45,21 +45,22 @@ final class VpnOwnership {
 
     VpnStore takeOver(String vpn) {
         return election()
-                .map(by -> by.takeOver(vpn))
+                .map(elector -> elector.takeOver(vpn))
                 .orElseGet(() -> database.get().openVpn(vpn, context.settings().node()));
     }
 
     /** Waits to learn whether the owner is alive, which a single read of its heartbeat cannot show. */
-    void awaitVerdict(String vpn) {
-        election().ifPresent(by -> by.awaitOwnerStatus(vpn));
+    void awaitOwnerStatus(String vpn) {
+        election().ifPresent(elector -> elector.awaitOwnerStatus(vpn));
     }
 
     /** Starts reading the heartbeats, if they are used, on a thread of their own. */
     synchronized void watch(Consumer<OwnerElection> read) {
-        election().filter(by -> !closed).ifPresent(by -> {
-            FaultTolerantTask task = new FaultTolerantTask("reading the owners of the VPNs", () -> read.accept(by));
+        election().filter(elector -> !closed).ifPresent(elector -> {
+            FaultTolerantTask task =
+                    new FaultTolerantTask("reading the owners of the VPNs", () -> read.accept(elector));
             watch = task;
-            reads = context.threads().ownership().start(by.readInterval().toMillis(), task);
+            reads = context.threads().ownership().start(elector.readInterval().toMillis(), task);
         });
     }
 

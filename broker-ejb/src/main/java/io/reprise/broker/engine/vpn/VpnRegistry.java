@@ -69,7 +69,7 @@ final class VpnRegistry {
         this.events = events;
         metrics.registerAlarmsAndEvents(this::names, alarms, events);
         metrics.registerClockRefused(each ->
-                supervisors().forEach(supervisor -> each.accept(supervisor.vpn(), supervisor.isClockRefused())));
+                supervisors().forEach(supervisor -> each.accept(supervisor.vpn(), supervisor.isIgnoringClockJump())));
         metrics.registerWaitingOperations(each ->
                 supervisors().forEach(supervisor -> each.accept(supervisor.vpn(), supervisor.waitingOperations())));
     }

@@ -105,10 +105,10 @@ final class VpnSupervisor implements LocalVpn {
     }
 
     /** Reports whether the VPN is served, and its committer is within the threshold for one entry. */
-    HealthCheck health(Duration stalled) {
+    HealthCheck health(Duration stallThreshold) {
         OwnedVpn current = epochOrNull();
         Duration busy = current == null ? Duration.ZERO : current.core().committerBusyTime();
-        boolean isStalled = busy.compareTo(stalled) > 0;
+        boolean isStalled = busy.compareTo(stallThreshold) > 0;
         return new HealthCheck(
                 "committer." + vpn,
                 status() == VpnStatus.ACTIVE && !isStalled,
@@ -184,9 +184,9 @@ final class VpnSupervisor implements LocalVpn {
         return rolledBackAt.isAfter(time) ? rollback : "";
     }
 
-    boolean isClockRefused() {
+    boolean isIgnoringClockJump() {
         OwnedVpn current = epochOrNull();
-        return current != null && current.isClockRefused();
+        return current != null && current.isIgnoringClockJump();
     }
 
     LiveStatistics liveStatistics() {

@@ -33,7 +33,9 @@ class ReplacedOwnerTest {
 
     @AutoClose
     private final InMemoryCluster cluster = InMemoryCluster.start(
-            2, settings -> settings.withDutyInterval(Duration.ofHours(1)).withCheckpointInterval(Duration.ofHours(1)));
+            2,
+            settings -> settings.withBackgroundTaskInterval(Duration.ofHours(1))
+                    .withCheckpointInterval(Duration.ofHours(1)));
 
     private final VpnCore core = FeatureHost.of(() -> cluster.node(0).engine())
             .scope(Caller.management(Broker.DEFAULT_VPN))

@@ -73,7 +73,7 @@ class ReleasedConsumerApiTest {
         session.release(second);
         Delivery third = requireNonNull(session.receive(WAIT));
 
-        assertThat(List.of(shown(second), shown(third))).containsExactly("a:1", "a:2");
+        assertThat(List.of(describe(second), describe(third))).containsExactly("a:1", "a:2");
     }
 
     @Test
@@ -148,7 +148,7 @@ class ReleasedConsumerApiTest {
 
         DeliverySession other = bind().openSession();
         assertThat(Stream.generate(() -> requireNonNull(other.receive(WAIT))).limit(4))
-                .map(ReleasedConsumerApiTest::shown)
+                .map(ReleasedConsumerApiTest::describe)
                 .containsExactlyInAnyOrder("withheld:1", "enlisted:2", "exempt:1", "open:1?");
     }
 
@@ -158,7 +158,7 @@ class ReleasedConsumerApiTest {
         Events events = new Events() {
             @Override
             public void onDelivery(Delivery delivery) {
-                if (shown(delivery).equals("a:1")) {
+                if (describe(delivery).equals("a:1")) {
                     throw new IllegalStateException("handler");
                 }
                 super.onDelivery(delivery);
@@ -195,7 +195,7 @@ class ReleasedConsumerApiTest {
     }
 
     /** Returns {@code text:count}, with {@code ?} if a consumer may have seen the message in an uncounted attempt. */
-    private static String shown(Delivery delivery) {
+    private static String describe(Delivery delivery) {
         return new String(delivery.message().body(), StandardCharsets.UTF_8) + ":" + delivery.deliveryCount()
                 + (delivery.doubted() ? "?" : "");
     }
@@ -216,7 +216,7 @@ class ReleasedConsumerApiTest {
 
         @Override
         public void onDelivery(Delivery delivery) {
-            events.add(new Event(shown(delivery), delivery.token()));
+            events.add(new Event(describe(delivery), delivery.token()));
         }
 
         @Override

@@ -139,7 +139,7 @@ class DeliveryRaceTest {
                     holders.remove(delivery.msgId());
                     session.giveBack(delivery);
                 }
-                case 2 -> raceAcknowledgeAndRelease(delivery);
+                case 2 -> raceAcknowledgeAndFail(delivery);
                 default -> acknowledge(delivery);
             }
         }
@@ -164,7 +164,7 @@ class DeliveryRaceTest {
          * Submits an acknowledgement and fails the delivery before the outcome is known. Exactly one of the two may
          * take effect.
          */
-        private void raceAcknowledgeAndRelease(Delivery delivery) {
+        private void raceAcknowledgeAndFail(Delivery delivery) {
             WorkUnit unit = WorkUnit.acknowledging(delivery);
             if (random.nextBoolean()) {
                 unit.publish(message("nobody's", "x"));

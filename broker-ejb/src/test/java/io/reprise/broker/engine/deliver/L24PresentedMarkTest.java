@@ -365,7 +365,7 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void unpresentedDeliveryReturnsUncountedOnReleaseOrSessionClose() {
+    void unpresentedDeliveryReturnsUncountedOnFailureOrSessionClose() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery taken = Objects.requireNonNull(session.take(TestVpn.SOON));

@@ -234,7 +234,7 @@ final class LiveModelRun {
                 List<ModelMessage> unexpired = before.stream()
                         .filter(published -> published.topic().equals(topic)
                                 && isWithinHistoryTime(published)
-                                && isOfTheNewestEpoch(published))
+                                && isInNewestEpoch(published))
                         .toList();
                 result.put(topic, unexpired.subList(Math.max(0, unexpired.size() - atMost), unexpired.size()));
             }
@@ -242,7 +242,7 @@ final class LiveModelRun {
         return result;
     }
 
-    private boolean isOfTheNewestEpoch(ModelMessage published) {
+    private boolean isInNewestEpoch(ModelMessage published) {
         ModelMessage newest = newest(published.topic());
         return newest != null
                 && newest.position().epoch() == published.position().epoch();
@@ -286,8 +286,8 @@ final class LiveModelRun {
         boolean isSingleSubject = filters.size() == 1 && TOPICS.contains(filters.get(0));
         if (isSingleSubject && previous.position != null && random.nextBoolean()) {
             subscribe(new LiveStart.AfterPosition(previous.position), filters);
-        } else if (previous.covers >= 0) {
-            subscribe(new LiveStart.AfterMessage(previous.covers), filters);
+        } else if (previous.completeThroughMsgId >= 0) {
+            subscribe(new LiveStart.AfterMessage(previous.completeThroughMsgId), filters);
         }
     }
 

@@ -34,7 +34,7 @@ final class RacingSubscriber {
     private volatile Map<String, Long> lastSeqBySubject = Map.of();
 
     private @Nullable LiveSubscription subscription;
-    private long covers = -1;
+    private long completeThroughMsgId = -1;
     private int eventsUntilClose;
 
     RacingSubscriber(LiveEngine engine, String filter, long seed, Executor executor, Consumer<Throwable> failures) {
@@ -91,15 +91,15 @@ final class RacingSubscriber {
 
     private void subscribe() {
         eventsUntilClose = 50 + random.nextInt(3_000);
-        LiveStart start = covers >= 0
-                ? new LiveStart.AfterMessage(covers)
+        LiveStart start = completeThroughMsgId >= 0
+                ? new LiveStart.AfterMessage(completeThroughMsgId)
                 : random.nextBoolean() ? new LiveStart.Snapshot() : new LiveStart.History(1 + random.nextInt(5));
         subscription = engine.subscribe(LiveEngineFixture.request(start, filter), this::wake);
     }
 
     private void process(LiveEvent event) {
         if (event instanceof LiveEvent.Begun begun) {
-            covers = begun.covers();
+            completeThroughMsgId = begun.covers();
         } else if (event instanceof LiveEvent.Recovered recovered && !recovered.complete()) {
             throw new AssertionError("nothing is ever evicted, and yet " + filter + " missed something");
         } else if (event instanceof LiveEvent.Received received) {
@@ -125,6 +125,6 @@ final class RacingSubscriber {
                 throw new AssertionError("direct " + number + " after " + last + ", " + position + " after " + before);
             }
         }
-        covers = received.covers().orElse(covers);
+        completeThroughMsgId = received.covers().orElse(completeThroughMsgId);
     }
 }

@@ -86,7 +86,7 @@ final class RetainingProcess implements AutoCloseable {
                 args[2],
                 TestSettings.defaults("child")
                         .withCheckpointInterval(Duration.ofMillis(20))
-                        .withDutyInterval(Duration.ofMillis(20))
+                        .withBackgroundTaskInterval(Duration.ofMillis(20))
                         .withSnapshotFlushInterval(Duration.ofMillis(10))
                         .build());
         FileOutputStream events = new FileOutputStream(args[3], true);

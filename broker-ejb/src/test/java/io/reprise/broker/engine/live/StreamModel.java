@@ -55,7 +55,7 @@ final class StreamModel {
     private final Map<String, Integer> lastOfSubject = new HashMap<>();
 
     /** The message id through which the stream is complete, or -1 if unknown. */
-    long covers = -1;
+    long completeThroughMsgId = -1;
 
     /** The latest position of its single subject, or null if unknown. */
     @Nullable
@@ -182,7 +182,7 @@ final class StreamModel {
         assertThat(hasBegun).isFalse();
         hasBegun = true;
         assertThat(begun.covers()).isEqualTo(lastMsgIdBefore);
-        covers = begun.covers();
+        completeThroughMsgId = begun.covers();
         boolean asksForSnapshots = request.start() instanceof LiveStart.Snapshot;
         assertThat(asksForSnapshots ? unreadSnapshots.keySet() : List.of())
                 .as("snapshots that did not come")
@@ -238,8 +238,8 @@ final class StreamModel {
 
     private void advancePosition(Received received) {
         long coveredThrough = received.covers().orElseThrow();
-        assertThat(coveredThrough).as("covers").isGreaterThanOrEqualTo(covers);
-        covers = coveredThrough;
+        assertThat(coveredThrough).as("covers").isGreaterThanOrEqualTo(completeThroughMsgId);
+        completeThroughMsgId = coveredThrough;
         if (received.message().guaranteed()) {
             position = received.message().position();
         }

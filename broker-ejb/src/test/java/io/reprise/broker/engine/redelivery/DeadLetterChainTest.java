@@ -41,7 +41,7 @@ class DeadLetterChainTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5})
     void eachRetryUndoesOneMoveAcrossRestarts(int moves) {
-        park(moves);
+        deadLetterRepeatedly(moves);
 
         for (int at = moves; at > 0; at--) {
             broker.checkpointWholeLog();
@@ -60,7 +60,7 @@ class DeadLetterChainTest {
 
     @Test
     void aVeryLongChainStillEndsAtTheSource() {
-        park(20);
+        deadLetterRepeatedly(20);
 
         for (int at = 20; at > 0; at--) {
             retry(at);
@@ -71,7 +71,7 @@ class DeadLetterChainTest {
 
     @Test
     void retriedMessageIgnoresItsOriginalTtlAndCanBeDeadLetteredAgain() {
-        park(2);
+        deadLetterRepeatedly(2);
         retry(2);
         broker.clock.advance(Duration.ofSeconds(10));
         broker.backgroundTasks.runAll();
@@ -85,7 +85,7 @@ class DeadLetterChainTest {
 
     @Test
     void aRetryIsNotReportedAsDeadLettering() {
-        park(2);
+        deadLetterRepeatedly(2);
         long before = deadLettered();
 
         retry(2);
@@ -95,7 +95,7 @@ class DeadLetterChainTest {
 
     @Test
     void aDeletedQueueOnTheWayIsSkipped() {
-        park(2);
+        deadLetterRepeatedly(2);
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q1", -1);
 
         retry(2);
@@ -105,7 +105,7 @@ class DeadLetterChainTest {
 
     @Test
     void recreatedQueueIsNotTreatedAsTheOriginalSource() {
-        park(2);
+        deadLetterRepeatedly(2);
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q0", -1);
         broker.createQueue("q0");
 
@@ -150,7 +150,7 @@ class DeadLetterChainTest {
         }
     }
 
-    private void park(int moves) {
+    private void deadLetterRepeatedly(int moves) {
         createChain(moves);
         broker.publish(Message.to(TopicName.of("t")).ttlMillis(5_000).text("m").build());
         for (int n = 0; n < moves; n++) {

@@ -58,8 +58,8 @@ final class RedeliveryRun extends RedeliveryRunFixture {
         switch (choice) {
             case 0, 1, 2, 3, 4, 5 -> publish();
             case 6, 7, 8, 9, 10, 11, 12, 13, 14 -> receive(any(consumers));
-            case 15, 16, 17, 18, 19, 20 -> release(false);
-            case 21 -> release(true);
+            case 15, 16, 17, 18, 19, 20 -> failRandomDelivery(false);
+            case 21 -> failRandomDelivery(true);
             case 22, 23 -> returnRandomDelivery();
             case 24, 25, 26 -> acknowledge();
             case 27 -> prepare();
@@ -172,7 +172,7 @@ final class RedeliveryRun extends RedeliveryRunFixture {
     /**
      * @param rejecting whether to reject the message instead of failing the attempt
      */
-    private void release(boolean rejecting) {
+    private void failRandomDelivery(boolean rejecting) {
         Consumer consumer = any(consumers);
         if (consumer.unsettledDeliveries.isEmpty()) {
             return;
@@ -210,7 +210,7 @@ final class RedeliveryRun extends RedeliveryRunFixture {
     private void returnRandomDelivery() {
         Consumer consumer = any(consumers);
         if (!consumer.unsettledDeliveries.isEmpty()) {
-            giveBack(consumer.unsettledDeliveries.remove(random.nextInt(consumer.unsettledDeliveries.size())));
+            releaseUncounted(consumer.unsettledDeliveries.remove(random.nextInt(consumer.unsettledDeliveries.size())));
         }
     }
 

@@ -241,7 +241,7 @@ abstract class RedeliveryRunFixture implements AutoCloseable {
         }
     }
 
-    void giveBack(UnsettledDelivery unsettled) {
+    void releaseUncounted(UnsettledDelivery unsettled) {
         trace("giving back " + unsettled.copy());
         unsettled.session().giveBack(unsettled.delivery());
         RedeliveryModel.recordReturned(unsettled.copy());
@@ -313,7 +313,7 @@ abstract class RedeliveryRunFixture implements AutoCloseable {
     }
 
     void returnAll(Consumer consumer) {
-        consumer.unsettledDeliveries.forEach(this::giveBack);
+        consumer.unsettledDeliveries.forEach(this::releaseUncounted);
         consumer.unsettledDeliveries.clear();
     }
 

@@ -309,7 +309,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void rejectsAnAcknowledgementAfterAReleaseAndIgnoresARepeatedOne() {
+    void rejectsAnAcknowledgementAfterAFailureAndIgnoresARepeatedOne() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery first = next(session);

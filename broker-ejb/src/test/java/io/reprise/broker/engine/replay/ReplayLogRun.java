@@ -97,7 +97,7 @@ final class ReplayLogRun {
             }
             case 18 -> restart();
             case 19, 20 -> publishMany();
-            default -> rebuild();
+            default -> forceRecovery();
         }
         check();
     }
@@ -246,7 +246,7 @@ final class ReplayLogRun {
      * Loses the answer to a stored entry, which forces a recovery. The publisher's outcome is unknown, but the message
      * is stored.
      */
-    private void rebuild() {
+    private void forceRecovery() {
         trace("rebuild");
         broker.script.interceptNextAppend(ScriptedStore.Script.THROW_AFTER_STORING);
         assertThat(broker.publish(message())).isInstanceOf(CommitOutcome.Unknown.class);

@@ -65,8 +65,8 @@ final class ReplayModelRun extends ReplayModelFixture {
             case 0, 1, 2, 3, 4, 5, 6 -> publish();
             case 7, 8, 9, 10, 11, 12, 13, 14, 15, 16 -> receive(pickRandom(consumers));
             case 17, 18, 19, 20, 21 -> acknowledge();
-            case 22, 23 -> release();
-            case 24 -> giveBack();
+            case 22, 23 -> failRandomDelivery();
+            case 24 -> releaseRandomDelivery();
             case 25 -> prepare();
             case 26, 27 -> completeBranch();
             case 28 -> closeSession(pickRandom(consumers));
@@ -227,16 +227,16 @@ final class ReplayModelRun extends ReplayModelFixture {
         crashModelIfFaulted();
     }
 
-    private void release() {
+    private void failRandomDelivery() {
         for (ModelDelivery inFlight : takeRandomDeliveries(1)) {
             trace("failing " + inFlight);
             inFlight.session.release(inFlight.delivery);
             awaitIdle();
-            recordRelease(inFlight);
+            recordFailure(inFlight);
         }
     }
 
-    private void recordRelease(ModelDelivery inFlight) {
+    private void recordFailure(ModelDelivery inFlight) {
         Item item = inFlight.item;
         // If the message was restored after a replay and delivered again, the outcome of the earlier delivery is
         // ignored.
@@ -248,7 +248,7 @@ final class ReplayModelRun extends ReplayModelFixture {
         }
     }
 
-    private void giveBack() {
+    private void releaseRandomDelivery() {
         for (ModelDelivery inFlight : takeRandomDeliveries(1)) {
             trace("giving back " + inFlight);
             inFlight.session.giveBack(inFlight.delivery);
@@ -335,7 +335,7 @@ final class ReplayModelRun extends ReplayModelFixture {
         consumer.session.close();
         consumer.endpoint.prepared.removeIf(inFlight -> inFlight.session == consumer.session);
         awaitIdle();
-        ofSession.forEach(this::recordRelease);
+        ofSession.forEach(this::recordFailure);
         deliveries.removeAll(ofSession);
         consumer.session = consumer.flow.openSession();
     }
@@ -504,7 +504,7 @@ final class ReplayModelRun extends ReplayModelFixture {
             observe();
         }
         while (!deliveries.isEmpty()) {
-            release();
+            failRandomDelivery();
             observe();
         }
         broker.backgroundTasks.runAll();

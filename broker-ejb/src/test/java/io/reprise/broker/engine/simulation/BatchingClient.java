@@ -41,7 +41,7 @@ final class BatchingClient extends PushedClient {
     @Override
     public void onDelivery(Delivery first) {
         if (!receiver().beginBatch(first.token())) {
-            giveBack(first);
+            releaseAndRequestAnother(first);
             return;
         }
         Delivery next = first;

@@ -39,7 +39,7 @@ final class EndpointLedger {
     int lowestLimit = Integer.MAX_VALUE;
 
     /** Whether a fault or a failed batch may have left messages that the broker suspects of causing it. */
-    boolean hasDoubts;
+    boolean mayHaveSuspectMessages;
 
     /** Null unless a replay is running. */
     @Nullable

@@ -128,8 +128,8 @@ final class EngineModelRun implements AutoCloseable {
             case 4, 5 -> commit(work(random.nextInt(3), 1 + random.nextInt(2)));
             case 6, 7, 8, 9, 10, 11 -> withoutFaults(this::receive);
             case 12, 13 -> commit(work(0, 1));
-            case 14 -> release();
-            case 15 -> withoutFaults(this::giveBack);
+            case 14 -> failRandomDelivery();
+            case 15 -> withoutFaults(this::releaseRandomDelivery);
             case 16 -> prepare();
             case 17, 18 -> completeBranch();
             case 19 -> withoutFaults(this::advanceClockAndRunTasks);
@@ -240,7 +240,7 @@ final class EngineModelRun implements AutoCloseable {
         broker.awaitCommitter();
     }
 
-    private void release() {
+    private void failRandomDelivery() {
         Consumer consumer = any(consumers);
         if (consumer.unsettled.isEmpty()) {
             return;
@@ -265,7 +265,7 @@ final class EngineModelRun implements AutoCloseable {
         }
     }
 
-    private void giveBack() {
+    private void releaseRandomDelivery() {
         Consumer consumer = any(consumers);
         if (!consumer.unsettled.isEmpty()) {
             Delivery delivery = consumer.unsettled.remove(0);

@@ -29,7 +29,7 @@ record Inject(Deployment.Fault fault, int node) implements Step {
                 .filter(held -> !held.isVoid() && !held.client.isRemote())
                 .toList();
         lost.forEach(held -> recordLoss(world, held));
-        world.ledger.endpoints().forEach(endpoint -> endpoint.hasDoubts = true);
+        world.ledger.endpoints().forEach(endpoint -> endpoint.mayHaveSuspectMessages = true);
 
         world.deployment.inject(fault, node);
         InMemoryCluster.soon()

@@ -64,10 +64,11 @@ final class LiveSteps {
                 return;
             }
             subscriber.subscription.close();
-            if (subscriber.covers < 0 || (subscriber.request.restricted() && !world.ledger.maySubscribe)) {
+            if (subscriber.completeThroughMsgId < 0
+                    || (subscriber.request.restricted() && !world.ledger.maySubscribe)) {
                 world.subscribers.remove(slot);
             } else {
-                subscriber.subscribe(world, new LiveStart.AfterMessage(subscriber.covers));
+                subscriber.subscribe(world, new LiveStart.AfterMessage(subscriber.completeThroughMsgId));
             }
         }
     }

@@ -78,16 +78,16 @@ final class LiveStreams implements Invariant {
             if (!isResent(received, sent)) {
                 checkMessage(ledger, subscriber, sent, received.type());
             }
-            received.covers().ifPresent(covers -> subscriber.covers = covers);
+            received.covers().ifPresent(covers -> subscriber.completeThroughMsgId = covers);
         } else if (event instanceof LiveEvent.Recovered recovered && !recovered.complete()) {
             subscriber.skipToSubscription();
         } else if (event instanceof LiveEvent.Begun begun) {
-            if (subscriber.covers < 0
+            if (subscriber.completeThroughMsgId < 0
                     && subscriber.request.start() instanceof LiveStart.Snapshot
                     && !subscriber.lagged) {
                 checkSnapshotsArrived(ledger, subscriber);
             }
-            subscriber.covers = begun.covers();
+            subscriber.completeThroughMsgId = begun.covers();
         }
     }
 

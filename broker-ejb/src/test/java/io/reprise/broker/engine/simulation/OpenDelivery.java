@@ -64,7 +64,7 @@ final class OpenDelivery {
             copy.maxAttempts++;
             mayCount();
         } else if (batched) {
-            copy.endpoint.hasDoubts = true;
+            copy.endpoint.mayHaveSuspectMessages = true;
         } else {
             count();
             copy.waitUntil(nowMillis() + backOffMillis());
@@ -93,7 +93,7 @@ final class OpenDelivery {
             mayCount();
         } else if (batched) {
             end();
-            copy.endpoint.hasDoubts = true;
+            copy.endpoint.mayHaveSuspectMessages = true;
         } else {
             end();
             count();

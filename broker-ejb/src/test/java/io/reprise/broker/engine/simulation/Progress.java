@@ -48,7 +48,7 @@ final class Progress implements Invariant {
 
     private static boolean lastAttemptMayRunAlone(Client client) {
         EndpointLedger endpoint = client.binding.endpoint;
-        return endpoint.hasDoubts
+        return endpoint.mayHaveSuspectMessages
                 && endpoint.clients().anyMatch(other -> other != client && !other.unsettledDeliveries.isEmpty())
                 && endpoint.copies.stream().anyMatch(copy -> copy.maxAttempts + 1 >= endpoint.lowestLimit);
     }

@@ -22,7 +22,7 @@ class PushedClient extends ReceiverClient {
         if (receiver.present(delivery.token())) {
             received(delivery);
         } else {
-            giveBack(delivery);
+            releaseAndRequestAnother(delivery);
         }
     }
 }

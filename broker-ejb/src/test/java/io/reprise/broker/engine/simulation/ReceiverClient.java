@@ -34,7 +34,7 @@ abstract class ReceiverClient extends Client implements DeliveryHandler {
     }
 
     /** Releases a delivery that must not be presented, and asks for another. */
-    final void giveBack(Delivery delivery) {
+    final void releaseAndRequestAnother(Delivery delivery) {
         receiver().settle(delivery.token(), Outcome.RELEASE);
         receiver().addCredit(1);
     }

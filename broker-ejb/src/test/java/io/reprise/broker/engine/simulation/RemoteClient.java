@@ -34,7 +34,7 @@ final class RemoteClient extends ReceiverClient {
      */
     @Override
     boolean isWaiting() {
-        return credit > 0 && (unsettledDeliveries.isEmpty() || !binding.endpoint.hasDoubts);
+        return credit > 0 && (unsettledDeliveries.isEmpty() || !binding.endpoint.mayHaveSuspectMessages);
     }
 
     @Override
@@ -58,7 +58,7 @@ final class RemoteClient extends ReceiverClient {
     /** Drops the connection. The attempt counts only for an unsettled probe that already had a strike. */
     void lose() {
         connection.lost();
-        binding.endpoint.hasDoubts = true;
+        binding.endpoint.mayHaveSuspectMessages = true;
         boolean oldest = true;
         for (OpenDelivery open : List.copyOf(unsettledDeliveries)) {
             boolean counts = open.probe && open.copy.strikes > 0;

@@ -32,7 +32,7 @@ final class Subscriber {
     long subscribedMillis;
 
     /** The position from which it would recover; negative until the broker has reported one. */
-    long covers = -1;
+    long completeThroughMsgId = -1;
 
     boolean paused;
 

@@ -81,7 +81,7 @@ class ClusterOwnershipTest {
                 connection::join,
                 EngineThreads.start(pools),
                 TestSettings.defaults(node)
-                        .withDutyInterval(Duration.ofMillis(50))
+                        .withBackgroundTaskInterval(Duration.ofMillis(50))
                         .build(),
                 InstantSource.system());
         brokers.add(broker);

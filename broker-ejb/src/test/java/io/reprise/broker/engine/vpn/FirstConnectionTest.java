@@ -40,7 +40,7 @@ class FirstConnectionTest {
                 this::failToConnect,
                 new EngineThreads(Executors.defaultThreadFactory(), threads, threads),
                 TestSettings.defaults("here")
-                        .withDutyInterval(Duration.ofMillis(1))
+                        .withBackgroundTaskInterval(Duration.ofMillis(1))
                         .build(),
                 this::readClock));
 

@@ -146,7 +146,7 @@ class L9ChangedDatabaseTest {
         try (BrokerNode node = new BrokerNode(server.url(schema)).withQueue()) {
             publish(node, 1);
 
-            assertThat(node.broker.supervisor(Broker.DEFAULT_VPN).isClockRefused())
+            assertThat(node.broker.supervisor(Broker.DEFAULT_VPN).isIgnoringClockJump())
                     .isFalse();
         } finally {
             server.execute("SET GLOBAL time_zone = DEFAULT");

@@ -152,7 +152,7 @@ public final class ReplayingProcess implements AutoCloseable {
         boolean after = Boolean.parseBoolean(args[5]);
         EngineSettings settings = TestSettings.defaults("child")
                 .withCheckpointInterval(Duration.ofMillis(20))
-                .withDutyInterval(Duration.ofMillis(20))
+                .withBackgroundTaskInterval(Duration.ofMillis(20))
                 .build();
         Map<String, VpnSupervisor> vpns = new HashMap<>();
         FeatureHost features = new FeatureHost(name -> Objects.requireNonNull(vpns.get(name)));

@@ -143,7 +143,7 @@ public final class TestVpn implements AutoCloseable {
     }
 
     public boolean isClockRefused() {
-        return supervisor.isClockRefused();
+        return supervisor.isIgnoringClockJump();
     }
 
     public long originBits() {

@@ -18,17 +18,17 @@ public final class SerialWork {
 
     private final Executor executor;
     private final Runnable step;
-    private final Runnable refused;
+    private final Runnable onRejected;
     private State state = State.IDLE;
 
     /**
      * Creates an idle instance. {@code step} runs again at the next signal even if it throws. {@code onRejected} runs
      * on the submitting thread if the executor rejects the task, which happens when the server is stopping.
      */
-    public SerialWork(Executor executor, Runnable step, Runnable refused) {
+    public SerialWork(Executor executor, Runnable step, Runnable onRejected) {
         this.executor = executor;
         this.step = step;
-        this.refused = refused;
+        this.onRejected = onRejected;
     }
 
     /** Creates an instance that needs no action when the executor has stopped. */
@@ -39,7 +39,7 @@ public final class SerialWork {
     /** Requests a run, and returns immediately. */
     public void signal() {
         if (begin()) {
-            handOver();
+            submitRun();
         }
     }
 
@@ -71,16 +71,16 @@ public final class SerialWork {
             }
             state = State.BUSY;
         }
-        handOver();
+        submitRun();
     }
 
     /** Submits one run. Repeated runs also go through the executor, so that other tasks get a turn. */
-    private void handOver() {
+    private void submitRun() {
         try {
             executor.execute(this::run);
         } catch (RejectedExecutionException stopping) {
             becomeIdle();
-            refused.run();
+            onRejected.run();
         } catch (Error noThread) {
             becomeIdle();
             throw noThread;

@@ -122,7 +122,7 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
     }
 
     @Override
-    boolean giveBack(long token) {
+    boolean releaseUnsent(long token) {
         if (token != Delivery.NO_TOKEN) {
             receiver().settle(token, Outcome.RELEASE);
         }

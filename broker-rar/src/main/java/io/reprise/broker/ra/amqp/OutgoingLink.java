@@ -48,7 +48,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
     void sentPresettled(long token) {}
 
     /** Releases a message whose credit the client has withdrawn, or returns false if it must wait here. */
-    boolean giveBack(long token) {
+    boolean releaseUnsent(long token) {
         return false;
     }
 
@@ -80,13 +80,13 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
     /** Sends a requested message, after which {@code cancelled} further requests were revoked. */
     final void send(Encoded message, int cancelled) {
         if (!isActive()) {
-            release(message);
+            releaseMemory(message);
             return;
         }
         requested -= 1 + cancelled;
         UnsignedLong limit = proton.getRemoteMaxMessageSize();
         if (limit != null && limit.longValue() > 0 && message.sizeBytes() > limit.longValue()) {
-            release(message);
+            releaseMemory(message);
             fail(AmqpErrors.of(
                     ErrorCode.MESSAGE_TOO_BIG,
                     "The next message has " + message.sizeBytes() + " bytes; the link allows " + limit));
@@ -116,7 +116,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
         while (!queue.isEmpty()
                 && proton.getCredit() <= 0
                 && proton.current() == null
-                && giveBack(queue.element().token())) {
+                && releaseUnsent(queue.element().token())) {
             dequeue();
         }
         chargeBudget(queue.isEmpty() ? 0 : queuedBytes.get());
@@ -166,10 +166,10 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
     }
 
     private void dequeue() {
-        release(queue.remove());
+        releaseMemory(queue.remove());
     }
 
-    private void release(Encoded message) {
+    private void releaseMemory(Encoded message) {
         queuedBytes.addAndGet(-message.sizeBytes());
         wire.outbound().release(message.sizeBytes());
     }
@@ -187,7 +187,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
     @Override
     void stop() {
         super.stop();
-        queue.forEach(this::release);
+        queue.forEach(this::releaseMemory);
         queue.clear();
         chargeBudget(0);
     }

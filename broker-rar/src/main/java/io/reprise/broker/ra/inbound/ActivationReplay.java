@@ -19,11 +19,11 @@ import java.util.Optional;
 final class ActivationReplay {
     private static final Logger LOG = SafeLogger.of(ActivationReplay.class);
 
-    private final String name;
+    private final String activationName;
     private final InstantSource clock;
 
-    ActivationReplay(String name, InstantSource clock) {
-        this.name = name;
+    ActivationReplay(String activationName, InstantSource clock) {
+        this.activationName = activationName;
         this.clock = clock;
     }
 
@@ -46,7 +46,7 @@ final class ActivationReplay {
                 .map(range -> "replays the matching messages among the " + range.loggedMsgs() + " logged from "
                         + range.firstMsgId() + " to " + range.lastMsgId())
                 .orElse("has already started this replay, and continues from its position");
-        LOG.log(Level.INFO, "{0} asks for {1}: {2}", name, options, result);
+        LOG.log(Level.INFO, "{0} asks for {1}: {2}", activationName, options, result);
     }
 
     private static boolean isRefusal(ErrorCode code) {

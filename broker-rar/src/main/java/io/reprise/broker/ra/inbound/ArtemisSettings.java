@@ -27,44 +27,47 @@ final class ArtemisSettings {
     private ArtemisSettings() {}
 
     /** Corrects, with a warning, the mistakes that Artemis tolerates. */
-    static void tolerate(RawActivationProperties given) {
-        given.replace(SUBSCRIPTION_DURABILITY, "(?!(non)?durable$).*", "NonDurable");
-        given.replace(MAX_SESSION, NOT_POSITIVE, "1");
-        given.replace(SETUP_INTERVAL, NOT_POSITIVE, "100");
-        given.replace(RECONNECT_INTERVAL, NOT_POSITIVE, "1");
-        List.of(USE_JNDI, SHARE_SUBSCRIPTIONS, USE_DLQ).forEach(flag -> given.replace(flag, NOT_BOOLEAN, "false"));
-        if (given.text(DESTINATION_LOOKUP).isPresent()) {
-            given.ignore(DESTINATION, "destinationLookup is set");
-            given.replace(USE_JNDI, "false", "true");
+    static void tolerate(RawActivationProperties properties) {
+        properties.replace(SUBSCRIPTION_DURABILITY, "(?!(non)?durable$).*", "NonDurable");
+        properties.replace(MAX_SESSION, NOT_POSITIVE, "1");
+        properties.replace(SETUP_INTERVAL, NOT_POSITIVE, "100");
+        properties.replace(RECONNECT_INTERVAL, NOT_POSITIVE, "1");
+        List.of(USE_JNDI, SHARE_SUBSCRIPTIONS, USE_DLQ).forEach(flag -> properties.replace(flag, NOT_BOOLEAN, "false"));
+        if (properties.text(DESTINATION_LOOKUP).isPresent()) {
+            properties.ignore(DESTINATION, "destinationLookup is set");
+            properties.replace(USE_JNDI, "false", "true");
         }
-        if (given.flag(SHARE_SUBSCRIPTIONS, false)
-                && given.text(SUBSCRIPTION_NAME).isEmpty()) {
-            given.ignore(SHARE_SUBSCRIPTIONS, "subscriptionName is not set");
+        if (properties.flag(SHARE_SUBSCRIPTIONS, false)
+                && properties.text(SUBSCRIPTION_NAME).isEmpty()) {
+            properties.ignore(SHARE_SUBSCRIPTIONS, "subscriptionName is not set");
         }
-        tolerateDeadLettering(given);
+        tolerateDeadLettering(properties);
     }
 
-    private static void tolerateDeadLettering(RawActivationProperties given) {
-        if (!given.flag(USE_DLQ, true)) {
-            given.ignore(DLQ_MAX_RESENT, "useDLQ is false");
-            given.ignore(DLQ_JNDI_NAME, "useDLQ is false");
+    private static void tolerateDeadLettering(RawActivationProperties properties) {
+        if (!properties.flag(USE_DLQ, true)) {
+            properties.ignore(DLQ_MAX_RESENT, "useDLQ is false");
+            properties.ignore(DLQ_JNDI_NAME, "useDLQ is false");
         }
-        if (given.text(MAX_REDELIVERY).isPresent()) {
-            given.ignore(DLQ_MAX_RESENT, "maxRedelivery is set");
+        if (properties.text(MAX_REDELIVERY).isPresent()) {
+            properties.ignore(DLQ_MAX_RESENT, "maxRedelivery is set");
         }
-        given.parse(DLQ_MAX_RESENT, Integer::valueOf)
+        properties
+                .parse(DLQ_MAX_RESENT, Integer::valueOf)
                 .filter(count -> count < 0 || count > 255)
-                .ifPresent(count -> given.ignore(DLQ_MAX_RESENT, "allowed: " + DLQ_MAX_RESENT.allowed()));
+                .ifPresent(count -> properties.ignore(DLQ_MAX_RESENT, "allowed: " + DLQ_MAX_RESENT.allowed()));
     }
 
     /** Returns the property that points at a remote Artemis, if any. */
-    static Optional<ActivationProperty> remoteProperty(RawActivationProperties given) {
-        if (given.text(CONNECTOR_CLASS_NAME)
+    static Optional<ActivationProperty> remoteProperty(RawActivationProperties properties) {
+        if (properties
+                .text(CONNECTOR_CLASS_NAME)
                 .filter(name -> !name.contains("InVM"))
                 .isPresent()) {
             return Optional.of(CONNECTOR_CLASS_NAME);
         }
-        return given.text(CONNECTION_PARAMETERS)
+        return properties
+                .text(CONNECTION_PARAMETERS)
                 .filter(text -> text.contains("host="))
                 .map(text -> CONNECTION_PARAMETERS);
     }

@@ -305,7 +305,7 @@ public final class EndpointActivation implements Activation {
                 broker.requireStarted(vpn()); // binding would hold a server thread until there is an owner
             }
             bind(broker);
-            grace.bound();
+            grace.onBound();
             return true;
         } catch (BrokerException e) {
             if (grace.awaitsOwner(broker, e.code())) {

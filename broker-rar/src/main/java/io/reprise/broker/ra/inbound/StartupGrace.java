@@ -19,7 +19,7 @@ final class StartupGrace {
     private long failoverPollsLeft = POLLS;
 
     /** Restarts the time allowed for a change of owner. Called after each successful bind. */
-    void bound() {
+    void onBound() {
         failoverPollsLeft = POLLS;
     }
 

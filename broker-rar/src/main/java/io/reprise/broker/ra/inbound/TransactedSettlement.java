@@ -99,7 +99,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     public void settled(Branch decided) {}
 
     @Override
-    public void returned(Branch decided) {
+    public void failDeliveries(Branch decided) {
         containerWait.rolledBack();
     }
 

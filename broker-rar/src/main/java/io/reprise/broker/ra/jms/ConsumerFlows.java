@@ -32,11 +32,11 @@ import java.util.List;
 public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, InstantSource clock) {
     /** Binds a consumer and starts any replay that it requests. Blocks. After a failure nothing is bound. */
     public ConsumerFlow open(ConsumerRequest request) {
-        request.destination().replay().ifPresent(wish -> requireReplayable(request, wish));
-        request.destination().live().ifPresent(wish -> requirePlainTopic(request, wish));
+        request.destination().replay().ifPresent(options -> requireReplayable(request, options));
+        request.destination().live().ifPresent(options -> requirePlainTopic(request, options));
         ConsumerFlow flow = openFlow(request);
         try {
-            request.destination().replay().ifPresent(wish -> wish.startReplay(flow, clock));
+            request.destination().replay().ifPresent(options -> options.startReplay(flow, clock));
             return flow;
         } catch (RuntimeException e) {
             flow.close();
@@ -62,7 +62,7 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
                         List.of());
             case DURABLE, SHARED_DURABLE -> durable(request);
             case TOPIC, SHARED ->
-                destination.live().map(wish -> openLive(request, wish)).orElseGet(() -> openTemporary(request));
+                destination.live().map(options -> openLive(request, options)).orElseGet(() -> openTemporary(request));
         };
     }
 

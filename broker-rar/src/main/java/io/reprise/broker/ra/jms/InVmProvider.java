@@ -334,7 +334,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
     @Override
     public void close() {
         List.copyOf(sessions.keySet()).forEach(this::closeSession);
-        resources.closed();
+        resources.releaseOnClose();
     }
 
     private void closeSession(JmsSessionId id) {

@@ -143,7 +143,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
                 .add(vpnName, reportTo(new WeakReference<>(this))));
         String description = "Connection " + info.getClientId() + " to VPN '" + vpnName + "', opened by thread '"
                 + Thread.currentThread().getName() + "',";
-        resources.add(LeakDetector.of(broker).watch(this, description, resources::leaked)::cancel);
+        resources.add(LeakDetector.of(broker).watch(this, description, resources::releaseOnLeak)::cancel);
         if (info.isExplicitClientID()) {
             reserve(info.getClientId());
         }

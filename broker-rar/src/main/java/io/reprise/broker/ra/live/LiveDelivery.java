@@ -14,23 +14,23 @@ public final class LiveDelivery implements Delivery {
     private final LiveEvent.Received received;
     private final long discardedBefore;
     private final @Nullable Boolean recoveryComplete;
-    private final PositionTracker.TrackedEvent step;
+    private final PositionTracker.TrackedEvent trackedEvent;
 
     LiveDelivery(
             long deliveryNumber,
             LiveEvent.Received received,
             long discardedBefore,
             @Nullable Boolean recoveryComplete,
-            PositionTracker.TrackedEvent step) {
+            PositionTracker.TrackedEvent trackedEvent) {
         this.deliveryNumber = deliveryNumber;
         this.received = received;
         this.discardedBefore = discardedBefore;
         this.recoveryComplete = recoveryComplete;
-        this.step = step;
+        this.trackedEvent = trackedEvent;
     }
 
-    PositionTracker.TrackedEvent step() {
-        return step;
+    PositionTracker.TrackedEvent trackedEvent() {
+        return trackedEvent;
     }
 
     public LiveMessageType type() {

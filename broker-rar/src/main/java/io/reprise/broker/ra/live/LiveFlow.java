@@ -38,7 +38,7 @@ public final class LiveFlow implements ConsumerFlow {
     /** Lets one thread poll at a time, and guards the polling state below. */
     private final Object pollLock = new Object();
 
-    private final ArrayDeque<LiveDelivery> returned = new ArrayDeque<>();
+    private final ArrayDeque<LiveDelivery> released = new ArrayDeque<>();
     private long lastDeliveryNumber;
     private long discarded;
     private boolean receivedSinceSubscribe;
@@ -144,7 +144,7 @@ public final class LiveFlow implements ConsumerFlow {
     @Nullable
     LiveDelivery take() {
         synchronized (pollLock) {
-            LiveDelivery next = isFinished() ? null : returned.poll();
+            LiveDelivery next = isFinished() ? null : released.poll();
             while (next == null && !isFinished()) {
                 LiveEvent event = subscription.poll();
                 if (event == null && !resubscribeIfEnded()) {
@@ -160,15 +160,15 @@ public final class LiveFlow implements ConsumerFlow {
         receivedSinceSubscribe = true;
         if (event instanceof LiveEvent.Received received) {
             discarded += received.discardedBefore();
-            PositionTracker.TrackedEvent step = track(received.covers());
+            PositionTracker.TrackedEvent trackedEvent = track(received.covers());
             if (selectorMatches.test(received.message().message())) {
                 LiveDelivery delivery =
-                        new LiveDelivery(++lastDeliveryNumber, received, discarded, recoveryComplete, step);
+                        new LiveDelivery(++lastDeliveryNumber, received, discarded, recoveryComplete, trackedEvent);
                 discarded = 0;
                 recoveryComplete = null;
                 return delivery;
             }
-            tracker.markDone(step);
+            tracker.markDone(trackedEvent);
         } else if (event instanceof LiveEvent.Recovered recovery) {
             recoveryComplete = recovery.complete();
         } else if (event instanceof LiveEvent.Begun begun) {
@@ -218,18 +218,18 @@ public final class LiveFlow implements ConsumerFlow {
     }
 
     void markPresented(LiveDelivery delivery) {
-        tracker.markDone(delivery.step());
+        tracker.markDone(delivery.trackedEvent());
     }
 
     /** Puts back a delivery that was not presented. It is taken again before any later message. */
     void release(LiveDelivery delivery) {
         synchronized (pollLock) {
             ArrayDeque<LiveDelivery> later = new ArrayDeque<>();
-            while (!returned.isEmpty() && returned.getLast().msgId() > delivery.msgId()) {
-                later.addFirst(returned.removeLast());
+            while (!released.isEmpty() && released.getLast().msgId() > delivery.msgId()) {
+                later.addFirst(released.removeLast());
             }
-            returned.addLast(delivery);
-            returned.addAll(later);
+            released.addLast(delivery);
+            released.addAll(later);
         }
         signal();
     }

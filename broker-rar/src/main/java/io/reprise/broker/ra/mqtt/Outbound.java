@@ -104,7 +104,7 @@ final class Outbound {
                     match.subscriptions(),
                     live.publishedMillis());
             if (publish != null) {
-                transmitter.sendOnce(publish);
+                transmitter.sendAtMostOnce(publish);
             }
         }
         return true;

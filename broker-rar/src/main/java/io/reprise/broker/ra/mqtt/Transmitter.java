@@ -99,7 +99,7 @@ final class Transmitter {
     }
 
     /** Sends at QoS 0. */
-    void sendOnce(OutgoingPublish publish) {
+    void sendAtMostOnce(OutgoingPublish publish) {
         write(publish.packet(0, false, client.packets(), aliases), publish.packetBytes(), false);
     }
 
@@ -112,7 +112,7 @@ final class Transmitter {
         if (publish == null) {
             abandon(message);
         } else {
-            sendOnce(publish);
+            sendAtMostOnce(publish);
         }
         if (pending != null) {
             pending.acknowledge(unit);

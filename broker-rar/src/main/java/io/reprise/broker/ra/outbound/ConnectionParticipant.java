@@ -59,10 +59,10 @@ final class ConnectionParticipant implements BranchParticipant {
     }
 
     @Override
-    public void returned(Branch branch) {
+    public void failDeliveries(Branch branch) {
         ConnectionBranch current = enlistment();
         if (current != null) {
-            current.returned(branch.unit());
+            current.failDeliveries(branch.unit());
         }
     }
 

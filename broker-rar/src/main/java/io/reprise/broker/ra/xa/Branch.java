@@ -72,7 +72,7 @@ public final class Branch {
         }
         if (abandoned) {
             registry.forget(this);
-            notifyParticipants(BranchParticipant::returned);
+            notifyParticipants(BranchParticipant::failDeliveries);
         }
         return result;
     }
@@ -125,12 +125,12 @@ public final class Branch {
     }
 
     /** Completes the branch, and has the participants fail its deliveries. */
-    void completeAndReturnDeliveries(BranchState finalState) {
+    void completeAndFailDeliveries(BranchState finalState) {
         registry.forget(this);
         synchronized (this) {
             transitionTo(finalState);
         }
-        notifyParticipants(BranchParticipant::returned);
+        notifyParticipants(BranchParticipant::failDeliveries);
     }
 
     private void transitionTo(BranchState next) {

@@ -56,7 +56,7 @@ final class BranchCompleter {
             return;
         }
         boolean rejected = outcome instanceof Rejected;
-        branch.completeAndReturnDeliveries(rejected ? BranchState.ROLLED_BACK : BranchState.OUTCOME_UNKNOWN);
+        branch.completeAndFailDeliveries(rejected ? BranchState.ROLLED_BACK : BranchState.OUTCOME_UNKNOWN);
         throw XaFailure.of(rejected ? XAException.XA_RBROLLBACK : XAException.XAER_RMFAIL, branch.id(), outcome);
     }
 
@@ -73,7 +73,7 @@ final class BranchCompleter {
             return XAResource.XA_OK;
         }
         if (outcome instanceof Rejected) {
-            branch.completeAndReturnDeliveries(BranchState.ROLLED_BACK);
+            branch.completeAndFailDeliveries(BranchState.ROLLED_BACK);
             throw XaFailure.of(XAException.XA_RBROLLBACK, branch.id(), outcome);
         }
         branch.leaveInDoubt(BranchState.PREPARE_UNKNOWN);
@@ -97,7 +97,7 @@ final class BranchCompleter {
         switch (begin(branch, UNDECIDED)) {
             case PREPARED -> rollbackPrepared(branch, xid);
             case PREPARE_UNKNOWN -> rollbackAfterUnknownPrepare(branch, xid);
-            default -> branch.completeAndReturnDeliveries(BranchState.ROLLED_BACK);
+            default -> branch.completeAndFailDeliveries(BranchState.ROLLED_BACK);
         }
     }
 
@@ -155,16 +155,16 @@ final class BranchCompleter {
         if (outcome instanceof Stored) {
             branch.settle(BranchState.ROLLED_BACK);
         } else if (isUnknownBranch(outcome)) {
-            branch.completeAndReturnDeliveries(BranchState.ROLLED_BACK);
+            branch.completeAndFailDeliveries(BranchState.ROLLED_BACK);
         } else {
-            branch.completeAndReturnDeliveries(BranchState.OUTCOME_UNKNOWN);
+            branch.completeAndFailDeliveries(BranchState.OUTCOME_UNKNOWN);
             throw XaFailure.of(XAException.XAER_RMFAIL, branch.id(), outcome);
         }
     }
 
     private void beginFirstPhase(Branch branch) throws XAException {
         if (begin(branch, UNPREPARED) == BranchState.ROLLBACK_ONLY) {
-            branch.completeAndReturnDeliveries(BranchState.ROLLED_BACK);
+            branch.completeAndFailDeliveries(BranchState.ROLLED_BACK);
             throw XaFailure.of(XAException.XA_RBROLLBACK, "branch " + branch.id() + " is marked for rollback");
         }
     }

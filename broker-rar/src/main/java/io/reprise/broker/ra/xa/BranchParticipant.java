@@ -2,7 +2,7 @@ package io.reprise.broker.ra.xa;
 
 /**
  * A delivery to a message-driven bean, or a managed connection, whose work goes into an XA branch. For each branch that
- * it joined, exactly one of {@link #settled} and {@link #returned} is called. The call may come from any thread,
+ * it joined, exactly one of {@link #settled} and {@link #failDeliveries} is called. The call may come from any thread,
  * including the transaction reaper after a timeout [WILDFLY.md 7].
  */
 public interface BranchParticipant {
@@ -19,5 +19,5 @@ public interface BranchParticipant {
     void settled(Branch branch);
 
     /** Fails the branch's deliveries, because it was rolled back before a prepare or its outcome is unknown. */
-    void returned(Branch branch);
+    void failDeliveries(Branch branch);
 }

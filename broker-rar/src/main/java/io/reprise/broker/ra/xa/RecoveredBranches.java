@@ -78,7 +78,7 @@ final class RecoveredBranches {
             if (outcome instanceof Stored) {
                 return;
             }
-            if (!isUnknown(outcome)) {
+            if (!isUnknownBranchOrVpn(outcome)) {
                 throw XaFailure.of(XAException.XAER_RMFAIL, BranchName.of(vpn.name(), xid), outcome);
             }
         }
@@ -137,11 +137,11 @@ final class RecoveredBranches {
         if (before != null && before.errorCode == XAException.XAER_RMFAIL) {
             return before;
         }
-        int code = isUnknown(outcome) ? XAException.XAER_NOTA : XAException.XAER_RMFAIL;
+        int code = isUnknownBranchOrVpn(outcome) ? XAException.XAER_NOTA : XAException.XAER_RMFAIL;
         return XaFailure.of(code, BranchName.of(vpn.name(), xid), outcome);
     }
 
-    private static boolean isUnknown(CommitOutcome outcome) {
+    private static boolean isUnknownBranchOrVpn(CommitOutcome outcome) {
         return BranchCompleter.isUnknownBranch(outcome)
                 || outcome instanceof Rejected rejected && rejected.code() == ErrorCode.NOT_FOUND;
     }

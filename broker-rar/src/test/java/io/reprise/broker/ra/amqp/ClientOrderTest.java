@@ -92,7 +92,7 @@ class ClientOrderTest extends AmqpFixture {
             }
 
             connection.branch().leave();
-            connection.branch().returned(transaction);
+            connection.branch().failDeliveries(transaction);
         }
     }
 

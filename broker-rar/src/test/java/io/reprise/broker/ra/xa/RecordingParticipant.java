@@ -40,7 +40,7 @@ final class RecordingParticipant implements BranchParticipant {
     }
 
     @Override
-    public void returned(Branch decided) {
+    public void failDeliveries(Branch decided) {
         callbacks.add("returned " + decided.state());
     }
 }

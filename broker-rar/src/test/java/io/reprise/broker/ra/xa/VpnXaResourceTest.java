@@ -377,6 +377,6 @@ class VpnXaResourceTest {
         public void settled(Branch branch) {}
 
         @Override
-        public void returned(Branch branch) {}
+        public void failDeliveries(Branch branch) {}
     }
 }

@@ -89,10 +89,10 @@ final class ClientFrames {
     private static ClientFrame publish(JsonFields fields) {
         requireKnown(fields, PUBLISH);
         String subject = requiredText(fields, "subject", SubjectText::subject);
-        boolean binary = !isFirst(fields, "encoding", "text", "base64");
+        boolean binary = !isFirstChoice(fields, "encoding", "text", "base64");
         String content = requiredText(fields, "content", text -> bytes(text, binary));
         boolean retained = fields.flag("retained").orElse(false);
-        boolean guaranteed = isFirst(fields, "qos", "guaranteed", "standard");
+        boolean guaranteed = isFirstChoice(fields, "qos", "guaranteed", "standard");
         Optional<String> closure = text(fields, "closure");
         fields.problems().throwIfAny();
         return new ClientFrame.Publish(
@@ -145,7 +145,7 @@ final class ClientFrames {
     }
 
     /** Reads one of two words. The first is the default. */
-    private static boolean isFirst(JsonFields fields, String name, String first, String second) {
+    private static boolean isFirstChoice(JsonFields fields, String name, String first, String second) {
         return fields.read(
                         name,
                         first + ", " + second,

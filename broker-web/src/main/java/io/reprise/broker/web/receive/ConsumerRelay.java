@@ -89,16 +89,16 @@ record ConsumerRelay(HttpConsumers consumers, RoutingSpi routing) {
 
     private static void withdraw(HttpConsumer consumer, Set<String> tokens) {
         consumer.releaseUndelivered(consumer.unsettled().all().stream()
-                .filter(held -> tokens.contains(held.token()))
+                .filter(message -> tokens.contains(message.token()))
                 .toList());
     }
 
     private static SettleRequest readSettlements(WireReader in) {
-        Map<String, Settlement> wanted = new LinkedHashMap<>();
+        Map<String, Settlement> settlements = new LinkedHashMap<>();
         while (in.hasMore()) {
-            wanted.put(in.readString(), Settlement.valueOf(in.readString()));
+            settlements.put(in.readString(), Settlement.valueOf(in.readString()));
         }
-        return new SettleRequest(wanted);
+        return new SettleRequest(settlements);
     }
 
     private record RelayedReceive(int maxMessages, long startMillis, long waitMillis, CompletableFuture<byte[]> result)
@@ -117,7 +117,7 @@ record ConsumerRelay(HttpConsumers consumers, RoutingSpi routing) {
         public void respond(List<UnsettledMessage> messages) {
             byte[] json = JsonText.writeObject(MessageJson.of(messages));
             WireWriter out = new WireWriter(json.length + 16 * messages.size()).writeBytes(json);
-            messages.forEach(held -> out.writeString(held.token()));
+            messages.forEach(message -> out.writeString(message.token()));
             result.complete(out.toByteArray());
         }
 

@@ -38,7 +38,7 @@ class AccessTableIT extends ManagementSuite {
     private static final Map<String, String> TABLE = new HashMap<>();
 
     /** Whether the previous operation left the objects of {@link OpenApiExampleFixture} as they were created. */
-    private static boolean unchangedStage;
+    private static boolean exampleObjectsUnchanged;
 
     static Stream<ApiOperation> operations() throws IOException {
         try (Stream<String> lines = Files.lines(Path.of("..", "docs", "access.md"))) {
@@ -56,8 +56,8 @@ class AccessTableIT extends ManagementSuite {
     @MethodSource("operations")
     void operationAllowsExactlyTheRolesInTheAccessTable(ApiOperation operation) {
         String allowedRoles = Objects.requireNonNull(TABLE.get(operation.id()), operation.id());
-        boolean reuse = unchangedStage && onlyReads(operation);
-        unchangedStage = false;
+        boolean reuse = exampleObjectsUnchanged && onlyReads(operation);
+        exampleObjectsUnchanged = false;
         Map<String, String> values =
                 reuse ? OpenApiExampleFixture.valuesFor(operation) : OpenApiExampleFixture.prepareFor(operation);
         String before = BrokerState.read();
@@ -86,7 +86,7 @@ class AccessTableIT extends ManagementSuite {
                 readOnly = operation.verb().equals("GET");
             }
         }
-        unchangedStage = onlyReads(operation);
+        exampleObjectsUnchanged = onlyReads(operation);
     }
 
     @Test

@@ -81,11 +81,11 @@ final class RabbitServer implements AutoCloseable {
         return port;
     }
 
-    private void run(ProcessSpec order) {
-        ChildProcess process = ChildProcess.start(order);
+    private void run(ProcessSpec spec) {
+        ChildProcess process = ChildProcess.start(spec);
         processes.push(process);
         if (process.awaitReady(LIMIT) != ChildProcess.Readiness.READY) {
-            throw new IllegalStateException(order.name() + " did not start; see " + order.log());
+            throw new IllegalStateException(spec.name() + " did not start; see " + spec.log());
         }
     }
 

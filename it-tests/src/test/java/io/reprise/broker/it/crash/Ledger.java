@@ -23,7 +23,7 @@ final class Ledger {
     private long unknown;
     private long processed;
     private long repeated;
-    private boolean lastResources = true;
+    private boolean usesLastResources = true;
 
     Ledger(EmbeddedMariaDb database) {
         this.database = database;
@@ -32,7 +32,7 @@ final class Ledger {
     /** For a load that writes only through XA, where no repetition is allowed. */
     static Ledger withoutLastResources(EmbeddedMariaDb database) {
         Ledger ledger = new Ledger(database);
-        ledger.lastResources = false;
+        ledger.usesLastResources = false;
         return ledger;
     }
 
@@ -50,7 +50,7 @@ final class Ledger {
     }
 
     private boolean mayRepeat(int number) {
-        return lastResources && number % LoadMessage.LAST_RESOURCE_EVERY == 0;
+        return usesLastResources && number % LoadMessage.LAST_RESOURCE_EVERY == 0;
     }
 
     /**
@@ -132,7 +132,8 @@ final class Ledger {
 
     String summary() {
         return acknowledged + " acknowledged, " + unknown + " of unknown outcome, " + processed
-                + " done, none missing, " + repeated + (lastResources ? " repeated by a last resource" : " repeated");
+                + " done, none missing, " + repeated
+                + (usesLastResources ? " repeated by a last resource" : " repeated");
     }
 
     private Map<Integer, Integer> countRowsByNumber(String publisher, String step) throws SQLException {

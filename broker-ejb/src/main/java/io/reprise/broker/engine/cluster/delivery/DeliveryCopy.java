@@ -96,7 +96,7 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
      * Returns whether the owner must record the attempt before it starts. This applies to a message that has failed
      * before or may have caused a crash, and such a message is processed alone [LOG.md L24].
      */
-    boolean needsMark() {
+    boolean needsDeliveryMark() {
         return redelivered() || doubted;
     }
 }

@@ -58,11 +58,11 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
         switch (command) {
             case CREDIT -> sessions.find(id).ifPresent(session -> session.credit(frame));
             case REVOKE -> sessions.find(id).ifPresent(session -> session.revoke(frame.readVarLong()));
-            case JOIN_BATCH -> holder(id).ifPresent(session -> session.joinBatch(id, frame.readVarLong()));
+            case JOIN_BATCH -> sessionOf(id).ifPresent(session -> session.joinBatch(id, frame.readVarLong()));
             case PRESENT, BEGIN_BATCH -> present(command, id);
-            case APPLY -> holder(id).ifPresent(session -> session.apply(id, Codecs.constant(Codecs.ACTIONS, frame)));
+            case APPLY -> sessionOf(id).ifPresent(session -> session.apply(id, Codecs.constant(Codecs.ACTIONS, frame)));
             case RECORD_FAILURE ->
-                holder(id)
+                sessionOf(id)
                         .map(session -> session.find(id))
                         .ifPresent(delivery -> delivery.recordFailure(Codecs.FAILURE.read(frame)));
             case OPEN_SESSION -> openSession(flows.require(id), frame.readVarLong());
@@ -178,7 +178,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
         return session != null && session.present(handle, how == Command.BEGIN_BATCH);
     }
 
-    private Optional<HostedSession> holder(long handle) {
+    private Optional<HostedSession> sessionOf(long handle) {
         return Optional.ofNullable(byHandle.get(handle));
     }
 
@@ -187,13 +187,13 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
         if (handle == Delivery.NO_TOKEN) {
             return new Fence(handle);
         }
-        return holder(handle).map(session -> session.acknowledging(handle)).orElse(null);
+        return sessionOf(handle).map(session -> session.acknowledging(handle)).orElse(null);
     }
 
     @Override
     public void acknowledged(long handle, CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Stored) {
-            holder(handle).ifPresent(session -> session.remove(handle));
+            sessionOf(handle).ifPresent(session -> session.remove(handle));
         }
     }
 

@@ -40,7 +40,7 @@ final class HostedSession {
     private long sent;
     private long limit;
     private boolean drain;
-    private boolean ahead;
+    private boolean prefetchOnAck;
     private boolean idleReported;
 
     private record Sent(long sequence, long handle, int sizeBytes) {}
@@ -61,8 +61,8 @@ final class HostedSession {
         long taken = frame.readVarLong();
         confirm(taken);
         limit = taken + frame.readVarInt();
-        draining(Codecs.FLAG.read(frame));
-        ahead = Codecs.FLAG.read(frame);
+        setDrain(Codecs.FLAG.read(frame));
+        prefetchOnAck = Codecs.FLAG.read(frame);
         resume();
     }
 
@@ -76,18 +76,18 @@ final class HostedSession {
 
     private void stopSending() {
         generation++;
-        ahead = false;
+        prefetchOnAck = false;
         idleReported = false;
-        lapse();
+        clearCredit();
     }
 
-    private void lapse() {
+    private void clearCredit() {
         limit = 0;
-        draining(false);
+        setDrain(false);
         session.cancelWait();
     }
 
-    private void draining(boolean now) {
+    private void setDrain(boolean now) {
         drain = now;
         if (session instanceof RemoteSession remote) {
             remote.request((int) Math.max(0, limit - sent), now);
@@ -102,10 +102,13 @@ final class HostedSession {
 
     /** Returns a delivery that a unit acknowledges. The next message is read and sent while that unit is being committed. */
     synchronized @Nullable Delivery acknowledging(long handle) {
-        if (ahead && sent >= limit && !untaken.isEmpty() && untaken.getLast().handle() == handle) {
+        if (prefetchOnAck
+                && sent >= limit
+                && !untaken.isEmpty()
+                && untaken.getLast().handle() == handle) {
             confirm(sent);
             limit = sent + 1;
-            draining(false);
+            setDrain(false);
             resume();
         }
         return find(handle);
@@ -198,12 +201,12 @@ final class HostedSession {
     }
 
     private void drained() {
-        lapse();
+        clearCredit();
         report(notice(Notice.DRAINED));
     }
 
     private void readFailed(RuntimeException cause) {
-        lapse();
+        clearCredit();
         ErrorCode code = cause instanceof BrokerException known ? known.code() : ErrorCode.INTERNAL_ERROR;
         report(Codecs.ERROR.write(notice(Notice.READ_FAILED), code).writeString(String.valueOf(cause.getMessage())));
     }

@@ -38,18 +38,18 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private boolean closed;
 
     /** The notice that the latest take found. For a remote consumer, {@code DRAINED} stays until the credit is withdrawn. */
-    private @Nullable Notice answer;
+    private @Nullable Notice lastNotice;
 
     private @Nullable Runnable wakeUp;
     private @Nullable Runnable onClosed;
     private Request request = Request.NONE;
-    private boolean ahead;
+    private boolean prefetchOnAck;
     private long latestToken;
 
     /** How many messages the latest request asked for, and how many of them have been taken. */
     private int requested;
 
-    private int answered;
+    private int takenCount;
     private int batchSize;
     private int previousBatchSize;
 
@@ -74,7 +74,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         inbox = new SessionInbox(owner, id, memory);
     }
 
-    private synchronized boolean isOver() {
+    private synchronized boolean isEnded() {
         return closed || flow.isClosed();
     }
 
@@ -82,14 +82,14 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     public synchronized void request(int credit, boolean drain) {
         if (credit == 0) {
             withdraw();
-        } else if (!isOver() && answer != Notice.DRAINED && !inbox.hasGranted(credit, drain)) {
+        } else if (!isEnded() && lastNotice != Notice.DRAINED && !inbox.hasGranted(credit, drain)) {
             inbox.grant(credit, drain, false);
         }
     }
 
     @Override
     public synchronized boolean isFetching(boolean drain) {
-        return answer != (drain ? Notice.DRAINED : Notice.IDLE);
+        return lastNotice != (drain ? Notice.DRAINED : Notice.IDLE);
     }
 
     /** The credit is granted again when the consumer's executor next runs, which a stalled connection delays. */
@@ -105,7 +105,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
     @Override
     public synchronized boolean takeAhead() {
-        ahead = true;
+        prefetchOnAck = true;
         return true;
     }
 
@@ -113,11 +113,11 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     @Override
     public synchronized @Nullable Delivery takeNow(BooleanSupplier timedOut) {
         if (remote) {
-            return answer == Notice.DRAINED ? null : next();
+            return lastNotice == Notice.DRAINED ? null : next();
         }
         while (flow.selective
                 && timedOut != NO_TIME_OUT
-                && !isOver()
+                && !isEnded()
                 && !awaitArrival(Request.POLL, System.nanoTime() + TIMEOUT_CHECK_NANOS)) {
             if (timedOut.getAsBoolean() || Thread.currentThread().isInterrupted()) {
                 return null;
@@ -128,10 +128,10 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
     /** Requests up to the given number of messages, and returns the first. Interrupts are restored afterwards. */
     private @Nullable Delivery poll(int messages) {
-        boolean continued = request == Request.POLL && answered > 0;
+        boolean continued = request == Request.POLL && takenCount > 0;
         boolean interrupted = false;
-        while (!isOver() && inbox.isEmpty()) {
-            ask(Request.POLL, messages);
+        while (!isEnded() && inbox.isEmpty()) {
+            requestMessages(Request.POLL, messages);
             try {
                 wait();
             } catch (InterruptedException e) {
@@ -143,20 +143,20 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         }
         Delivery next = next();
         // An empty answer to an earlier poll does not prove that no message is available now.
-        return next == null && continued && !isOver() ? poll(messages) : next;
+        return next == null && continued && !isEnded() ? poll(messages) : next;
     }
 
     @Override
     public synchronized @Nullable Delivery take(Duration timeout) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        if (!ahead) {
+        if (!prefetchOnAck) {
             awaitArrival(Request.POLL, System.nanoTime() + Math.max(MIN_POLL_NANOS, timeout.toNanos()));
         }
         Delivery next = next();
         while (next == null && awaitArrival(Request.WAIT, deadlineNanos)) {
             next = next();
         }
-        if (next == null && !ahead && wakeUp == null) {
+        if (next == null && !prefetchOnAck && wakeUp == null) {
             withdraw();
         }
         return next;
@@ -164,18 +164,18 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
     private boolean awaitArrival(Request wanted, long deadlineNanos) {
         try {
-            while (!isOver() && inbox.isEmpty() && deadlineNanos - System.nanoTime() > 0) {
-                ask(wanted, 1);
+            while (!isEnded() && inbox.isEmpty() && deadlineNanos - System.nanoTime() > 0) {
+                requestMessages(wanted, 1);
                 TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
             }
-            return !isOver() && !inbox.isEmpty();
+            return !isEnded() && !inbox.isEmpty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    private void ask(Request wanted, int messages) {
+    private void requestMessages(Request wanted, int messages) {
         if (request != wanted && request != Request.POLL) {
             if (wanted == Request.POLL) {
                 // The caller waits for the answer itself. A wake-up left from an earlier wait would make it poll in an
@@ -184,25 +184,25 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
             }
             request = wanted;
             requested = messages;
-            answered = 0;
-            inbox.grant(messages, wanted == Request.POLL, ahead);
+            takenCount = 0;
+            inbox.grant(messages, wanted == Request.POLL, prefetchOnAck);
         }
     }
 
     private @Nullable Delivery next() {
-        Arrival arrival = isOver() ? null : inbox.poll();
-        answer = arrival == null ? null : arrival.notice();
+        Arrival arrival = isEnded() ? null : inbox.poll();
+        lastNotice = arrival == null ? null : arrival.notice();
         if (arrival == null) {
             return null;
         }
-        if (request != Request.POLL || answer != Notice.DELIVERY || ++answered == requested) {
+        if (request != Request.POLL || lastNotice != Notice.DELIVERY || ++takenCount == requested) {
             request = Request.NONE;
         }
-        if (answer == Notice.READ_FAILED) {
+        if (lastNotice == Notice.READ_FAILED) {
             inbox.revoke();
             throw arrival.failure();
         }
-        if (answer != Notice.DELIVERY) {
+        if (lastNotice != Notice.DELIVERY) {
             renewWait();
             return null;
         }
@@ -231,7 +231,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     public synchronized @Nullable Delivery extendBatch(Delivery previous) {
         DeliveryCopy last = unsettled.get(previous.token());
         int likely = previousBatchSize > batchSize ? previousBatchSize - batchSize : batchSize;
-        Delivery next = remote || last == null || last.needsMark() ? null : poll(ahead ? likely : 1);
+        Delivery next = remote || last == null || last.needsDeliveryMark() ? null : poll(prefetchOnAck ? likely : 1);
         if (next == null || joinBatch(next, previous)) {
             return next;
         }
@@ -243,7 +243,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     public synchronized boolean joinBatch(Delivery taken, Delivery previous) {
         DeliveryCopy next = unsettled.get(taken.token());
         DeliveryCopy last = unsettled.get(previous.token());
-        if (next == null || last == null || next.needsMark()) {
+        if (next == null || last == null || next.needsDeliveryMark()) {
             return false;
         }
         batchSize++;
@@ -255,11 +255,11 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         WireWriter command;
         synchronized (this) {
             DeliveryCopy own = unsettled.get(taken.token());
-            if (remote || own == null || isOver() || !owner.link().isOpen()) {
+            if (remote || own == null || isEnded() || !owner.link().isOpen()) {
                 return remote && own != null;
             }
             command = how.to(own.handle());
-            if (!own.needsMark()) {
+            if (!own.needsDeliveryMark()) {
                 owner.send(command);
                 return true;
             }
@@ -271,7 +271,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     @Override
     public synchronized @Nullable Delivery find(long token) {
         Delivery delivery = unsettled.get(token);
-        if (delivery == null && ahead) {
+        if (delivery == null && prefetchOnAck) {
             withdraw();
             renewWait();
         }
@@ -280,7 +280,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
     synchronized void acknowledged(long token) {
         unsettled.remove(token);
-        if (ahead && token == latestToken && request == Request.NONE) {
+        if (prefetchOnAck && token == latestToken && request == Request.NONE) {
             request = Request.IMPLIED;
         }
     }
@@ -291,7 +291,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
             fail(delivery.token(), Command.FAIL);
             return;
         }
-        DeliveryCopy own = action.settles() ? giveUp(delivery.token()) : unsettled.get(delivery.token());
+        DeliveryCopy own = action.settles() ? removeUnsettled(delivery.token()) : unsettled.get(delivery.token());
         if (own != null) {
             owner.send(Command.APPLY.to(own.handle()).writeByte(action.ordinal()));
         }
@@ -300,14 +300,14 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
     /** @param how {@link Command#FAIL} or {@link Command#REJECT} */
     synchronized PendingOutcome fail(long token, Command how) {
-        DeliveryCopy own = giveUp(token);
+        DeliveryCopy own = removeUnsettled(token);
         PendingOutcome outcome = own == null ? PendingOutcome.done() : owner.settle(how.to(own.handle()));
         renewWait();
         return outcome;
     }
 
     /** For an in-process consumer, a message that is already on its way must not overtake the returning one. */
-    private @Nullable DeliveryCopy giveUp(long token) {
+    private @Nullable DeliveryCopy removeUnsettled(long token) {
         if (!remote) {
             withdraw();
         }
@@ -317,7 +317,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     @Override
     public void whenAvailable(Runnable callback) {
         synchronized (this) {
-            if (!isOver() && inbox.isEmpty()) {
+            if (!isEnded() && inbox.isEmpty()) {
                 wakeUp = callback;
                 renewWait();
                 return;
@@ -327,8 +327,8 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     }
 
     private void renewWait() {
-        if (!remote && wakeUp != null && !isOver()) {
-            ask(Request.WAIT, 1);
+        if (!remote && wakeUp != null && !isEnded()) {
+            requestMessages(Request.WAIT, 1);
         }
     }
 
@@ -339,11 +339,11 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     }
 
     private void withdraw() {
-        if (remote ? inbox.hasOpenGrant() : request != Request.NONE || ahead) {
+        if (remote ? inbox.hasOpenGrant() : request != Request.NONE || prefetchOnAck) {
             inbox.revoke();
-            answer = null;
+            lastNotice = null;
             request = Request.NONE;
-            ahead = false;
+            prefetchOnAck = false;
             notifyAll();
         }
     }
@@ -353,7 +353,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         synchronized (this) {
             onClosed = callback;
         }
-        if (isOver()) {
+        if (isEnded()) {
             stopped();
         }
     }

@@ -79,15 +79,15 @@ final class SessionInbox {
      * Replaces the credit.
      *
      * @param drain whether the credit lapses when no message is available
-     * @param ahead whether the acknowledgement of the latest delivery implies one credit
+     * @param prefetchOnAck whether the acknowledgement of the latest delivery implies one credit
      */
-    void grant(int messages, boolean drain, boolean ahead) {
+    void grant(int messages, boolean drain, boolean prefetchOnAck) {
         grantedAfter = taken;
         grantedMessages = messages;
         grantedDrain = drain;
         highestLimit = Math.max(highestLimit, taken + messages);
         WireWriter command = Command.CREDIT.to(sessionId).writeVarLong(taken).writeVarInt(messages);
-        owner.send(Codecs.FLAG.write(Codecs.FLAG.write(command, drain), ahead));
+        owner.send(Codecs.FLAG.write(Codecs.FLAG.write(command, drain), prefetchOnAck));
     }
 
     /** Whether the owner already knows this credit, and how many deliveries were taken. */

@@ -38,8 +38,8 @@ public final class ClusterLink implements Link {
     private final String vpnName;
     private final @Nullable OwnedEpoch owned;
     private final Outbox outbox;
-    private final SentRequests sent;
-    private final ReceivedRequests taken;
+    private final SentRequests sentRequests;
+    private final ReceivedRequests receivedRequests;
     private final AtomicInteger silentSeconds = new AtomicInteger();
     private final CompletableFuture<Boolean> settled = new CompletableFuture<>();
     private final CompletableFuture<Boolean> peerEnded = new CompletableFuture<>();
@@ -70,8 +70,8 @@ public final class ClusterLink implements Link {
                 links.memory().openQueued(),
                 this::transmit,
                 () -> owned == null ? 0 : owned.lastCommitNo());
-        this.sent = new SentRequests(outbox);
-        this.taken = new ReceivedRequests(
+        this.sentRequests = new SentRequests(outbox);
+        this.receivedRequests = new ReceivedRequests(
                 outbox, links.workers(), () -> links.isStopping() || (owned != null && owned.isDeparting()));
     }
 
@@ -147,7 +147,7 @@ public final class ClusterLink implements Link {
 
     @Override
     public CompletableFuture<WireReader> request(ServiceId service, byte[] frame) {
-        CompletableFuture<WireReader> answer = sent.add(service, frame);
+        CompletableFuture<WireReader> answer = sentRequests.add(service, frame);
         outbox.flush();
         return answer;
     }
@@ -211,9 +211,9 @@ public final class ClusterLink implements Link {
             case ONE_WAY -> handler.received(new WireReader(frame.body()));
             case REQUEST -> {
                 lastRequestRead = frame.request();
-                taken.run(frame, handler);
+                receivedRequests.run(frame, handler);
             }
-            case ANSWER, FAILURE, NOT_EXECUTED -> sent.answered(frame);
+            case ANSWER, FAILURE, NOT_EXECUTED -> sentRequests.answered(frame);
         }
     }
 
@@ -233,7 +233,7 @@ public final class ClusterLink implements Link {
     /** Refuses new requests, answers the running ones, and then ends the link. */
     void retire(String reason) {
         if (established) {
-            var unused = taken.close().thenRun(() -> end(reason));
+            var unused = receivedRequests.close().thenRun(() -> end(reason));
         } else {
             // The other node may not know this link, and would then never confirm its end.
             abort(reason);
@@ -264,7 +264,7 @@ public final class ClusterLink implements Link {
                 return;
             }
             endReason = reason;
-            sent.close(text);
+            sentRequests.close(text);
             reached = lastRequestReached.getAsLong();
         }
         workers().execute(() -> release(reason, text, reached));
@@ -275,9 +275,10 @@ public final class ClusterLink implements Link {
             outbox.close(PacketType.end(id, reason, lastRequestRead));
         }
         LOG.log(established && !vpnName.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.DEBUG, text);
-        sent.failAll(lastRequestReached, text);
+        sentRequests.failAll(lastRequestReached, text);
         forEachHandler(handler -> handler.ended(text));
-        var unused = taken.close()
+        var unused = receivedRequests
+                .close()
                 .thenRunAsync(
                         () -> {
                             forEachHandler(LinkHandler::settled);

@@ -39,13 +39,13 @@ public final class Links implements Transport.Listener {
     private final Runnable changed;
     private final SecureRandom ids = new SecureRandom();
     private final Map<Long, ClusterLink> links = new ConcurrentHashMap<>();
-    private final Map<Greeter, Accepted> accepted = new ConcurrentHashMap<>();
+    private final Map<CallerKey, Accepted> accepted = new ConcurrentHashMap<>();
     private volatile @Nullable NodeIdentity identity;
     private volatile Set<String> members = Set.of();
     private volatile boolean stopping;
 
     /** A node keeps its transaction node identifier across restarts, unlike its address. */
-    private record Greeter(String transactionNodeId, String vpnName) {}
+    private record CallerKey(String transactionNodeId, String vpnName) {}
 
     /** @param settled completes when this link and all of its predecessors are settled */
     private record Accepted(ClusterLink link, CompletableFuture<?> settled) {}
@@ -188,7 +188,7 @@ public final class Links implements Transport.Listener {
     /** Waits for the caller's previous link. Otherwise a rollback could overtake the prepare whose outcome was unknown. */
     private synchronized void accept(long id, ClusterLink link, ClusterLink.Terms terms) {
         register(id, link);
-        Greeter greeter = new Greeter(terms.peer().transactionNodeId(), link.vpnName());
+        CallerKey greeter = new CallerKey(terms.peer().transactionNodeId(), link.vpnName());
         Accepted previous = accepted.get(greeter);
         CompletableFuture<?> ready = previous == null ? CompletableFuture.completedFuture(true) : previous.settled();
         Accepted next = new Accepted(link, CompletableFuture.allOf(ready, link.settled()));

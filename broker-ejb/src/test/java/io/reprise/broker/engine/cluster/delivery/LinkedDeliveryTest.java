@@ -104,7 +104,7 @@ class LinkedDeliveryTest {
     }
 
     @Test
-    void anEndedLinkCountsPresentedDeliveriesAndSuspectsTakenOnes() {
+    void endedLinkCountsPresentedDeliveriesAndFlagsUnpresentedOnes() {
         Flow flow = bind(linked);
         Flow standby = bind(owner);
         TemporaryEndpoint temporary = linked.createTemporary(new TemporaryRequest.Queue());

@@ -82,12 +82,12 @@ class LinksTest {
         return new Member(links, port);
     }
 
-    private ClusterLink greet(Member from) {
+    private ClusterLink startHandshake(Member from) {
         return from.links().open(owner.port().address(), Links.NO_VPN);
     }
 
     private ClusterLink open() {
-        ClusterLink link = greet(caller);
+        ClusterLink link = startHandshake(caller);
         soon().until(link::isOpen);
         return link;
     }
@@ -116,9 +116,10 @@ class LinksTest {
     }
 
     @Test
-    void refusesAGreetingWithTheReason() {
-        assertThat(awaitEndReason(greet(join("c", "c", "other")))).contains("a different database from node 'a'");
-        assertThat(awaitEndReason(greet(join("d", "a", "db"))))
+    void rejectedHandshakeReportsTheReason() {
+        assertThat(awaitEndReason(startHandshake(join("c", "c", "other"))))
+                .contains("a different database from node 'a'");
+        assertThat(awaitEndReason(startHandshake(join("d", "a", "db"))))
                 .contains("node 'a' already has the transaction node identifier 'a'");
         assertThat(awaitEndReason(caller.links().open(owner.port().address(), "orders")))
                 .isEqualTo("node 'a' has not opened the VPN");
@@ -151,11 +152,11 @@ class LinksTest {
     }
 
     @Test
-    void aGreetingEndsThePreviousLinkAndWaitsForItsOperations() throws InterruptedException {
+    void handshakeEndsThePreviousLinkAndWaitsForItsOperations() throws InterruptedException {
         CompletableFuture<WireReader> running = open().request(ServiceId.SEND, EMPTY);
         Reply reply = requests.take();
 
-        ClusterLink second = greet(caller);
+        ClusterLink second = startHandshake(caller);
 
         assertUnknown(running);
         assertThat(endReasons.take()).endsWith("the caller opened a new link");
@@ -220,9 +221,9 @@ class LinksTest {
     }
 
     @Test
-    void aStoppingNodeDoesNotWaitForAnUnansweredGreeting() {
+    void stoppingNodeDoesNotWaitForAnUnansweredHandshake() {
         owner.port().loseNextFrame();
-        ClusterLink link = greet(caller);
+        ClusterLink link = startHandshake(caller);
 
         link.retire("stopping");
 

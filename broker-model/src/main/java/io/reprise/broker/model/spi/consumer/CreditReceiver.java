@@ -39,7 +39,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     private final ConsumerFlow flow;
     private final ConsumerSession session;
     private final ConsumerHandler handler;
-    private final WaitPolicy waits;
+    private final WaitPolicy waitPolicy;
     private final SerialWork work;
     private final AtomicInteger credit = new AtomicInteger();
     private final AtomicBoolean ended = new AtomicBoolean();
@@ -62,8 +62,8 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
             ConsumerSession session,
             Executor executor,
             ConsumerHandler handler,
-            WaitPolicy waits) {
-        this.waits = waits;
+            WaitPolicy waitPolicy) {
+        this.waitPolicy = waitPolicy;
         this.settler = settler;
         this.flow = flow;
         this.session = session;
@@ -83,8 +83,8 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
             ConsumerSession session,
             Executor executor,
             ConsumerHandler handler,
-            WaitPolicy waits) {
-        CreditReceiver receiver = new CreditReceiver(settler, flow, session, executor, handler, waits);
+            WaitPolicy waitPolicy) {
+        CreditReceiver receiver = new CreditReceiver(settler, flow, session, executor, handler, waitPolicy);
         receiver.watchSession();
         return receiver;
     }
@@ -243,7 +243,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
             }
             Delivery next = left == 0 ? null : take(drain != null);
             if (next == null) {
-                rest(drain != null && left > 0 && isFetching(true) ? null : drain);
+                pauseUntilSignalled(drain != null && left > 0 && isFetching(true) ? null : drain);
                 return;
             }
             deliver(next);
@@ -257,14 +257,14 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     }
 
     private @Nullable Delivery take(boolean drain) {
-        waiting |= !waits.linger().get().isZero() && session.takeAhead();
+        waiting |= !waitPolicy.linger().get().isZero() && session.takeAhead();
         Delivery next = session.takeNow(new SearchLimit());
         waiting |= next == null;
         if (next != null || drain || !isOpen() || isFetching(false)) {
             return next;
         }
         handler.onIdle();
-        Duration linger = waits.linger().get();
+        Duration linger = waitPolicy.linger().get();
         return linger.isZero() ? null : session.take(linger);
     }
 
@@ -286,7 +286,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         }
     }
 
-    private void rest(@Nullable IntConsumer completedDrain) {
+    private void pauseUntilSignalled(@Nullable IntConsumer completedDrain) {
         if (!isOpen()) {
             return;
         }
@@ -330,7 +330,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
                 startNanos = System.nanoTime();
             }
             return System.nanoTime() - startNanos >= MIN_SEARCH_NANOS
-                    && (isDraining() || waits.overdue().getAsBoolean());
+                    && (isDraining() || waitPolicy.overdue().getAsBoolean());
         }
     }
 }

@@ -18,7 +18,7 @@ public final class NetworkReceiver extends CreditReceiver {
     /** Null for a live subscription, whose messages are never settled or redelivered. */
     private final @Nullable RemoteSession remote;
 
-    private final Set<NetworkReceiver> ofConnection;
+    private final Set<NetworkReceiver> connectionReceivers;
 
     NetworkReceiver(
             DeliverySettler settler,
@@ -26,11 +26,11 @@ public final class NetworkReceiver extends CreditReceiver {
             ConsumerSession session,
             Executor executor,
             ConsumerHandler handler,
-            Set<NetworkReceiver> ofConnection) {
+            Set<NetworkReceiver> connectionReceivers) {
         super(settler, flow, session, executor, handler, WaitPolicy.NONE);
         this.session = session;
         this.remote = session instanceof RemoteSession own ? own : null;
-        this.ofConnection = ofConnection;
+        this.connectionReceivers = connectionReceivers;
     }
 
     /** Synchronized, so that the session never learns of credit that was revoked meanwhile. */
@@ -103,6 +103,6 @@ public final class NetworkReceiver extends CreditReceiver {
     @Override
     public void close() {
         super.close();
-        ofConnection.remove(this);
+        connectionReceivers.remove(this);
     }
 }

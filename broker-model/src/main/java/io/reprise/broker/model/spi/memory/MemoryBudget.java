@@ -58,18 +58,18 @@ public final class MemoryBudget {
     }
 
     /** A limit of 0 means a quarter of the heap. The executor runs tasks on a broker thread after a short delay. */
-    public MemoryBudget(long configuredBytes, Executor later) {
-        this(configuredBytes, System::nanoTime, later);
+    public MemoryBudget(long configuredBytes, Executor delayedExecutor) {
+        this(configuredBytes, System::nanoTime, delayedExecutor);
     }
 
-    MemoryBudget(long configuredBytes, LongSupplier nanoTime, Executor later) {
+    MemoryBudget(long configuredBytes, LongSupplier nanoTime, Executor delayedExecutor) {
         this.configured = configuredBytes > 0;
         this.limitBytes = new AtomicLong(
                 configured ? configuredBytes : Runtime.getRuntime().maxMemory() / 4);
         this.nanoTime = nanoTime;
         this.nextLogNanos = nanoTime.getAsLong();
         for (MemoryUse use : MemoryUse.values()) {
-            gates.put(use, new ReaderGate(this, use, later));
+            gates.put(use, new ReaderGate(this, use, delayedExecutor));
         }
     }
 

@@ -22,17 +22,17 @@ final class ReaderGate {
 
     private final MemoryBudget budget;
     private final MemoryUse use;
-    private final Executor later;
+    private final Executor delayedExecutor;
     private final Set<Waiter> waiters = new LinkedHashSet<>();
     private boolean scheduled;
     private long fullSinceNanos;
 
     private record Waiter(MemoryAccount account, Runnable retry) {}
 
-    ReaderGate(MemoryBudget budget, MemoryUse use, Executor later) {
+    ReaderGate(MemoryBudget budget, MemoryUse use, Executor delayedExecutor) {
         this.budget = budget;
         this.use = use;
-        this.later = later;
+        this.delayedExecutor = delayedExecutor;
     }
 
     boolean admit(MemoryAccount account, Runnable retry) {
@@ -65,13 +65,13 @@ final class ReaderGate {
     }
 
     private void schedule() {
-        later.execute(this::review);
+        delayedExecutor.execute(this::review);
         scheduled = true;
     }
 
     private void review() {
         try {
-            long stalledNanos = stallToShed();
+            long stalledNanos = sheddingThresholdNanos();
             if (stalledNanos > 0) {
                 budget.shedStalled(use, stalledNanos, shareBytes() / 4);
             }
@@ -82,7 +82,7 @@ final class ReaderGate {
     }
 
     /** Returns how long a reader must have been stalled to be shed now; 0 if no reader should be shed. */
-    private synchronized long stallToShed() {
+    private synchronized long sheddingThresholdNanos() {
         if (budget.usedBytes(use) < shareBytes() || waiters.stream().noneMatch(each -> isSmallReader(each.account()))) {
             fullSinceNanos = budget.nanoTime();
             return 0;

@@ -20,15 +20,15 @@ final class BrokerAnnotations {
     private BrokerAnnotations() {}
 
     private static Map<VendorProperty, Symbol> annotationKeys() {
-        Map<VendorProperty, Symbol> facts = new EnumMap<>(VendorProperty.class);
+        Map<VendorProperty, Symbol> keys = new EnumMap<>(VendorProperty.class);
         for (VendorProperty property :
                 EnumSet.complementOf(EnumSet.of(VendorProperty.DELIVERY_MODE, VendorProperty.CONTENT_TYPE))) {
-            facts.put(
+            keys.put(
                     property,
                     Symbol.valueOf(
                             PREFIX + property.name().toLowerCase(Locale.ROOT).replace('_', '-')));
         }
-        return facts;
+        return keys;
     }
 
     /** Whether a publisher's annotation is dropped, so that it can neither forge nor duplicate one of the broker's. */
@@ -50,9 +50,9 @@ final class BrokerAnnotations {
         if (!message.topic().isQueueTopic()) {
             annotations.put(TOPIC, message.topic().text());
         }
-        ReceivedProperties facts = new ReceivedProperties(stored);
+        ReceivedProperties properties = new ReceivedProperties(stored);
         ANNOTATION_KEYS.forEach((property, key) -> {
-            Object value = facts.value(property);
+            Object value = properties.value(property);
             if (value != null) {
                 annotations.put(key, value);
             }

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
  * Enlists a connection in an externally controlled transaction. A managed connection's XAResource or local transaction
  * uses this interface. While the connection is joined to a work unit, all sends and receives of its sessions go into
  * that unit instead of being committed individually. The caller commits, prepares or discards the unit through {@link
- * io.reprise.broker.model.vpn.MessageVpn}, and must then call exactly one of {@link #settled} and {@link #returned}.
+ * io.reprise.broker.model.vpn.MessageVpn}, and must then call exactly one of {@link #settled} and {@link #failDeliveries}.
  *
  * <p>A message received while joined is acknowledged in the unit immediately, whatever the session's acknowledge mode
  * [JMS 3.1 §6.4.4]. Closing a consumer or a session does not remove its work from the unit.
@@ -32,7 +32,7 @@ public interface ConnectionBranch {
      * Fails the unit's deliveries, counting their attempts. Called if the unit was discarded without a prepare, or if
      * its commit was rejected or has an unknown outcome.
      */
-    void returned(WorkUnit unit);
+    void failDeliveries(WorkUnit unit);
 
     /**
      * Rejects sends and receives while the calling thread's transaction is rolled back. After a timeout the transaction

@@ -27,11 +27,11 @@ public final class ConnectionResources {
         ifLeaked.remove(release);
     }
 
-    public void closed() {
+    public void releaseOnClose() {
         run(always);
     }
 
-    public void leaked() {
+    public void releaseOnLeak() {
         run(ifLeaked);
         run(always);
     }

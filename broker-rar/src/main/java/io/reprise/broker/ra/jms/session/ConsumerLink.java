@@ -33,7 +33,7 @@ public final class ConsumerLink {
     /**
      * How long {@code receiveNoWait} waits for a failed message, which is available again once its attempt is stored.
      */
-    private static final Duration RETURN_WAIT = Duration.ofSeconds(1);
+    private static final Duration REDELIVERY_WAIT = Duration.ofSeconds(1);
 
     private final JmsConsumerInfo info;
     private final ConsumerFlow flow;
@@ -111,7 +111,7 @@ public final class ConsumerLink {
         boolean expectsRedelivery = failed;
         failed = false;
         if (timeoutMillis == 0) {
-            Delivery returned = expectsRedelivery ? synchronous.receive(RETURN_WAIT) : null;
+            Delivery returned = expectsRedelivery ? synchronous.receive(REDELIVERY_WAIT) : null;
             return returned != null ? returned : synchronous.receiveNow();
         }
         if (timeoutMillis > 0) {

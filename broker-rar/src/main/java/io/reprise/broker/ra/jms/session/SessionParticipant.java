@@ -48,9 +48,9 @@ public final class SessionParticipant implements BranchParticipant {
     }
 
     @Override
-    public void returned(Branch branch) {
+    public void failDeliveries(Branch branch) {
         onBranchCompleted(branch);
-        enlistment.returned(branch.unit());
+        enlistment.failDeliveries(branch.unit());
     }
 
     /** Leaves the branch if it is still joined, as when another XAResource completes it before it ends here. */

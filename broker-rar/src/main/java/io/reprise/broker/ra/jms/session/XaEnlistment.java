@@ -37,7 +37,7 @@ public final class XaEnlistment implements ConnectionBranch {
     }
 
     @Override
-    public void returned(WorkUnit unit) {
+    public void failDeliveries(WorkUnit unit) {
         removeDeliveries(unit).forEach(ClientDelivery::fail);
     }
 

@@ -54,7 +54,7 @@ final class ConnectionBranchTest extends ClientFixture {
         receive(consumer);
         branch.leave();
 
-        branch.returned(unit);
+        branch.failDeliveries(unit);
 
         assertThat(queuedMessages()).isEqualTo("a:1 b:0");
         assertThat(receive(consumer)).isEqualTo("a");
@@ -80,7 +80,7 @@ final class ConnectionBranchTest extends ClientFixture {
         connection.close();
         assertThat(queuedMessages()).isEqualTo("b:0");
         branch.leave();
-        branch.returned(unit);
+        branch.failDeliveries(unit);
 
         assertThat(queuedMessages()).isEqualTo("a:1 b:0");
     }
@@ -104,7 +104,7 @@ final class ConnectionBranchTest extends ClientFixture {
         receive(consumer);
         branch.leave();
 
-        branch.returned(unit);
+        branch.failDeliveries(unit);
         vpn.spi().commit(second);
         branch.settled(second);
 

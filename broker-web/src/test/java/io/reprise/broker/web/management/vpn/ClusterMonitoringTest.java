@@ -38,7 +38,7 @@ class ClusterMonitoringTest {
     }
 
     @Test
-    void aNodeThatCannotReachTheOwnerIsNotReadyAndSaysWhy() {
+    void nodeThatCannotReachTheOwnerIsNotReadyAndReportsTheReason() {
         cluster.node(1).cut();
 
         soon().untilAsserted(

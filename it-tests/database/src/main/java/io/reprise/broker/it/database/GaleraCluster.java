@@ -97,7 +97,7 @@ public final class GaleraCluster implements AutoCloseable {
                     new GaleraMember(folder.resolve(name), logs.resolve(name + ".log"), ports.get(i), peers, password));
         }
         GaleraInstallation.install(folder.resolve("member1/data"), password, logs.resolve("install.log"));
-        GaleraInstallation.grant(folder);
+        GaleraInstallation.changeOwnerToServerUser(folder);
     }
 
     private void bootstrap() {

@@ -21,7 +21,7 @@ final class GaleraInstallation {
     private static final Duration RUN_TIMEOUT = Duration.ofMinutes(2);
 
     /** Under root, the rsync daemon of a state transfer switches to this user, so the servers must run as it too. */
-    private static final String UNPRIVILEGED = "nobody";
+    private static final String UNPRIVILEGED_USER = "nobody";
 
     private GaleraInstallation() {}
 
@@ -68,18 +68,18 @@ final class GaleraInstallation {
                 "--wsrep-provider=" + PROVIDER,
                 "--wsrep-slave-threads=4"));
         if (isRoot()) {
-            command.add("--user=" + UNPRIVILEGED);
+            command.add("--user=" + UNPRIVILEGED_USER);
         }
         return command;
     }
 
     /** Gives a folder to the user that the servers run as. */
-    static void grant(Path folder) throws IOException {
+    static void changeOwnerToServerUser(Path folder) throws IOException {
         if (!isRoot()) {
             return;
         }
         UserPrincipal user =
-                folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(UNPRIVILEGED);
+                folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(UNPRIVILEGED_USER);
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.toList()) {
                 Files.setOwner(file, user);

@@ -21,24 +21,24 @@ final class NodeNetwork {
     private final int port = FreePort.any();
     private final @Nullable TcpSwitch inbound;
     private final List<TcpSwitch> database = new ArrayList<>();
-    private final List<NodeNetwork> all;
+    private final List<NodeNetwork> nodes;
 
-    private NodeNetwork(List<NodeNetwork> all, boolean switched) {
-        this.all = all;
+    private NodeNetwork(List<NodeNetwork> nodes, boolean switched) {
+        this.nodes = nodes;
         this.inbound = switched ? new TcpSwitch(port) : null;
     }
 
     static List<NodeNetwork> connect(int size, boolean switched) {
-        List<NodeNetwork> all = new ArrayList<>();
+        List<NodeNetwork> nodes = new ArrayList<>();
         for (int i = 0; i < size; i++) {
-            all.add(new NodeNetwork(all, switched));
+            nodes.add(new NodeNetwork(nodes, switched));
         }
-        return all;
+        return nodes;
     }
 
     /** Returns the settings with this network's addresses. Called once. */
     ServerSettings attach(ServerSettings settings) {
-        String members = all.stream()
+        String members = nodes.stream()
                 .map(node -> "127.0.0.1[" + node.advertisedPort() + "]")
                 .collect(Collectors.joining(","));
         String url =
@@ -50,11 +50,11 @@ final class NodeNetwork {
     }
 
     void cutPeers() {
-        if (all.size() != 2) {
+        if (nodes.size() != 2) {
             throw new IllegalStateException("Only a cluster of two nodes can be partitioned");
         }
         // Either node may have opened the connection between them.
-        all.forEach(node -> node.requireSwitch().cut());
+        nodes.forEach(node -> node.requireSwitch().cut());
     }
 
     void cutDatabase() {
@@ -65,7 +65,7 @@ final class NodeNetwork {
     void restore() {
         database.forEach(TcpSwitch::restore);
         if (inbound != null) {
-            all.forEach(node -> node.requireSwitch().restore());
+            nodes.forEach(node -> node.requireSwitch().restore());
         }
     }
 
