@@ -470,7 +470,7 @@ class AccessAttackTest {
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> Thread.getAllStackTraces().values().stream()
                         .flatMap(Arrays::stream)
-                        .anyMatch(frame -> frame.getMethodName().equals("whole")));
+                        .anyMatch(frame -> frame.getMethodName().equals("readConsistently")));
     }
 
     @Test

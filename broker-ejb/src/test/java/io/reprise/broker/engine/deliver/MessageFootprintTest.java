@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import java.lang.reflect.Array;
@@ -96,7 +96,7 @@ class MessageFootprintTest {
     private static long bytes(@Nullable Object object, Set<Object> seen) {
         if (object == null
                 || object instanceof DispatchContext
-                || object instanceof Flow
+                || object instanceof ConsumerFlow
                 || object instanceof EntryIndex
                 || !seen.add(object)) {
             return 0;

@@ -66,8 +66,8 @@ class StateMachineTest {
 
                         ## A delivery: `EngineDelivery.Settlement`
 
-                        The first transition out of `PRESENTED` decides the settlement. A release during a pending
-                        commit waits for it: the release is ignored if the commit succeeds, and counted if it is
+                        The first transition out of `PRESENTED` decides the settlement. A failure during a pending
+                        commit waits for it: the failure is ignored if the commit succeeds, and counted if it is
                         rejected.
 
                         """

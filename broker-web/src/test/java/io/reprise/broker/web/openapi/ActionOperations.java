@@ -97,7 +97,7 @@ final class ActionOperations {
                 Description.of(
                                 "HandoverResource.handOver",
                                 "Makes another node of the cluster the owner of the VPN, as a clean stop does.")
-                        .accepts("SessionDispatcher", "{'nodeName':'node2'}")
+                        .accepts("HandOver", "{'nodeName':'node2'}")
                         .returns("VpnMove")
                         .failsWith(ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
                 Description.of(
@@ -238,7 +238,7 @@ final class ActionOperations {
 
     private static void putHandovers(Map<String, Schema<?>> schemas) {
         schemas.put(
-                "SessionDispatcher",
+                "HandOver",
                 Fields.of("Where the VPN goes.")
                         .text("nodeName", "The next owner. Required.")
                         .schema());

@@ -4,16 +4,23 @@ import io.reprise.broker.model.replay.ReplayStatus;
 
 /**
  * The replay status of an endpoint as API attributes, with SEMP's names where they exist. Times are Unix seconds, and 0
- * means never. Starts are counted since the endpoint was created, and refused starts since the broker started.
+ * means never. Starts are counted since the endpoint was created, and rejections since the broker started.
  *
  * @param replayState {@code n/a}, {@code initializing}, {@code active}, {@code pending-complete}, {@code complete},
  *     {@code failed}
- * @param replayFailureCount replays that failed or were cancelled
+ * @param replayStartCount replays started
+ * @param replaySuccessCount completed
+ * @param replayFailureCount failed or cancelled
+ * @param replayRefusedCount starts refused
  * @param replayedTxMsgCount messages that the last replay added to the endpoint
  * @param replayedAckedMsgCount replayed messages that have left the endpoint
- * @param lastReplayFailureReason {@code n/a} if no replay has failed
+ * @param lastReplayStartTime when the last replay started
+ * @param lastReplayCompleteTime when a replay last completed
+ * @param lastReplayFailureTime when a replay last failed
+ * @param lastReplayFailureReason why a replay last failed, or {@code n/a}
  * @param lastReplayedMsgTxTime when messages were last put on the endpoint
  * @param replayCursorMsgId the replay's current position in the log
+ * @param replayRangeEndMsgId the last message of the replayed range
  * @param replayRemainingMsgCount logged messages still to scan
  * @param replayEstimatedEndTime estimated end of the scan; 0 if unknown
  * @param replayHeldBackMsgCount live messages waiting behind the replay
