@@ -56,11 +56,7 @@ class ManualLinksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "LOG.md, LOG\\.md (L\\d+), '**%s. '",
-        "WILDFLY.md, WILDFLY\\.md (\\d+), '**%s. '",
-        "README.md, \\b[Ss]pec (\\d(?:\\.\\d)?)\\b, '| %s |'"
-    })
+    @CsvSource({"LOG.md, LOG\\.md (L\\d+), '**%s. '", "WILDFLY.md, WILDFLY\\.md (\\d+), '**%s. '"})
     void designNotesDefineWhatTheSourceCites(String page, String citation, String definition) throws IOException {
         String notes = Files.readString(ROOT.resolve("docs/design").resolve(page));
 
@@ -69,6 +65,11 @@ class ManualLinksTest {
                 .filteredOn(number -> !notes.contains(definition.formatted(number)))
                 .as("cited but missing from docs/design/" + page)
                 .isEmpty();
+    }
+
+    @Test
+    void theSourceCitesNoDocumentThatTheRepositoryLacks() throws IOException {
+        assertThat(cited(Pattern.compile("\\b((?:[Ss]pec|STYLE) \\d)"))).isEmpty();
     }
 
     @Test
