@@ -55,15 +55,17 @@ class StreamMemoryTest {
 
             MemoryShortage.shed(server.broker(), MemoryUse.OUTBOUND);
 
-            assertThat(bytesUntilClosed(socket)).isLessThan(messageBytes);
+            // The connection is dropped asynchronously. Reading meanwhile could let the whole message through.
+            await().until(() -> isReset(socket));
         }
     }
 
-    private static int bytesUntilClosed(Socket socket) throws IOException {
+    private static boolean isReset(Socket socket) throws IOException {
         try {
-            return socket.getInputStream().readAllBytes().length;
+            socket.getOutputStream().write(' ');
+            return false;
         } catch (SocketException reset) {
-            return 0;
+            return true;
         }
     }
 
