@@ -65,6 +65,7 @@ record Inject(Deployment.Fault fault, int node) implements Step {
         } else if (world.deployment.isOwner(client.binding.request.node()) && !(client instanceof BatchingClient)) {
             held.interrupted();
         } else {
+            held.withdrawProvisionalCount();
             held.perhapsFailed();
         }
     }

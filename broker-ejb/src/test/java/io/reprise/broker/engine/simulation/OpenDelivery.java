@@ -71,11 +71,15 @@ final class OpenDelivery {
         }
     }
 
-    void released() {
+    /** A replay that restores the message counts its voided delivery in memory, until that delivery ends. */
+    void withdrawProvisionalCount() {
         if (isVoid()) {
-            // The broker counted it provisionally when a replay restored the message, and may take that back.
             copy.minAttempts = Math.max(0, copy.minAttempts - 1);
         }
+    }
+
+    void released() {
+        withdrawProvisionalCount();
         end();
         if (client.isRemote()) {
             copy.dueMillis = Math.max(copy.dueMillis, nowMillis() + RELEASE_DELAY_MILLIS);
