@@ -9,7 +9,6 @@ import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiDocument;
 import io.reprise.broker.it.fixture.ApiOperation;
 import io.reprise.broker.it.fixture.BrokerState;
-import io.reprise.broker.it.fixture.InboxBean;
 import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.broker.it.fixture.OpenApiExampleFixture;
 import java.io.IOException;
@@ -154,9 +153,9 @@ class MutatedRequestsIT extends ManagementSuite {
                 .anyMatch(found -> !requestText.contains(found));
     }
 
-    /** Removes the bean's class name, which legitimately appears in activation names. */
+    /** Removes the class names of test beans, also of earlier suites, which are the names of activations and clients. */
     private static String withoutActivations(String text) {
-        return text.replace(InboxBean.class.getName(), "");
+        return text.replaceAll("io\\.reprise\\.broker\\.it\\.[\\w.]+", "");
     }
 
     private static boolean isDeliberate(Reply reply) {
