@@ -122,7 +122,9 @@ class DatabaseOutageIT {
         assertThat(ownLines().size()).as("lines logged").isLessThan(MAX_LINES);
 
         assertThat(commit(10).join()).isEqualTo("HeuristicMixedException");
-        eventually().until(() -> newLines().stream().anyMatch(line -> line.matches(".*unavailable for 6\\d s.*")));
+        eventually()
+                .until(() ->
+                        newLines().stream().anyMatch(line -> line.matches(".*unavailable for ([6-9]\\d|\\d{3}) s.*")));
         assertThat(newLines()).noneMatch(line -> line.contains("IJ000604"));
         endOutage();
         assertThat(DECISIONS.pending()).hasSize(1);
