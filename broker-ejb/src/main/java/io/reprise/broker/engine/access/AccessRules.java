@@ -20,7 +20,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's permissions in one VPN, computed from a snapshot of the VPN's configuration objects. A user without a
+ * One client's permissions in one VPN, computed from one version of the VPN's configuration objects. A user without a
  * client username in the VPN gets the ACL profile {@code default} and no permission override. Immutable, except for the
  * caches in its topic rules.
  *
@@ -97,8 +97,8 @@ record AccessRules(
     }
 
     /**
-     * Builds an exception's filter, substituting the username. Returns null if the filter can match no topic, because
-     * the username is not a single literal level or the result is too long.
+     * Builds the filter of an ACL topic exception, substituting the username. Returns null if the filter can match no
+     * topic, because the username is not a single literal level or the result is too long.
      */
     private static @Nullable TopicFilter exceptionFilter(String text, String username) {
         String[] levels = text.split("/", -1);

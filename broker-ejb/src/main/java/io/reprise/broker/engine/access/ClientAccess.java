@@ -21,7 +21,7 @@ public final class ClientAccess {
     private final ClientIdentity client;
     private volatile @Nullable CachedRules cachedRules;
 
-    /** Computed rules, with the directory and the generation that they were computed from. */
+    /** Computed rules, with the configuration objects that they came from and those objects' change counter. */
     private record CachedRules(ObjectDirectory objects, long generation, AccessRules rules) {}
 
     public ClientAccess(String vpn, ClientIdentity client) {

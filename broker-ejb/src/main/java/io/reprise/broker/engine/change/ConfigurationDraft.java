@@ -140,7 +140,7 @@ public final class ConfigurationDraft {
         return objects;
     }
 
-    /** Returns an endpoint as it will be after the change, or null. Resolves the dead message queue's alias. */
+    /** Returns an endpoint as it will be after the change, or null. Accepts both names of the dead message queue. */
     @Nullable
     EndpointConfig endpoint(EndpointKind kind, String name) {
         boolean isAlias = kind == EndpointKind.QUEUE && name.equals(EndpointName.UNDELIVERED);
@@ -221,7 +221,6 @@ public final class ConfigurationDraft {
         return endpoint == null ? 0 : endpoint.subscriptions().size();
     }
 
-    /** Estimates the number of rows that the change writes. */
     int estimatedRows() {
         int rows = objects.rowCount();
         for (Difference<EndpointConfig> each : endpoints.values()) {

@@ -57,7 +57,6 @@ final class DraftObjects implements ObjectLookup {
         return differences.size();
     }
 
-    /** Returns the plan that writes and applies the changes. */
     ConfigurationPlan plan() {
         List<Difference<ObjectView>> all = List.copyOf(differences.values());
         return new ConfigurationPlan(

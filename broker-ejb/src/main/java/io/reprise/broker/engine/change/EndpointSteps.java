@@ -97,7 +97,7 @@ public final class EndpointSteps {
         return put(before.withSettings(settings));
     }
 
-    /** A replay's set-aside and held-back messages must not return to a queue of a different type. */
+    /** Messages that a replay has suspended must not return to a queue whose type has changed meanwhile. */
     private static void rejectTypeChangeDuringReplay(
             EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
         boolean changesType = after.isLastValueQueue() != before.settings().isLastValueQueue()

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the effects that fail the replays which a configuration change invalidates. They are stored in the change's
- * own entry [LOG.md L6]. Used only by the committer thread.
+ * Creates the log records (effects) that fail the replays which a configuration change invalidates. They are stored in
+ * the change's own entry [LOG.md L6]. Used only by the committer thread.
  */
 public final class ReplayFailureEffects {
     private ReplayFailureEffects() {}

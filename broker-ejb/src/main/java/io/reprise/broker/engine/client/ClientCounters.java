@@ -114,7 +114,7 @@ public final class ClientCounters {
         touch();
     }
 
-    /** Counts a message delivered to a live subscription. A guaranteed message also counts as demoted. */
+    /** Counts a message delivered to a live subscription. A guaranteed one is also counted as {@code demoted}. */
     public void deliveredLive(boolean guaranteed) {
         live.increment();
         if (guaranteed) {

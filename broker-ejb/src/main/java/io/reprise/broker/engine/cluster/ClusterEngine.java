@@ -36,7 +36,7 @@ public interface ClusterEngine {
     /** Throws {@code VPN_STARTING} while the definitions file is still to be applied. */
     void requireDefinitions();
 
-    /** Ends this node's epoch of a VPN if {@link #owners} shows a later one. May block. */
+    /** Stops serving a VPN if {@link #owners} shows that another node has taken it over. May block. */
     void stepDownIfReplaced(String vpnName);
 
     /** Throws the reason if this node could not take the VPN over now. May block. */

@@ -14,7 +14,6 @@ public interface Link {
 
     long epoch();
 
-    /** Returns the name of the node at the other end. */
     String peerNode();
 
     boolean isOpen();
@@ -37,7 +36,6 @@ public interface Link {
     /** Returns an executor for work that may block. It starts threads as needed. */
     Executor workers();
 
-    /** Returns this node's memory budget. */
     MemoryBudget memory();
 
     /** Returns an executor whose tasks wait while the link has much unsent data and the budget is short. */

@@ -27,7 +27,7 @@ public interface LinkedDelivery extends Delivery {
         @Nullable
         Delivery find(long handle);
 
-        /** Reports the outcome of a unit that acknowledged or prepared the delivery, before the answer is sent. */
+        /** Reports the outcome of a work unit that acknowledged or prepared the delivery, before the answer is sent. */
         void acknowledged(long handle, CommitOutcome outcome);
     }
 }

@@ -8,7 +8,6 @@ import java.util.function.Function;
 public interface Peers {
     record Peer(String node, String address, String transactionNodeId) {}
 
-    /** Returns this node's name. */
     String node();
 
     /** Returns this node and those to which it has a link, sorted by name. */

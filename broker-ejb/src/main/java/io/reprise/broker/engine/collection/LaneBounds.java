@@ -7,11 +7,11 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
- * The lowest and highest id of each of many disjoint lanes. It finds the lane of an id quickly if the id is near either end of
- * its lane, which is where messages are added and removed. Not thread-safe.
+ * The lowest and highest id of each of many <em>lanes</em>, which are disjoint sets of message ids. It finds the lane
+ * of an id quickly if the id is near either end of its lane, which is where messages are added and removed. Not
+ * thread-safe.
  */
 public final class LaneBounds {
-    /** Returned instead of a lane or id if there is none. */
     public static final int NONE = -1;
 
     private record Bounds(long first, long last) {}
@@ -26,7 +26,6 @@ public final class LaneBounds {
         move(byLast, lane, before == null ? NONE : before.last(), last);
     }
 
-    /** Forgets a lane that has become empty. */
     public void remove(int lane) {
         Bounds before = bounds.remove(lane);
         if (before != null) {

@@ -47,7 +47,6 @@ public final class PackedTable {
         return index < 0 ? null : row(block, index);
     }
 
-    /** Returns the row with the lowest key, or null. */
     public long @Nullable [] first() {
         return isEmpty() ? null : row(blocks.get(0), 0);
     }

@@ -123,8 +123,8 @@ public final class AdmissionCheck {
     }
 
     /**
-     * Computes a message's lane and expiry on an endpoint. The expiry is the earlier of the sender's and the
-     * endpoint's, and applies only if the endpoint respects TTLs.
+     * Computes a message's priority, partition and expiry on an endpoint. The expiry is the earlier of the sender's and
+     * the endpoint's, and applies only if the endpoint respects TTLs.
      */
     public static Placement placement(
             EndpointConfig endpoint, int partition, int messagePriority, long senderExpirationMillis, long nowMillis) {

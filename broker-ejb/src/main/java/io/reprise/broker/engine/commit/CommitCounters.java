@@ -65,7 +65,6 @@ public final class CommitCounters {
         logged.add(head.lastTimeMillis(), loggedInEntry, loggedBytesInEntry);
     }
 
-    /** Counts messages that were trimmed from the replay log. */
     void trimmed(long messages, long bytes, long timeMillis) {
         trimmed.add(timeMillis, messages, bytes);
     }
@@ -88,7 +87,6 @@ public final class CommitCounters {
         return replaysCompleted.sum();
     }
 
-    /** Returns the number of replays that failed or were cancelled. */
     public long failedReplays() {
         return replaysFailed.sum();
     }
@@ -126,7 +124,7 @@ public final class CommitCounters {
         return commits.sum();
     }
 
-    /** Returns how many non-persistent messages were confirmed on admission but may not have been stored. */
+    /** Returns how many non-persistent messages were confirmed before the write, and may not have been stored. */
     public long lost() {
         return lost.sum();
     }
@@ -141,7 +139,6 @@ public final class CommitCounters {
         return overQuota.sum();
     }
 
-    /** Returns the number of messages whose rejection was reported to the publisher, for any reason. */
     public long rejected() {
         return rejections.values().stream().mapToLong(LongAdder::sum).sum();
     }

@@ -23,7 +23,7 @@ public interface CommitListener {
     /** Called on any thread when a publish is confirmed as stored or admitted, with the time since it was submitted. */
     default void publishConfirmed(long nanos) {}
 
-    /** Called on any thread when a message is presented for the first time, with the time since it was spooled. */
+    /** Called on any thread when a message first reaches an application, with the time since it was stored. */
     default void delivered(long millis) {}
 
     /** Ignores all events. */

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The single thread that changes a VPN's durable state. In each cycle it takes the queued operations, decides their
- * outcomes and writes them as one log entry. Only then does it apply the entry, notify the dispatcher and complete the
- * operations. New operations queue up during the write ({@link GroupCommit}). It runs until its intake is closed or a
- * fatal error occurs.
+ * outcomes and writes them as one log entry, which is a {@link Draft} until then. Only then does it apply the entry,
+ * notify the dispatcher and complete the operations. New operations queue up during the write ({@link GroupCommit}). It
+ * runs until its intake is closed or a fatal error occurs.
  */
 final class Committer implements Runnable {
     private static final System.Logger LOG = SafeLogger.of(Committer.class);
@@ -41,7 +41,7 @@ final class Committer implements Runnable {
 
     private static final long IDLE = 0;
 
-    /** Limits the rejections per draft, so that a flood of them cannot delay the accepted operations. */
+    /** Limits the rejections per log entry, so that a flood of them cannot delay the accepted operations. */
     private static final int MAX_REJECTED_PER_ENTRY = 1_000;
 
     private final VpnStore store;
@@ -62,7 +62,7 @@ final class Committer implements Runnable {
     private volatile LiveFeed live = LiveFeed.NONE;
 
     private volatile CommitterStopReason stopReason = CommitterStopReason.CLOSED;
-    /** The {@link System#nanoTime} at which this cycle began (made odd), or {@link #IDLE} between cycles. */
+    /** When this cycle began, in {@link System#nanoTime}; made odd, so that it never equals {@link #IDLE}. */
     private volatile long busySinceNanos = IDLE;
 
     Committer(
@@ -186,8 +186,8 @@ final class Committer implements Runnable {
     }
 
     /**
-     * Completes all operations of a draft. If the draft failed, its delivery marks are queued for the next entry, and
-     * its messages that were confirmed on admission are counted as lost.
+     * Completes all operations of a draft entry. If the draft failed, its records of deliveries in progress are queued
+     * for the next entry, and its messages that were confirmed before the write are counted as lost.
      */
     private void settle(Draft draft) {
         if (draft.isFailed()) {
@@ -255,7 +255,7 @@ final class Committer implements Runnable {
      * Decides one operation, or puts it back for the next entry. An unexpected exception fails the operation and the
      * whole draft, which is then discarded [LOG.md L3].
      *
-     * @return false if the draft must be written now
+     * @return false if the draft entry must be written now
      */
     private boolean decide(Operation operation, Draft draft) {
         try {
@@ -312,8 +312,8 @@ final class Committer implements Runnable {
                 yield true;
             }
             case FENCED -> {
-                // The entry may have been stored, and then emptied by the new owner. The outcome is therefore unknown,
-                // not a rejection.
+                // The entry may have been stored, and then emptied by the VPN's new owner. The outcome is therefore
+                // unknown, not a rejection.
                 draft.fail(new Unknown("being stored when another broker took over: " + result.reason()));
                 settle(draft);
                 stopReason = CommitterStopReason.FENCED;

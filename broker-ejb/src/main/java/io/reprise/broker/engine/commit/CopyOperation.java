@@ -14,7 +14,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Appends a logged or spooled message to an endpoint under a new id, restarting its time to live [LOG.md L13]. */
+/** Copies a message from the replay log or an endpoint under a new id, restarting its time to live [LOG.md L13]. */
 public final class CopyOperation extends Operation {
     /** The {@link #sourceId} that denotes the replay log. */
     public static final long FROM_REPLAY_LOG = -1;

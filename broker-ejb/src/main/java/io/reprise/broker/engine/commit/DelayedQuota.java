@@ -9,7 +9,7 @@ import io.reprise.broker.engine.log.MessageSlot;
 final class DelayedQuota {
     static final long MAX_BYTES = 1_000_000_000;
 
-    /** Charged for each message in addition to its size, which also bounds the number of messages. */
+    /** Counted for each message in addition to its size, which also bounds the number of messages. */
     private static final int OVERHEAD_BYTES = 100;
 
     private long messages;

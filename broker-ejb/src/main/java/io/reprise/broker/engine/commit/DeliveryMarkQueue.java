@@ -6,9 +6,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Presented deliveries that are not yet marked in the log. A mark makes the attempt count after a crash [LOG.md L24].
- * Most deliveries are settled first, and need no mark. The others are marked in the next entry, and force an entry when
- * they are old enough. Sessions add to the concurrent queue, and the committer removes from it.
+ * Deliveries that an application is processing, and that the log does not record yet. Such a record, a <em>mark</em>,
+ * makes the attempt count after a crash [LOG.md L24]. Most deliveries are settled first, and need no mark. The others
+ * are marked in the next entry, and force an entry when they are old enough. Sessions add to the concurrent queue, and
+ * the committer removes from it.
  */
 final class DeliveryMarkQueue {
     private final long minAgeNanos;
@@ -29,7 +30,7 @@ final class DeliveryMarkQueue {
         waiting.add(delivery);
     }
 
-    /** Adds the marks that are old enough to the draft. Called only by the committer. */
+    /** Adds the marks that are old enough to the draft entry. Called only by the committer. */
     void addDueMarksTo(Draft draft, long nowNanos) {
         EngineDelivery oldest = waiting.peek();
         while (oldest != null && isOldEnough(oldest, nowNanos)) {
@@ -50,7 +51,7 @@ final class DeliveryMarkQueue {
         ignoreMinAge = true;
     }
 
-    /** Queues the marks of a failed draft for the next entry. Called only by the committer. */
+    /** Queues the marks of an entry that failed for the next one. Called only by the committer. */
     void requeue(Draft failed) {
         failed.markedDeliveries().forEach(delivery -> {
             delivery.clearMarked();

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * only by the committer thread.
  */
 public final class Draft {
-    /** The maximum size of one placement in an entry: endpoint id, lane and expiry. */
+    /** The maximum bytes that record one destination of a message: endpoint id, {@code lane} and expiry. */
     private static final int PLACEMENT_BYTES = 21;
 
     /**
@@ -41,7 +41,7 @@ public final class Draft {
      */
     private static final int DELAY_BYTES = 33;
 
-    /** The size of a message slot in an entry, without its topic and endpoint name. */
+    /** The size of a message's metadata in an entry, without its topic and endpoint name. */
     private static final int SLOT_BYTES = 160;
 
     private final VpnState state;
@@ -103,7 +103,6 @@ public final class Draft {
         this.horizons = new DraftHorizons(state);
     }
 
-    /** Returns the committed state that this draft builds on. */
     public VpnState state() {
         return state;
     }
@@ -128,7 +127,7 @@ public final class Draft {
         return included.size();
     }
 
-    /** Returns how many of its operations have a waiting caller. */
+    /** Returns how many of the included operations have a waiting caller. */
     int waitingCallers() {
         return waitingCallers;
     }
@@ -138,7 +137,7 @@ public final class Draft {
         return !sealed && (entryBytes == 0 || (long) entryBytes + bytes <= maxBytes);
     }
 
-    /** Returns the maximum number of bytes that this many placements add to an entry. */
+    /** Returns the maximum number of bytes that recording this many destinations adds to an entry. */
     public static long placementBytes(long placements) {
         return placements * PLACEMENT_BYTES;
     }
@@ -174,7 +173,7 @@ public final class Draft {
         promotedBytes += bytes;
     }
 
-    /** Returns the number of bytes that promoted messages add to the entry. */
+    /** Returns the number of bytes that direct messages add to the entry. */
     int promotedBytes() {
         return promotedBytes;
     }
@@ -199,7 +198,7 @@ public final class Draft {
         return lost;
     }
 
-    /** Records that a delivery was presented, unless its message is gone or is being removed. */
+    /** Records that a delivery has reached the application, unless its message is gone or is being removed. */
     void markPresented(EngineDelivery delivery) {
         AckRef ref = delivery.ref();
         markedDeliveries.add(delivery);
@@ -239,12 +238,11 @@ public final class Draft {
         return addedBytes;
     }
 
-    /** Returns the number of bytes that this draft adds to the replay log. */
     public long loggedBytes() {
         return loggedBytes;
     }
 
-    /** Returns the net replay log space reserved by the branches that this draft prepares or completes. */
+    /** Returns the net replay log space reserved by the XA branches that this draft prepares or completes. */
     long reservedLogBytes() {
         return reservedLogBytes;
     }
@@ -287,25 +285,25 @@ public final class Draft {
         }
     }
 
-    /** Snapshots do not count towards any quota. */
+    /** The messages retained for live subscribers do not count towards any quota. */
     private void addBytes(long endpointId, long bytes) {
         addedBytes += endpointId == VpnState.SNAPSHOTS ? 0 : bytes;
     }
 
     /**
-     * Advances the delivery horizon for a new message that has few messages ahead of it, so that its delivery needs no
-     * extra log write [LOG.md L24].
+     * Lets a new message that has few messages ahead of it be delivered without an extra log write; see
+     * {@link DraftHorizons} [LOG.md L24].
      */
     public void expectDelivery(Placement placement, long msgId) {
         horizons.expect(placement, msgId, added(placement.endpointId()).messages);
     }
 
-    /** Advances the delivery horizon, so that messages of this priority may be presented up to the given id. */
+    /** Lets messages of this priority be delivered up to the given id; see {@link DraftHorizons}. */
     public void reserveHorizon(long endpointId, int priority, long msgId) {
         horizons.reserve(endpointId, priority, msgId);
     }
 
-    /** Returns whether {@link #isOnEndpoint} holds and no prepared branch acknowledges the message. */
+    /** Returns whether {@link #isOnEndpoint} holds and no prepared XA branch acknowledges the message. */
     public boolean isRemovable(AckRef ref) {
         return isOnEndpoint(ref) && !state.isInDoubt(ref) && !isPrepared(ref);
     }
@@ -318,13 +316,13 @@ public final class Draft {
 
     /**
      * Returns whether an acknowledgement of the message would have an effect. It must be on the endpoint, or in the
-     * backlog that a replay has set aside, and must not be acknowledged by a prepared branch.
+     * backlog that a replay has set aside, and must not be acknowledged by a prepared XA branch.
      */
     public boolean isAcknowledgeable(AckRef ref) {
         return isRemovable(ref) || isSetAside(ref) && !state.isInDoubt(ref) && !isPrepared(ref);
     }
 
-    /** Returns whether a replay has set the message aside, and this draft does not remove it. */
+    /** Returns whether the message is in a backlog that a replay has suspended, and this draft does not remove it. */
     public boolean isSetAside(AckRef ref) {
         EndpointState endpoint = state.endpoint(ref.endpointId());
         return endpoint != null && endpoint.isSetAside(ref.generation(), ref.msgId()) && !isRemoved(ref);
@@ -358,7 +356,7 @@ public final class Draft {
         addBytes(ref.endpointId(), -ref.sizeBytes());
     }
 
-    /** Reserves quota for a message of a branch being prepared. It gets its id and position only at commit. */
+    /** Reserves quota for a message of an XA branch being prepared. It gets its id and position only at commit. */
     public void reserve(RoutingDecision.Accepted accepted) {
         reservedLogBytes += accepted.logged() ? accepted.message().sizeBytes() : 0;
         add(accepted.placements(), 1, accepted.message().sizeBytes());
@@ -371,7 +369,7 @@ public final class Draft {
         add(preparedMessage.placements(), -1, -preparedMessage.sizeBytes());
     }
 
-    /** Records an acknowledgement in a branch that this draft prepares. */
+    /** Records an acknowledgement in an XA branch that this draft prepares. */
     public void addPreparedAck(AckRef ref) {
         prepared.add(ref);
     }
@@ -399,7 +397,7 @@ public final class Draft {
         addEffect(sequence);
     }
 
-    /** Records a sequence number in a branch that this draft prepares. It is accepted only at commit. */
+    /** Records a sequence number in an XA branch that this draft prepares. It is accepted only at commit. */
     public void addPreparedSequence(PublisherAccepted sequence) {
         preparedPublishers.add(sequence);
     }

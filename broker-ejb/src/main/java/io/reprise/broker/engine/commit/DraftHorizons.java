@@ -14,11 +14,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how far a draft advances the delivery horizons. A horizon is the highest message id, per endpoint and
- * priority, that may be presented without a further log write [LOG.md L24]. Used only by the committer thread.
+ * Tracks how far the log entry being built advances the delivery horizons. A horizon is the highest message id, per
+ * endpoint and priority, that may reach an application without a further log write [LOG.md L24]. Used only by the
+ * committer thread.
  */
 public final class DraftHorizons {
-    /** The number of ids by which a horizon is moved ahead. As many messages may be suspect after a crash. */
+    /** How far a horizon is moved ahead. After a crash, that many messages may have had an unrecorded delivery. */
     public static final int AHEAD_IDS = 1_000;
 
     private final VpnState state;
@@ -38,7 +39,7 @@ public final class DraftHorizons {
      * Advances the horizon past a new message if the backlog is short, because the message may then be delivered
      * immediately.
      *
-     * @param addedMessages the number of messages that the draft adds to the endpoint
+     * @param addedMessages the number of messages that the draft entry adds to the endpoint
      */
     void expect(Placement placement, long msgId, long addedMessages) {
         EndpointState endpoint = state.endpoint(placement.endpointId());

@@ -11,9 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Collects a draft's removals into one effect per endpoint, generation and reason. Used only by the committer thread.
- */
+/** Groups the removals of the entry being built by endpoint, backlog and reason. Used only by the committer. */
 final class DraftRemovals {
     private final Map<Key, Ids> byReason = new LinkedHashMap<>();
     private final Set<AckRef> removed = new HashSet<>();

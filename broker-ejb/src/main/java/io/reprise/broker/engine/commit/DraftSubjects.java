@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A draft's changes to the sequence numbers and snapshots of subjects. Used only by the committer thread. */
+/** How the entry being built changes each topic's sequence number and retained message. Committer thread only. */
 public final class DraftSubjects {
     private static final Placement SNAPSHOT =
             new Placement(VpnState.SNAPSHOTS, Lanes.backlog(Message.DEFAULT_PRIORITY, 0), 0);
@@ -29,7 +29,7 @@ public final class DraftSubjects {
         this.state = state;
     }
 
-    /** Returns a message's placements, including one as its subject's snapshot if guaranteed and retained. */
+    /** Returns a message's destinations. A guaranteed, retained message also becomes its topic's snapshot. */
     public static List<Placement> placements(RoutingDecision.Accepted accepted) {
         Message message = accepted.message().message();
         if (!message.becomesSnapshot() || !message.deliveryMode().isGuaranteed()) {
@@ -40,20 +40,20 @@ public final class DraftSubjects {
         return placements;
     }
 
-    /** Returns the placements of a message that is stored only as its subject's snapshot. */
+    /** Returns the destinations of a message that is stored only as its topic's retained message. */
     public static List<Placement> snapshotOnly() {
         return List.of(SNAPSHOT);
     }
 
-    /** Returns a subject's state, including this draft's changes. */
+    /** Returns a topic's sequence number and retained message, including this entry's changes. */
     public Head head(String subject) {
         Head drafted = changed.get(subject);
         return drafted != null ? drafted : heads.get(subject);
     }
 
     /**
-     * Assigns a position on its subject to a message that already has an id, and replaces the snapshot if the message
-     * is retained. A message that must wait for its delivery time gets no position yet.
+     * Assigns its topic's next sequence number to a message that already has an id, and replaces the snapshot if the
+     * message is retained. A message that must wait for its delivery time gets no number yet.
      */
     public MessageSlot place(MessageSlot slot, Draft draft) {
         boolean snapshot = SubjectHeads.isSnapshot(slot);
@@ -74,7 +74,7 @@ public final class DraftSubjects {
         return placed;
     }
 
-    /** Removes a subject's snapshot, and returns whether there was one. */
+    /** Removes a topic's retained message, and returns whether there was one. */
     public boolean removeSnapshot(Head head, Removal reason, Draft draft) {
         long msgId = head.snapshotMsgId();
         AckRef ref = new AckRef(VpnState.SNAPSHOTS, state.snapshots().generationOf(msgId), msgId, head.snapshotBytes());
@@ -87,8 +87,8 @@ public final class DraftSubjects {
     }
 
     /**
-     * Applies a placed message's request to delete the snapshot. The message replaces the snapshot first, so that an
-     * older direct message cannot restore it.
+     * Applies a message's request to delete its topic's retained message. The request replaces that message first, so
+     * that an older direct message cannot restore it.
      */
     public void applyDeletion(Message placed, Draft draft) {
         if (placed.deletesSnapshot()) {

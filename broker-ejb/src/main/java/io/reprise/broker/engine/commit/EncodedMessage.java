@@ -23,7 +23,7 @@ public record EncodedMessage(
         int sizeBytes,
         @Nullable UploadRef upload,
         int uploadOffset) {
-    /** The bytes that a message adds to an entry besides its content: its slot and placements. */
+    /** The bytes that a message adds to an entry besides its content: its metadata and destinations. */
     private static final int OVERHEAD_BYTES = 96;
 
     public static EncodedMessage of(Message message) {

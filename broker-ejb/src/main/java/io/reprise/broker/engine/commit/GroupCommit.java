@@ -10,13 +10,16 @@ import java.util.concurrent.atomic.AtomicLong;
 final class GroupCommit {
     static final long MAX_WAIT_NANOS = 2_000_000;
 
-    /** Roughly the CPU time that a caller needs to return. If all of them need longer than a write, overlapping the two is faster. */
+    /**
+     * The rough CPU time that a caller needs to submit its next operation. If all callers together need longer than a
+     * write, it is faster not to wait for them.
+     */
     private static final long CALLER_NANOS = 30_000;
 
     /** In a larger entry, the fixed cost of a write no longer matters. */
     private static final int MAX_ENTRY_BYTES = 96 * 1024;
 
-    /** An unsuccessful wait outweighs this many successful ones. */
+    /** One wait that times out cancels the benefit of this many successful ones. */
     private static final int MISS_PENALTY = 4;
 
     private static final int MAX_BACKOFF_ENTRIES = 256;

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The end of the log from which recovery rebuilds the history and the sequences of subjects [LOG.md L28]. A subject that has a
- * message in the range has its last message there, because either no later message is missing or the message lies above the
- * checkpoint's history floor.
+ * The newest part of the log, from which recovery rebuilds each topic's sequence number and recent messages for live
+ * subscribers [LOG.md L28]. A topic that has a message in the range has its last message there, because either no later
+ * message is missing or the message lies above the checkpoint's history floor (see {@link HistoryChanges}).
  */
 final class HistoryRange {
     private static final int ENTRIES_PER_PAGE = 128;
@@ -36,9 +36,8 @@ final class HistoryRange {
     private long missingThroughMsgId;
 
     /**
-     * Reads heads backwards to the age or size limit of the history, to a damaged entry, or to the origin. In a
-     * database that was restored from a backup, sequence numbers from before the origin may have been continued by
-     * messages that are lost.
+     * Reads heads backwards to the age or size limit of the history, to a damaged entry, or to the last restore from a
+     * backup. Sequence numbers from before that restore may have been continued by messages that are lost.
      */
     HistoryRange(VpnStore store, VpnState state, long originCommitNo, VpnSettings settings, long nowMillis) {
         long floor = state.recoveredHistoryFloor();
@@ -101,7 +100,7 @@ final class HistoryRange {
         return fromCommitNo;
     }
 
-    /** The range has only the messages above this id, even if its entries have others. */
+    /** Only the messages above this id belong to the range, even if its entries also hold older ones. */
     long afterMsgId() {
         return Math.min(floorMsgId, missingThroughMsgId);
     }

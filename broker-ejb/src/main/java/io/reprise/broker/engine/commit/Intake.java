@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The committer's input queues [LOG.md L5]. Settlements are served first, and are bounded only by the deliveries in
  * flight. Publishes are bounded in bytes ({@link IntakeCapacity}), so that publishers block when the database cannot
- * keep up. Promoted messages have the lowest priority ({@link PromotionLane}).
+ * keep up. Direct messages to be stored have the lowest priority ({@link PromotionLane}).
  *
  * <p>Any thread may offer operations, and only the committer polls them. The queues are lock-free.
  */
@@ -32,7 +32,7 @@ public final class Intake {
     private final OperationTimeouts timeouts;
     private final DeliveryMarkQueue marks;
     private volatile @Nullable Thread committer;
-    /** Whether the committer is parked with no delivery mark pending, so that a new mark must wake it. */
+    /** Whether the committer sleeps with an empty {@link DeliveryMarkQueue}, so that an addition must wake it. */
     private volatile boolean parkedWithoutMarks;
 
     private volatile boolean idle;
@@ -90,7 +90,7 @@ public final class Intake {
         groupCommit.waitEnded();
     }
 
-    /** Queues a direct message for promotion. It is rejected if there is no capacity within {@code waitMillis}. */
+    /** Queues a direct message to be stored. It is rejected if there is no capacity within {@code waitMillis}. */
     public void offerPromoted(Operation operation, long waitMillis) {
         if (promotions.offer(operation, waitMillis)) {
             CommitOutcome closed = closedWith;
@@ -104,13 +104,13 @@ public final class Intake {
         }
     }
 
-    /** Returns the next promoted message that the draft may take, or null. Called only by the committer. */
+    /** Returns the next direct message that the entry being built may take, or null. Called only by the committer. */
     @Nullable
     Operation pollPromoted(Draft draft) {
         return promotions.poll(draft, System.nanoTime());
     }
 
-    /** Returns whether the promotion lane currently has capacity for a small message. */
+    /** Returns whether the queue of direct messages currently has capacity for a small one. */
     public boolean mayPromote() {
         return promotions.hasRoom();
     }
@@ -133,7 +133,7 @@ public final class Intake {
         }
         while (true) {
             Operation next = settlements.poll();
-            // Withdrawn publishes go to the next owner, so a later one must not be stored here.
+            // Closing hands queued publishes to the next owner. Storing a later one here would reorder them.
             if (next == null && closedWith == null) {
                 next = publishes.poll();
                 if (next != null) {
@@ -158,12 +158,12 @@ public final class Intake {
         putBack.addFirst(operation);
     }
 
-    /** Requeues an operation that was parked, behind the others that were put back. Called only by the committer. */
+    /** Requeues an operation that waited for replay log space, behind those put back. Called only by the committer. */
     void requeue(Operation operation) {
         putBack.addLast(operation);
     }
 
-    /** Registers a presented delivery, which is marked in the log unless it is settled quickly. Thread-safe. */
+    /** Registers a delivery in progress, which the log records unless it is settled quickly. Thread-safe. */
     public void presented(EngineDelivery delivery) {
         marks.add(delivery);
         Thread thread = committer;
@@ -172,7 +172,7 @@ public final class Intake {
         }
     }
 
-    /** Makes the next entry mark all unmarked deliveries, however recent they are. */
+    /** Makes the next entry record all deliveries in progress, however recent they are. */
     void markRegardlessOfAge() {
         marks.ignoreMinAge();
     }
@@ -243,7 +243,6 @@ public final class Intake {
         lane.forEach(operation -> operation.withdraw(outcome));
     }
 
-    /** Returns whether the intake rejects all further operations. */
     public boolean isClosed() {
         return closedWith != null;
     }

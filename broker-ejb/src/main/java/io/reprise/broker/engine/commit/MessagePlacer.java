@@ -10,8 +10,8 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 
 /**
- * Adds messages to a draft, with their delivery delays. On a last-value queue, the new message replaces the previous
- * one. Used only by the committer thread.
+ * Adds messages to a draft entry, with their delivery delays. On a last-value queue, the new message replaces the
+ * previous one. Used only by the committer thread.
  */
 public final class MessagePlacer {
     private MessagePlacer() {}

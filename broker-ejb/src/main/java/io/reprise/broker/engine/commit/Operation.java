@@ -30,15 +30,12 @@ public abstract class Operation implements PendingOutcomeSpi {
 
     private record Listener(Executor executor, Consumer<CommitOutcome> consumer, boolean timed) {}
 
-    /**
-     * @param timeoutMillis the maximum time that {@link #await} waits
-     */
     protected Operation(long timeoutMillis) {
         this.timeoutNanos = timeoutMillis * 1_000_000;
     }
 
     /**
-     * Includes this operation in the draft, or rejects it by settling it. Runs on the committer thread.
+     * Includes this operation in the log entry being built, or rejects it by settling it. Runs on the committer thread.
      *
      * @return false, without any effect, if the operation must wait for the next entry
      */
@@ -104,7 +101,7 @@ public abstract class Operation implements PendingOutcomeSpi {
     /** Called when the operation is settled, on the committer thread or the thread that withdraws it. */
     protected void onSettled(CommitOutcome result) {}
 
-    /** Called by the committer after the draft was stored or discarded, even if this was settled earlier. */
+    /** Called by the committer after the draft entry was stored or discarded, even if this was settled earlier. */
     protected void onDraftFinished() {}
 
     private void finish(CommitOutcome result) {

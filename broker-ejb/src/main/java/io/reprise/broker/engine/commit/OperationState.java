@@ -12,7 +12,6 @@ public enum OperationState {
     /** The outcome is known. */
     SETTLED;
 
-    /** Returns the legal successor states. */
     public Set<OperationState> next() {
         return switch (this) {
             case QUEUED -> EnumSet.of(TAKEN, SETTLED);

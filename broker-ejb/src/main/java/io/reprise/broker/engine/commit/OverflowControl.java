@@ -23,7 +23,7 @@ public final class OverflowControl {
      * Returns the size up to which one work unit may fill an endpoint. If the endpoint discards its oldest messages, a
      * unit within the quota is accepted unless the backlog already exceeds the tolerated excess.
      *
-     * @param draftBytes the bytes that the draft has added so far, without this unit
+     * @param draftBytes the bytes that the entry being built has added so far, without this unit
      */
     public long limitBytes(EndpointConfig endpoint, EndpointState state, long draftBytes) {
         long quotaBytes = endpoint.settings().maxSpoolBytes();

@@ -19,8 +19,8 @@ import java.util.Set;
  * committer continues with other work [LOG.md L17].
  *
  * <p>Order is preserved: later messages of the same publisher wait behind a parked one, and all publishers without an
- * id count as one. Direct messages on the subject of a parked message also wait [LOG.md L28]. Used only by the
- * committer thread.
+ * id count as one. Direct messages on the topic of a parked message also wait [LOG.md L28]. Used only by the committer
+ * thread.
  */
 public final class ParkedPublishes {
     private static final Key ANONYMOUS_PUBLISHER = new Key(false, "");
@@ -32,14 +32,14 @@ public final class ParkedPublishes {
     private final long waitNanos;
     private final long maxBytes;
     private final ArrayDeque<Parked> parked = new ArrayDeque<>();
-    /** The number of parked operations per publisher and per subject. */
+    /** The number of parked operations per publisher and per topic. */
     private final Map<Key, Integer> parkedByKey = new HashMap<>();
 
     private long bytes;
     /** The number of rejected messages that the listener has not been notified of yet. */
     private long unreportedRejections;
 
-    /** A publisher id or a subject. */
+    /** A publisher id or a topic. */
     private record Key(boolean isSubject, String name) {}
 
     /**
@@ -99,8 +99,8 @@ public final class ParkedPublishes {
     }
 
     /**
-     * Parks a direct message if a publish on its subject is parked, and returns whether that is the case. The message
-     * is dropped if the size limit would be exceeded.
+     * Parks a direct message if a publish on its topic is parked, and returns whether that is the case. The message is
+     * dropped if the size limit would be exceeded.
      */
     public boolean parkIfBehind(Operation directMessage, String topic) {
         Key subject = new Key(true, topic);

@@ -23,7 +23,7 @@ public final class PartitionKey {
         return Integer.remainderUnsigned(hash, count);
     }
 
-    /** Returns the partition recorded in a message's placement on an endpoint, or 0 if it has none there. */
+    /** Returns the partition that a message was assigned on an endpoint, or 0 if it has none there. */
     public static int of(MessageSlot slot, long endpointId) {
         for (Placement placement : slot.placements()) {
             if (placement.endpointId() == endpointId) {

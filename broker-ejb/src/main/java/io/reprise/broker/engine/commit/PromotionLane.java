@@ -8,10 +8,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded, low-priority queue of direct messages to be stored for endpoints and the replay log. While guaranteed
- * messages are being published, a few promoted messages join each of their entries, and get no entry of their own that
- * would delay them. Any thread may offer, and only the committer polls. The queue is lock-free, and an {@link
- * IntakeCapacity} bounds it.
+ * A bounded, low-priority queue of direct messages to be stored (<em>promoted</em>) for endpoints and the replay log.
+ * While guaranteed messages are being published, a few promoted messages join each of their entries, and get no entry
+ * of their own that would delay them. Any thread may offer, and only the committer polls. The queue is lock-free, and
+ * an {@link IntakeCapacity} bounds it.
  */
 final class PromotionLane {
     /** The limit for promoted messages in an entry that they share with guaranteed messages. */
@@ -62,7 +62,7 @@ final class PromotionLane {
         return waiting.isEmpty() ? Long.MAX_VALUE : ownEntryFromNanos - nowNanos;
     }
 
-    /** Takes the next operation if the draft may take more, or returns null. Called only by the committer. */
+    /** Takes the next operation if the draft entry may take more, or returns null. Called only by the committer. */
     @Nullable
     Operation poll(Draft draft, long nowNanos) {
         boolean ownEntryAllowed = ownEntryFromNanos - nowNanos <= 0;

@@ -8,7 +8,7 @@ import io.reprise.broker.model.topic.TopicName;
 
 /**
  * Enforces the replay log's quota [LOG.md L17]. The entry that logs new messages also trims as many of the oldest
- * entries as necessary. Space reserved by prepared branches counts as used, so that their commit never has to wait.
+ * entries as necessary. Space reserved by prepared XA branches counts as used, so that their commit never has to wait.
  * Used only by the committer thread.
  */
 public final class ReplayLogQuota {
@@ -25,7 +25,7 @@ public final class ReplayLogQuota {
     public enum Verdict {
         /** They fit, after the oldest entries are trimmed. */
         FITS,
-        /** They may fit after this draft is stored, because the draft's own messages can then be trimmed. */
+        /** They may fit after this draft entry is stored, because the draft's own messages can then be trimmed. */
         IN_THE_NEXT_ENTRY,
         /** They do not fit, because the used space cannot be freed now. */
         NOT_NOW,
@@ -63,13 +63,13 @@ public final class ReplayLogQuota {
         return heldBytes + unitBytes <= limitBytes ? Verdict.FITS : Verdict.NOT_NOW;
     }
 
-    /** Returns whether a committing branch's message still fits, because the quota may have been lowered. */
+    /** Returns whether a message of a committing XA branch still fits, because the quota may have been lowered. */
     public boolean fitsReserved(int sizeBytes, Draft draft) {
 
         return directory.replayLog() != null && draft.loggedBytes() + sizeBytes <= quotaBytes();
     }
 
-    /** Trims the oldest entries if the draft would take the log over its trim threshold. */
+    /** Trims the oldest entries if the draft entry would take the log over its trim threshold. */
     void trimFor(Draft draft) {
         if (draft.loggedBytes() == 0 && draft.reservedLogBytes() <= 0) {
             return;

@@ -11,9 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Tracks the latest sequence number and the stored snapshot of each subject [LOG.md L28]. This is not part of the
- * checkpointed state. A subject that was evicted or could not be recovered starts a new epoch, which is the id of its
- * next message. Used only by recovery, and then by the committer thread.
+ * Tracks the latest sequence number and the stored snapshot (retained message) of each subject (topic) [LOG.md L28].
+ * This is not part of the checkpointed state. A subject that was evicted or could not be recovered starts a new
+ * sequence. The id of its next message identifies that sequence, as its epoch. Used only by recovery, and then by the
+ * committer thread.
  */
 public final class SubjectHeads {
     /**

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds the state of subjects from entry heads: all snapshots, and the newest messages from the {@link HistoryRange}
- * [LOG.md L28]. Runs on the recovery thread, before the VPN serves clients.
+ * Rebuilds the live state of topics from the log's metadata: all retained messages (snapshots), and the newest messages
+ * from the {@link HistoryRange} [LOG.md L28]. Runs on the recovery thread, before the VPN serves clients.
  */
 final class SubjectRecovery {
     private static final System.Logger LOG = SafeLogger.of(SubjectRecovery.class);
@@ -32,9 +32,7 @@ final class SubjectRecovery {
     private final LiveFeed live;
     private final long originCommitNo;
 
-    /**
-     * @param originCommitNo the first entry of the VPN's current origin
-     */
+    /** @param originCommitNo the first entry since the VPN was created or last restored from a backup */
     SubjectRecovery(VpnStore store, VpnState state, SubjectHeads heads, LiveFeed live, long originCommitNo) {
         this.store = store;
         this.state = state;
@@ -43,7 +41,7 @@ final class SubjectRecovery {
         this.originCommitNo = originCommitNo;
     }
 
-    /** Passes the stored messages to the subject heads and the live feed, in id order. */
+    /** Passes the stored messages to the {@link SubjectHeads} and the live feed, in id order. */
     void run(VpnSettings settings, long nowMillis) {
         HistoryRange range = new HistoryRange(store, state, originCommitNo, settings, nowMillis);
         long from = range.fromCommitNo();

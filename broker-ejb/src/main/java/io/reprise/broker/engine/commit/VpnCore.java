@@ -140,7 +140,7 @@ public final class VpnCore {
         intake.close(outcome);
     }
 
-    /** Opens the account of a cache that lasts as long as this core. */
+    /** Adds a cache to the memory budget for the life of this core. {@code shed} is asked to free memory. */
     public MemoryAccount openCache(Consumer<String> shed) {
         MemoryAccount account = memory.open(MemoryUse.CACHE, shed);
         caches.add(account);
@@ -249,7 +249,6 @@ public final class VpnCore {
         return Duration.ofNanos(committer.busyNanos());
     }
 
-    /** Returns the number of operations that are queued for the committer. */
     public int waitingOperations() {
         return intake.size();
     }
@@ -260,8 +259,8 @@ public final class VpnCore {
     }
 
     /**
-     * Restores the stored subjects into a live feed, and registers it for new entries. Must be called before the
-     * committer runs. Reads from the database.
+     * Restores the retained and recent messages of topics into a live feed, and registers it for new entries. Must be
+     * called before the committer runs. Reads from the database.
      */
     public void attachLiveFeed(LiveFeed feed) {
         new SubjectRecovery(store, state, heads, feed, directory.vpn().row().originCommitNo())
@@ -291,7 +290,7 @@ public final class VpnCore {
         return state.uploads();
     }
 
-    /** Evicts subjects with no snapshot and no message since then. Their sequences restart in a new epoch. */
+    /** Forgets topics with no retained message and no message since then. Their sequence numbers restart. */
     public void forgetSubjectsOlderThan(long millis) {
         callOnCommitter(vpn -> {
             heads.forgetOlderThan(millis, vpn);
@@ -304,7 +303,7 @@ public final class VpnCore {
         return replays;
     }
 
-    /** Records a shutdown with all deliveries settled, so that no message is suspect afterwards [LOG.md L24]. */
+    /** Records a shutdown with all deliveries settled, so that none counts as possibly delivered [LOG.md L24]. */
     public PendingOutcome recordCleanShutdown() {
         return write(draft -> draft.addEffect(new Quiesced()));
     }
@@ -351,7 +350,7 @@ public final class VpnCore {
         return operation;
     }
 
-    /** Queues a decision, as in {@link Operation#decide}, that adds about {@code entryBytes} to an entry. */
+    /** Queues a function that acts as {@link Operation#decide}, and adds about {@code entryBytes} to an entry. */
     public PendingOutcome decide(int entryBytes, BiPredicate<Operation, Draft> decision) {
         return offer(new FunctionOperation(64 + entryBytes, decision, timeoutMillis()));
     }

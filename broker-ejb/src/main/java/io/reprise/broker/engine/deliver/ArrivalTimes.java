@@ -34,7 +34,7 @@ public final class ArrivalTimes {
         this.database = database;
     }
 
-    /** Returns the message's spooled time, or empty if it cannot be read now. */
+    /** Returns when the message was stored, or empty if that cannot be read now. */
     public OptionalLong millis(long endpointId, long msgId, Executor background) {
         if (known(endpointId, msgId).isEmpty() && !remember(endpointId, cache.apply(msgId))) {
             read(() -> remember(endpointId, database.apply(msgId)), background);

@@ -32,7 +32,7 @@ final class BlockedKeys {
         this.free = free;
     }
 
-    /** Makes later messages of its key wait until this one is delivered again or leaves. It must not be free. */
+    /** Makes later messages of its key wait until this one is redelivered or removed. It must not be deliverable. */
     void block(long msgId) {
         if (partitions.areUsed() && byId.get(msgId) == null) {
             unidentified.put(free.partitionOf(msgId), msgId);
@@ -68,7 +68,7 @@ final class BlockedKeys {
         return first;
     }
 
-    /** Stops a message from blocking its key. Must be called while its lane is still known. */
+    /** Stops a message from blocking its key. Must be called before {@link FreeMessages} forgets the message. */
     void remove(long msgId) {
         if (!unidentified.isEmpty()) {
             unidentified.remove(Lanes.partition(free.lane(msgId)), msgId);

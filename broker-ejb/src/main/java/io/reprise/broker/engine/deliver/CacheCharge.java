@@ -7,7 +7,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Charges a read cache to the memory budget, which can shrink it. Thread-safe. */
+/** Reports a read cache's size to the memory budget, which can shrink the cache. Thread-safe. */
 final class CacheCharge {
     private final LongSupplier sizeBytes;
     private final LongConsumer shrinkTo;
@@ -25,7 +25,7 @@ final class CacheCharge {
         });
     }
 
-    /** Updates the charge, and may shrink caches. The caller may hold any lock except that of a cache. */
+    /** Reports the new size, which may shrink caches. The caller may hold any lock except that of a cache. */
     void grown() {
         MemoryAccount open = update();
         if (open != null) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The messages that sessions have taken and not yet settled. Guarded by the {@link DispatchMonitor}. */
 final class Claims {
     private final Map<Long, Claim> inFlight = new HashMap<>();
-    /** Prepared deliveries of open sessions. They count as running, because a rollback would return them. */
+    /** Deliveries of open sessions in prepared XA branches. They count as running: a rollback would return them. */
     private final Map<Long, Claim> prepared = new HashMap<>(0);
     /** The number of claims whose messages are being returned to the endpoint. */
     private int returningCount;
@@ -50,7 +50,6 @@ final class Claims {
         session.flow().incrementInFlight();
     }
 
-    /** Returns the state of a claimed message, or null if it is not claimed. */
     @Nullable
     DeliveryState state(long msgId) {
         Claim claim = inFlight.get(msgId);
@@ -73,7 +72,7 @@ final class Claims {
         return claim != null && claim.session == session;
     }
 
-    /** Returns whether this is the message's current delivery. It is not if a replay has since started and failed. */
+    /** Returns whether this is the message's current delivery. A replay that started and failed since has ended it. */
     boolean isClaimedBy(EngineDelivery delivery) {
         Claim claim = inFlight.get(delivery.msgId());
         return claim != null && claim.delivery == delivery;
@@ -148,7 +147,6 @@ final class Claims {
                 .toList();
     }
 
-    /** Removes a prepared delivery, and returns whether it existed. */
     boolean dropPrepared(long msgId) {
         Claim claim = prepared.isEmpty() ? null : prepared.remove(msgId);
         wakeAllPending |= claim != null && claim.session.flow().isClosed();
@@ -184,7 +182,7 @@ final class Claims {
             wakeAllPending = true;
         }
         claim.session.flow().decrementInFlight();
-        wakeAllPending |= claim.session.flow().isClosed(); // all sessions of a standby flow may start now
+        wakeAllPending |= claim.session.flow().isClosed(); // an exclusive endpoint's next flow may start now
         return true;
     }
 
@@ -206,7 +204,7 @@ final class Claims {
         return result;
     }
 
-    /** Drops all claims without returning their messages. Later settlements of those deliveries have no effect here. */
+    /** Drops all claims without making their messages available. Settling those deliveries has no effect here later. */
     void voidAll() {
         for (Claim claim : inFlight.values()) {
             claim.session.flow().decrementInFlight();
@@ -233,7 +231,7 @@ final class Claims {
         return inFlight.values().stream().anyMatch(claim -> sessions.test(claim.session));
     }
 
-    /** Makes all waiting sessions check for messages again, as after a return. */
+    /** Makes all waiting sessions check for messages again. */
     void wakeAll() {
         wakeAllPending = true;
     }

@@ -26,10 +26,10 @@ final class CommittedFeed {
     }
 
     /**
-     * Loads the recovered backlog. Deliveries that were marked as presented before the restart count as attempts, as
-     * the committer's first entry will record.
+     * Loads the recovered backlog. Deliveries that the log recorded as in progress before the restart count as
+     * attempts, as the committer's first entry will record.
      *
-     * @param inDoubtAcks the messages that prepared branches acknowledge
+     * @param inDoubtAcks the messages that prepared XA branches acknowledge
      * @param lastMsgId the last message id assigned so far
      */
     void load(EndpointState state, Set<AckRef> inDoubtAcks, long lastMsgId) {
@@ -41,7 +41,7 @@ final class CommittedFeed {
         timer.schedule();
     }
 
-    /** Adds a placed message. If {@code isDelayed}, it is withheld until {@link #delayed} sets its time. */
+    /** Adds a new message. If {@code isDelayed}, it is withheld until {@link #delayed} sets its time. */
     void placed(int lane, long msgId, boolean isDelayed) {
         if (monitor.backlogs().holdsBack()) {
             countHeldBack();
@@ -97,7 +97,7 @@ final class CommittedFeed {
         }
     }
 
-    /** Offers a message again after the mark of a delivery that was never presented has been withdrawn in the log. */
+    /** Offers a message again after the log has withdrawn its record of a delivery that never took place. */
     void markWithdrawn(long msgId) {
         monitor.change(() -> monitor.messages().returnUnpresented(msgId));
     }
@@ -108,7 +108,7 @@ final class CommittedFeed {
         timer.schedule();
     }
 
-    /** Advances the delivery horizon after it was stored. */
+    /** Advances the {@link DeliveryHorizon} after its new value was stored. */
     void horizonStored(int priority, long msgId) {
         synchronized (monitor) {
             monitor.horizon().advance(priority, msgId);
@@ -116,8 +116,8 @@ final class CommittedFeed {
     }
 
     /**
-     * Holds the messages of a prepared branch in one step. Otherwise the capacity freed by one could let a later
-     * message overtake another with the same key.
+     * Withholds the messages that a prepared XA branch acknowledges, all in one step. Otherwise the capacity freed by
+     * one could let a later message overtake another with the same key.
      */
     void prepared(List<Long> msgIds) {
         Runnable hold = () -> msgIds.forEach(monitor.messages()::prepared);
@@ -149,7 +149,7 @@ final class CommittedFeed {
 
     /**
      * Rebuilds the dispatch state from the endpoint's state, after a replay has started, failed or been cancelled.
-     * Sessions stay open, but their unacknowledged deliveries become void.
+     * Sessions stay open, but their unacknowledged deliveries can no longer be settled normally.
      */
     void restart(EndpointState state, Set<AckRef> inDoubtAcks) {
         monitor.changeAndWakeAll(() -> {
@@ -177,7 +177,7 @@ final class CommittedFeed {
         });
     }
 
-    /** Offers the held-back messages behind the replayed copies, after a replay has fed its whole range. */
+    /** Offers the messages published during a replay, behind the replayed ones, once its whole range is added. */
     void replayJoined(EndpointState state, Set<AckRef> inDoubtAcks) {
         LiveBacklogs before = monitor.backlogs();
         monitor.changeAndWakeAll(() -> {

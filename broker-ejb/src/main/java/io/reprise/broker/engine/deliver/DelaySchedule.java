@@ -39,7 +39,6 @@ final class DelaySchedule {
         return row[1] == 0 ? NEVER : row[1];
     }
 
-    /** Removes a message, and returns whether it was delayed. */
     boolean remove(long msgId) {
         long[] row = dueById.remove(msgId);
         if (row != null) {

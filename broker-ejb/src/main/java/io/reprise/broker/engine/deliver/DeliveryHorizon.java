@@ -4,10 +4,10 @@ import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.state.EndpointState;
 
 /**
- * Tracks the delivery horizon: per priority, the highest message id that may be presented without a prior log write
- * [LOG.md L24]. A write is required for messages above the horizon, for those that have failed before, and for suspect
- * ones. A message is suspect if it was below the horizon when the broker crashed. Guarded by the {@link
- * DispatchMonitor}.
+ * Tracks the delivery horizon: per priority, the highest message id that may reach an application without a prior log
+ * write [LOG.md L24]. A write is required for messages above the horizon, for those that have failed before, and for
+ * suspect ones. A message is suspect if it was below the horizon when the broker crashed, and so may have been
+ * delivered. Guarded by the {@link DispatchMonitor}.
  */
 final class DeliveryHorizon {
     /** When deliveries come within this many ids of the horizon, it is advanced in the background. */
@@ -17,7 +17,7 @@ final class DeliveryHorizon {
     private final long[] suspectUpTo = new long[Lanes.PRIORITIES];
     private final long[] requested = new long[Lanes.PRIORITIES];
 
-    /** Loads the recovered horizons. No message after {@code lastMsgId} can have been presented before. */
+    /** Loads the recovered horizons. No message after {@code lastMsgId} can have been delivered before. */
     void load(EndpointState state, long lastMsgId) {
         for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
             reserved[priority] = state.horizon(priority);

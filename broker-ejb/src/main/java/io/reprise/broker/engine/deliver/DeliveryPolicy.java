@@ -11,7 +11,7 @@ public interface DeliveryPolicy {
     /** Whether a message that has had this many deliveries is dead-lettered instead of delivered again. */
     boolean isExhausted(int deliveries);
 
-    /** Called once for a message that is dead-lettered when it is claimed, because {@link #isExhausted} was already true. */
+    /** Called once for a message that a session takes and dead-letters, because it {@link #isExhausted} already. */
     void exhaustedWhenClaimed(long msgId, int deliveries);
 
     /** Returns how long a message waits after its delivery with this number has failed; 0 if it is offered at once. */
@@ -20,6 +20,6 @@ public interface DeliveryPolicy {
     /** Whether the delivery must run while no other local session of the endpoint has a message. */
     boolean requiresSoloAttempt(EngineDelivery delivery);
 
-    /** Whether the delivery must be the only open one on its remote connection. */
+    /** Whether the delivery must be the only unsettled one on its remote connection; see {@link ProbeGate}. */
     boolean requiresProbe(EngineDelivery delivery);
 }

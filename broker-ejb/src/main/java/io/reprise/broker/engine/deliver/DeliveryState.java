@@ -4,8 +4,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The delivery state of a message on an endpoint; see docs/state-machine.md. Prefetching is distinct from presenting:
- * only a presented delivery can fail and count as an attempt.
+ * The delivery state of a message on an endpoint; see docs/state-machine.md. A delivery is <em>presented</em> when it
+ * is passed to application code. Only then can it fail and count as an attempt.
  */
 public enum DeliveryState {
     /** Available to any session. */
@@ -20,7 +20,7 @@ public enum DeliveryState {
     SENT,
     /** The attempt has failed, and the new count is being stored. */
     FAILED,
-    /** Returned without having been presented. Its delivery mark is being withdrawn in the log. */
+    /** Returned before it reached the application. The log's record of the delivery is being withdrawn. */
     RETURNING,
     /** Waiting for its redelivery time or its first delivery time. */
     DELAYED,
@@ -28,17 +28,16 @@ public enum DeliveryState {
     IN_DOUBT,
     /** Reserved for a removal that is being stored. */
     LEAVING,
-    /** Corrupt, or impossible to dead-letter. */
+    /** Kept but not delivered, because it is corrupt or cannot be dead-lettered. */
     HELD,
     /** Removed by an acknowledgement. */
     ACKNOWLEDGED,
     /** Removed for another reason: dead-lettered, expired, replaced, purged or retried. */
     REMOVED;
 
-    /** Returns the legal successor states. */
     public Set<DeliveryState> next() {
         return switch (this) {
-            // A message delivered before the VPN's state was rebuilt is free here, and may still be settled.
+            // A message delivered before the VPN's state was rebuilt is FREE here, and may still be settled.
             case FREE -> EnumSet.of(BUFFERED, CLAIMED, DELAYED, IN_DOUBT, LEAVING, ACKNOWLEDGED, REMOVED);
             case BUFFERED -> EnumSet.of(FREE, CLAIMED, DELAYED, IN_DOUBT, LEAVING, ACKNOWLEDGED, REMOVED);
             case CLAIMED ->

@@ -72,9 +72,10 @@ public final class DeliveryTokens {
     }
 
     /**
-     * Reserves deliveries for one work unit. Void acknowledgements are left out.
+     * Reserves deliveries for one work unit. Those whose acknowledgement would have no effect are left out.
      *
-     * @throws BrokerException {@code DELIVERY_LOST} if another consumer may have received one of the messages; nothing is reserved then
+     * @throws BrokerException {@code DELIVERY_LOST} if another consumer may have received one of the messages; nothing
+     *     is reserved then
      */
     public List<EngineDelivery> beginAcknowledging(List<Delivery> deliveries) {
         List<EngineDelivery> settling = new ArrayList<>(deliveries.size());

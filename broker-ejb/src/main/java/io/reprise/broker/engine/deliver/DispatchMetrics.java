@@ -3,9 +3,9 @@ package io.reprise.broker.engine.deliver;
 /**
  * A snapshot of an endpoint's delivery metrics.
  *
- * @param buffered messages that are prefetched and not yet presented
+ * @param buffered messages that are prefetched and not yet presented to the application
  * @param inFlight unsettled messages that are presented or being read
- * @param inDoubt messages acknowledged in prepared branches
+ * @param inDoubt messages acknowledged in prepared XA branches
  * @param held messages that are corrupt or cannot be dead-lettered
  * @param delayed messages that wait for their delivery time
  * @param flows the number of bound flows

@@ -47,7 +47,7 @@ final class DispatchMonitor {
         return config;
     }
 
-    /** Returns the backlog generations, which the committer updates. Does not need the monitor. */
+    /** Returns which backlog holds each message id. The committer updates it. Does not need the monitor. */
     LiveBacklogs backlogs() {
         return backlogs;
     }
@@ -92,7 +92,7 @@ final class DispatchMonitor {
         config = changed;
     }
 
-    /** Updates the backlog generations from the endpoint's state. */
+    /** Updates the mapping of message ids to backlogs from the endpoint's state. */
     void backlogs(EndpointState state) {
         backlogs = LiveBacklogs.of(state);
     }
@@ -112,12 +112,12 @@ final class DispatchMonitor {
         messages.free().reassignPartitions();
     }
 
-    /** Returns whether the delivery has the message's current generation, which a replay's start or failure changes. */
+    /** Returns whether the delivery is from the message's current backlog. A replay's start or failure changes it. */
     boolean isCurrent(EngineDelivery delivery) {
         return isCurrent(delivery.ref());
     }
 
-    /** Returns whether the reference belongs to the message's current backlog generation. */
+    /** Returns whether the reference names the backlog that now holds the message. */
     boolean isCurrent(AckRef ref) {
         return backlogs.generationOf(ref.msgId()) == ref.generation();
     }

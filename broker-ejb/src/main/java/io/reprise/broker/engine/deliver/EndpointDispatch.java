@@ -74,12 +74,12 @@ public final class EndpointDispatch {
         return reservations;
     }
 
-    /** Returns the backlog generations of the endpoint's messages, which the committer updates. */
+    /** Returns which backlog holds each of the endpoint's message ids. The committer updates it. */
     LiveBacklogs backlogs() {
         return monitor.backlogs();
     }
 
-    /** Frees the delayed messages that are due, including those that became due through a clock jump. */
+    /** Offers the delayed messages that are due, including those that became due through a clock jump. */
     void offerDue() {
         timer.offerDue();
     }
@@ -186,7 +186,7 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Returns a message's placement on this endpoint. It comes from the slot, or is derived for a replayed copy. */
+    /** Returns a message's priority, partition and expiry here: as stored, or derived for a replayed copy. */
     public Placement placement(MessageSlot slot) {
         Placement stored = storedPlacement(slot);
         long expirationMillis = config().expirationMillis(stored.expirationMillis());
@@ -263,14 +263,13 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Describes the oldest message that was open on enough lost connections to raise an alarm. */
+    /** Describes the oldest message that was unsettled on enough lost connections to raise an alarm. */
     public Optional<String> describeStrikeAlarm() {
         synchronized (monitor) {
             return monitor.messages().remoteHistory().describeStrikeAlarm();
         }
     }
 
-    /** Returns the policy of each bound consumer. */
     public List<DeliveryPolicy> policies() {
         synchronized (monitor) {
             return monitor.flows().all().stream().map(EngineFlow::policy).toList();

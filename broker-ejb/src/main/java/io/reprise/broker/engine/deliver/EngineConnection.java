@@ -32,7 +32,7 @@ public final class EngineConnection implements ConsumerConnection {
 
     @Override
     public synchronized void end(ConnectionEnd how) {
-        // An unfinished transaction shows which messages the consumer was working on, so no other is blamed.
+        // An unfinished transaction shows which messages the consumer was processing, so no other one is suspected.
         boolean blame = how == ConnectionEnd.LOST && enlisted.isEmpty();
         List.copyOf(enlisted).forEach(EngineDelivery::fail);
         if (how != ConnectionEnd.CLOSED) {

@@ -19,8 +19,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message delivered to a session, and the state of its settlement. The thread that wins the transition out of {@code
- * PRESENTED} settles it. Thread-safe.
+ * A message delivered to a session, and the state of its settlement. It is <em>presented</em> when it reaches
+ * application code, and <em>marked</em> when the log records that, so that the attempt counts after a crash. The thread
+ * that wins the transition out of {@code PRESENTED} settles it. Thread-safe.
  */
 public final class EngineDelivery implements Delivery {
     /** The state of the settlement; see docs/state-machine.md. */
@@ -36,7 +37,6 @@ public final class EngineDelivery implements Delivery {
         /** Acknowledged, failed, released, or taken away: nothing more can be done with it. */
         SETTLED;
 
-        /** Returns the legal successor states. */
         public Set<Settlement> next() {
             return switch (this) {
                 case PRESENTED -> EnumSet.of(SETTLING, FAILING, SETTLED);
@@ -118,7 +118,7 @@ public final class EngineDelivery implements Delivery {
         return Objects.requireNonNull(message, "The content of a sent delivery is not retained");
     }
 
-    /** Moves the content to the returned object. */
+    /** Hands the message to the returned object, and drops this one's reference to it. */
     SentDelivery detachContent() {
         SentDelivery sent = new SentDelivery(this, message());
         message = null;
@@ -171,22 +171,18 @@ public final class EngineDelivery implements Delivery {
         failures().record(msgId(), failure);
     }
 
-    /** Returns the recent exceptions on the delivery's endpoint. */
     public RecentFailures failures() {
         return session.failures();
     }
 
-    /** Returns the reference by which the delivery is acknowledged. */
     public AckRef ref() {
         return ref;
     }
 
-    /** Returns the message's metadata from its log entry. */
     public MessageSlot slot() {
         return slot;
     }
 
-    /** Returns the delivery limit and backoff that currently apply to the consumer. */
     public DeliveryPolicy policy() {
         return session.flow().policy();
     }
@@ -227,7 +223,7 @@ public final class EngineDelivery implements Delivery {
         batchRole = role;
     }
 
-    /** Presents it as the next message of a batch; false if it must not be presented. */
+    /** Presents it as the next message of a batch; false if it must not be presented to the application. */
     boolean joinBatch(EngineDelivery previous) {
         batchRole = BatchRole.MEMBER;
         boolean joined = session.dispatch().sessionDispatcher().present(this);
@@ -251,18 +247,18 @@ public final class EngineDelivery implements Delivery {
         return claimInfo.suspect();
     }
 
-    /** Returns how often the message was the oldest open delivery of a lost connection (docs/guarantees.md). */
+    /** Returns how often the message was the oldest unsettled one on a lost connection (docs/guarantees.md). */
     int strikes() {
         return claimInfo.strikes().orElse(0);
     }
 
-    /** Records that the connection has ended. The delivery is then returned through the log, like a marked one. */
+    /** Records that the connection has ended. The message is offered again only after the log has recorded that. */
     void connectionLost(int newStrikes) {
         strikesAfterLoss = OptionalInt.of(newStrikes);
         marked = true;
     }
 
-    /** The strikes to store; empty unless its connection ended while it was open, or its batch failed. */
+    /** The new value of {@link #strikes}; empty unless its connection ended before settlement, or its batch failed. */
     public OptionalInt strikesAfterLoss() {
         return isBatched() ? OptionalInt.of(0) : strikesAfterLoss;
     }
@@ -275,7 +271,7 @@ public final class EngineDelivery implements Delivery {
         return strikesAfterLoss.isPresent() ? DeathReason.CONSUMER_LOST : DeathReason.REDELIVERY;
     }
 
-    /** Like {@link #beginSettling}, but also ends a remote delivery's open state, even for a void acknowledgement. */
+    /** Like {@link #beginSettling}, but also reports a remote delivery as answered, even if that returns false. */
     boolean beginAcknowledging() {
         boolean begun = beginSettling();
         reportOutcome();
@@ -294,7 +290,6 @@ public final class EngineDelivery implements Delivery {
         return presented;
     }
 
-    /** Returns the record to store in the log before presenting; null if none is needed. */
     @Nullable
     PendingDeliveryMark requiredMark() {
         return requiredMark;
@@ -305,7 +300,7 @@ public final class EngineDelivery implements Delivery {
         marked = true;
     }
 
-    /** Returns the {@link System#nanoTime} at which the delivery was presented. */
+    /** Returns the {@link System#nanoTime} at which the delivery was presented to the application. */
     public long presentedNanos() {
         return presentedNanos;
     }
@@ -344,7 +339,7 @@ public final class EngineDelivery implements Delivery {
         return session.isSuperseded(this);
     }
 
-    /** Whether a replay voided it, and its restored message was then delivered again. Takes no lock otherwise. */
+    /** Whether a replay took its message away, and that was restored and delivered again. Locks only after a replay. */
     public boolean isOvertakenAfterReplay() {
         return voided && isSuperseded();
     }
@@ -354,7 +349,6 @@ public final class EngineDelivery implements Delivery {
         voided = true;
     }
 
-    /** Returns the redelivery settings that its consumer overrides. */
     public RedeliveryOverride redeliveryOverride() {
         return session.flow().redeliveryOverride();
     }
@@ -385,9 +379,9 @@ public final class EngineDelivery implements Delivery {
     }
 
     /**
-     * Fails the attempt, so that it is counted and the message is offered again. A delivery that was never presented is
-     * not counted. If a work unit with its acknowledgement is pending, the failure takes effect only if that unit is
-     * rejected. A second call does nothing.
+     * Fails the attempt, so that it is counted and the message is offered again. A delivery that was never presented to
+     * the application is not counted. If a work unit with its acknowledgement is pending, the failure takes effect only
+     * if that unit is rejected. A second call does nothing.
      */
     public PendingOutcome fail() {
         return end(false);
@@ -439,8 +433,8 @@ public final class EngineDelivery implements Delivery {
         if (transition(Settlement.SETTLING, Settlement.PRESENTED)) {
             session.presentedAgain(this);
         } else if (transition(Settlement.SETTLING_ELSE_FAIL, Settlement.FAILING)) {
-            // The failing thread may not have marked it yet, and a count returns only a message that is marked as
-            // failed.
+            // The thread that failed it may not have recorded that yet. Without it, the message would not be offered
+            // again.
             session.markFailed(this);
             session.storeFailedAttemptAsync(this);
         }

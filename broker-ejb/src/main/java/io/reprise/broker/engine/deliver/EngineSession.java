@@ -119,8 +119,8 @@ final class EngineSession implements ConsumerSession {
     @Override
     public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
         for (long skipped = 0; ; skipped++) {
-            // A blocked key can have a long backlog. The next call continues behind the messages that this one has
-            // parked.
+            // Many messages may have to wait for an earlier one with their key. The next call continues behind those
+            // that this one has skipped.
             if (isEnded() || (skipped >= SelectiveClaim.MIN_MESSAGES && isPartitioned() && timedOut.getAsBoolean())) {
                 return null;
             }
@@ -230,8 +230,8 @@ final class EngineSession implements ConsumerSession {
     }
 
     /**
-     * Holds a corrupt message, so that the others are still delivered [LOG.md L11]. A message removed during the read
-     * is not an error.
+     * Withholds a corrupt message, so that the others are still delivered [LOG.md L11]. A message removed during the
+     * read is not an error.
      */
     private void hold(long msgId, String problem, @Nullable Throwable cause) {
         if (dispatcher.hold(this, msgId)) {
@@ -259,7 +259,7 @@ final class EngineSession implements ConsumerSession {
                 : null;
     }
 
-    /** Returns why the message must be dead-lettered, or null if it may be presented. */
+    /** Returns why the message must be dead-lettered, or null if it may be delivered. */
     private @Nullable DeathReason deadLetterReason(Placement placement, ClaimInfo claimInfo) {
         long expirationMillis = placement.expirationMillis();
         if (expirationMillis != 0 && dispatch.context().clock().millis() >= expirationMillis) {
@@ -290,10 +290,10 @@ final class EngineSession implements ConsumerSession {
     }
 
     /**
-     * Stores a delivery mark in the log, and waits for the outcome [LOG.md L24].
+     * Records a delivery in the log before it starts, and waits for the outcome [LOG.md L24].
      *
-     * @throws BrokerException if the write is rejected or its outcome is unknown; in the latter case the mark may have
-     *     to be withdrawn
+     * @throws BrokerException if the write is rejected or its outcome is unknown; in the latter case the record may
+     *     have to be withdrawn
      */
     private static void storeMark(PendingDeliveryMark mark, EngineDelivery delivery) {
         CommitOutcome outcome =
@@ -408,7 +408,7 @@ final class EngineSession implements ConsumerSession {
         }
     }
 
-    /** Handles a rejected acknowledgement. The application still holds the delivery, so it needs a log mark. */
+    /** Handles a rejected acknowledgement. The application still has the delivery, so the log must record it. */
     void presentedAgain(EngineDelivery delivery) {
         if (!delivery.wasSent()) {
             dispatch.context().sink().presented(delivery);

@@ -13,9 +13,9 @@ import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
- * The messages of a backlog that are ready for delivery, ordered by priority and then by id, and grouped by partition
- * on a partitioned queue. The priority and partition of a taken message are remembered until it is put back or removed.
- * Guarded by the {@link DispatchMonitor}.
+ * The messages of a backlog that are ready for delivery (<em>free</em>), ordered by priority and then by id, and
+ * grouped by partition on a partitioned queue. A message's <em>lane</em> encodes its priority and partition. It is
+ * remembered for a taken message until it is put back or removed. Guarded by the {@link DispatchMonitor}.
  */
 final class FreeMessages {
     static final long NONE = -1;

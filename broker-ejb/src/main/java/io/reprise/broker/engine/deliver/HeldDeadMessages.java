@@ -8,8 +8,8 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
- * Messages that could not be dead-lettered, with enough about each to decide on a new attempt without reading it. Guarded by the
- * {@link DispatchMonitor}.
+ * Messages that are kept undelivered (<em>held</em>) because they could not be dead-lettered, with enough about each to
+ * decide on a new attempt without reading it. Guarded by the {@link DispatchMonitor}.
  */
 final class HeldDeadMessages {
     private static final int ID = 0;
@@ -51,7 +51,6 @@ final class HeldDeadMessages {
         return version;
     }
 
-    /** Returns the ids in ascending order. */
     Stream<Long> ids() {
         return Stream.iterate(messages.first(), Objects::nonNull, messages::higher)
                 .map(row -> row[ID]);

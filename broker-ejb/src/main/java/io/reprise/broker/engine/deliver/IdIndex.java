@@ -149,7 +149,7 @@ final class IdIndex {
         return allIndexedTo[priority];
     }
 
-    /** This stays true, because messages reach an endpoint in id order and a replay starts a new index. */
+    /** This stays true: messages reach an endpoint in id order, and a replay starts a new index. */
     void markAllIndexedTo(int priority, long msgId) {
         allIndexedTo[priority] = Math.max(allIndexedTo[priority], msgId);
     }

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** One browser's use of the {@link IdIndex}. Unlike a consumer, a browser also sees messages that are not free. Thread-safe. */
+/** One browser's use of the {@link IdIndex}. A browser also sees messages in flight or delayed. Thread-safe. */
 public final class IdSearch {
     private final DispatchMonitor monitor;
     private final long[] hashes;

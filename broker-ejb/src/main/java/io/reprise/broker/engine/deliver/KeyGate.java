@@ -6,7 +6,10 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a session's claimed message against the {@link BlockedKeys}. Reads happen outside the {@link DispatchMonitor}. Thread-safe. */
+/**
+ * Keeps a session's next message from overtaking an earlier one with the same key ({@link BlockedKeys}). Reads happen
+ * outside the {@link DispatchMonitor}. Thread-safe.
+ */
 final class KeyGate {
     private final DispatchMonitor monitor;
 
@@ -41,11 +44,11 @@ final class KeyGate {
                 monitor.messages().blockedKeys().identify(blocking, blockedHash);
             }
         }
-        monitor.change(() -> {}); // the partition may have moved to a session that waits for it
+        monitor.change(() -> {}); // wakes a session to which the partition may have moved
         return false;
     }
 
-    /** A damaged message has no key here. The session that takes it reports and holds it [LOG.md L11]. */
+    /** A damaged message has no key here. The session that takes it reports and withholds it [LOG.md L11]. */
     private @Nullable Integer readKeyHash(long msgId) {
         try {
             StoredContent stored = monitor.context().reader().readSingle(msgId);

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Maps the id of each message on an endpoint to its backlog generation, which an acknowledgement must name [LOG.md
- * L22]. Immutable.
+ * Maps the id of each message on an endpoint to the number (<em>generation</em>) of its backlog. A replay starts new
+ * backlogs, so an acknowledgement must name the generation [LOG.md L22]. Immutable.
  *
  * @param ranges the generation of each id range, by the range's first id
  * @param replayGeneration the generation of a running replay's copies; 0 if no replay is running
- * @param suspectMsgId copies up to this id may have been presented before a crash
+ * @param suspectMsgId copies up to this id may have been delivered before a crash
  * @param holdsBack whether newly published messages wait for the replay
  */
 record LiveBacklogs(TreeMap<Long, Integer> ranges, int replayGeneration, long suspectMsgId, boolean holdsBack) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A cached log entry: its message slots, its body unless only the head was read, and its read count. Thread-safe. */
+/** A cached log entry: its messages' metadata, its body if that was read, and its read count. Thread-safe. */
 public final class LoadedEntry {
     private static final int SLOT_WEIGHT_BYTES = 200;
 
@@ -14,7 +14,7 @@ public final class LoadedEntry {
     private final int bodyBytes;
     private final AtomicLong reads = new AtomicLong();
 
-    /** The slots must be in id order, and the body must not be changed afterwards. */
+    /** The messages must be in id order, and the body must not be changed afterwards. */
     public LoadedEntry(List<MessageSlot> messages, byte[] body) {
         this(messages, body, body.length);
     }
@@ -29,7 +29,7 @@ public final class LoadedEntry {
         return body;
     }
 
-    /** Returns the length of the stored body that the slots refer to. */
+    /** Returns the length of the stored body, whether or not it was read. */
     int bodyBytes() {
         return bodyBytes;
     }
@@ -47,7 +47,7 @@ public final class LoadedEntry {
         return reads() * (bodyBytes / Math.max(1, messages.size()));
     }
 
-    /** Returns a message's slot, or null if the entry has none because compaction has removed it. */
+    /** Returns a message's metadata, or null if compaction has removed the message from the entry. */
     public @Nullable MessageSlot slot(long msgId) {
         int low = 0;
         int high = messages.size() - 1;

@@ -43,7 +43,7 @@ public final class LockTable {
         return term.get();
     }
 
-    /** Starts a new term. Call it after the locks of an ended link have been released. */
+    /** Changes the {@link #term}. Call it after the locks of a disconnected node have been released. */
     public void linkEnded() {
         term.incrementAndGet();
     }

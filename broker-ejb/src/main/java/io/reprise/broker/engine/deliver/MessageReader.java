@@ -49,19 +49,19 @@ public final class MessageReader {
         return scattered;
     }
 
-    /** Charges the caches to a budget, until {@link #close}. Call it before the first read. */
+    /** Counts the caches against a memory budget, until {@link #close}. Call it before the first read. */
     public void chargeTo(MemoryBudget budget) {
         cache.charge().open(budget);
         uploads.charge().open(budget);
     }
 
-    /** Ends the charge. The reader remains usable. */
+    /** Removes the caches from the memory budget. The reader remains usable. */
     public void close() {
         cache.charge().close();
         uploads.charge().close();
     }
 
-    /** Returns a message's slot if that needs no database access. */
+    /** Returns a message's metadata if that needs no database access. */
     @Nullable
     MessageSlot cachedSlot(long msgId) {
         LoadedEntry entry = cache.get(index.find(msgId).commitNo());
@@ -76,9 +76,9 @@ public final class MessageReader {
     /**
      * Reads a message.
      *
-     * @return null if the log no longer has it, or its entry's head is corrupt
-     * @throws BrokerException {@code CORRUPT_BODY} if its content is corrupt, which affects only this message [LOG.md
-     *     L11]
+     * @return null if the log no longer has it, or its entry's metadata is corrupt
+     * @throws BrokerException {@code CORRUPT_BODY} if its content is corrupt, which affects only this message
+     *     [LOG.md L11]
      * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
     public @Nullable StoredContent read(long msgId) {
@@ -115,7 +115,7 @@ public final class MessageReader {
                 : read(msgId, commitNo, bodyLoads.load(commitNo, () -> loadBody(commitNo, entry)));
     }
 
-    /** Compaction may have moved the content since the head was cached. */
+    /** Compaction may have moved the content since its location was cached. */
     private @Nullable StoredContent readUploaded(long commitNo, MessageSlot slot) {
         try {
             return new StoredContent(slot, content(NO_BODY, slot));
@@ -129,7 +129,7 @@ public final class MessageReader {
         }
     }
 
-    /** Returns null if the whole entry must be read: it is used often, was compacted since its head was read, or is damaged. */
+    /** Returns null if the whole entry must be read: it is used often, was compacted meanwhile, or is damaged. */
     private byte @Nullable [] readRange(long commitNo, LoadedEntry head, BodyLocation range) {
         if (head.reads() * ReadAhead.STATEMENT_BYTES > head.bodyBytes()) {
             return null;

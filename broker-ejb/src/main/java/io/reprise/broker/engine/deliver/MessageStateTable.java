@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * Tracks the {@link DeliveryState} of each message on an endpoint. A message is in exactly one collection: free,
- * prefetched, claimed, delayed or undeliverable. Guarded by the {@link DispatchMonitor}.
+ * Tracks the {@link DeliveryState} of each message on an endpoint. A message is in exactly one collection: free (ready
+ * for delivery), prefetched, claimed (taken by a session), delayed or undeliverable. Guarded by the
+ * {@link DispatchMonitor}.
  */
 final class MessageStateTable {
     private final Partitions partitions;
@@ -94,7 +95,7 @@ final class MessageStateTable {
         assert transitions.check(msgId, deliveryState(msgId));
     }
 
-    /** Maps a stored lane to the endpoint's current partition count. */
+    /** Maps a stored priority and partition to the endpoint's current partition count. */
     private int effectiveLane(int lane) {
         return Lanes.withPartition(lane, partitions.effectivePartition(Lanes.partition(lane)));
     }
@@ -123,7 +124,7 @@ final class MessageStateTable {
             raiseAttempts(msgId, newAttempts);
         } else if (dropClaim(msgId) || undeliverable.clearInDoubt(msgId)) {
             if (newAttempts == 0) {
-                remoteHistory.markDoubted(msgId, 0); // its prepared batch was rolled back
+                remoteHistory.markDoubted(msgId, 0); // its batch was prepared and then rolled back
             }
             raiseAttempts(msgId, newAttempts);
             if (notBeforeMillis > nowMillis) {
@@ -149,7 +150,7 @@ final class MessageStateTable {
         return oftenFailed.firstKey();
     }
 
-    /** Frees a message whose delivery was never presented. */
+    /** Makes a message available again whose delivery never reached the application. */
     void returnUnpresented(long msgId) {
         if (dropClaim(msgId)) {
             free.putBack(msgId);
@@ -258,7 +259,7 @@ final class MessageStateTable {
         assert transitions.check(msgId, deliveryState(msgId));
     }
 
-    /** Holds a corrupt message. Returns false if the session has not claimed it. */
+    /** Withholds a corrupt message from delivery. Returns false if the session has not claimed it. */
     boolean hold(EngineSession session, long msgId) {
         boolean held = claims.isClaimedBy(session, msgId) && dropClaim(msgId) && undeliverable.hold(msgId);
         if (held) {

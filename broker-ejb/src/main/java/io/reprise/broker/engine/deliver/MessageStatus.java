@@ -7,6 +7,7 @@ import io.reprise.broker.model.management.MessageState;
  *
  * @param attempts the deliveries counted so far
  * @param delayedUntilMillis the due time of a delayed message, in epoch milliseconds; otherwise 0
- * @param isDead for a held message, true if it could not be dead-lettered, and false if it is corrupt
+ * @param isDead for a message that is kept but not delivered, true if it could not be dead-lettered, and false if it is
+ *     corrupt
  */
 public record MessageStatus(MessageState state, int attempts, long delayedUntilMillis, boolean isDead) {}

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
-/** Frees delayed messages when they are due. Thread-safe, by means of the {@link DispatchMonitor}. */
+/** Offers delayed messages when they are due. Thread-safe, by means of the {@link DispatchMonitor}. */
 final class OfferTimer {
     private final DispatchMonitor monitor;
 
@@ -28,7 +28,7 @@ final class OfferTimer {
         schedule();
     }
 
-    /** Frees the delayed messages that are due, including those that became due through a clock jump. */
+    /** Offers the delayed messages that are due, including those that became due through a clock jump. */
     void offerDue() {
         boolean due;
         synchronized (monitor) {

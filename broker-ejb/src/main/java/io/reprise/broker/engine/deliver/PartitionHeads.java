@@ -11,7 +11,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** The first free message of each lane of a partitioned queue, in delivery order per consumer. Not thread-safe. */
+/** The first deliverable message of each partition and priority, in delivery order per consumer. Not thread-safe. */
 final class PartitionHeads<C> {
     private static final Comparator<Head> DELIVERY_ORDER =
             Comparator.<Head>comparingInt(head -> -Lanes.priority(head.lane())).thenComparingLong(Head::msgId);

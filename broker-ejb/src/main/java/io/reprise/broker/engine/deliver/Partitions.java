@@ -70,7 +70,6 @@ final class Partitions {
         return Optional.ofNullable(owners[partition]);
     }
 
-    /** Returns whether the queue is partitioned. */
     boolean areUsed() {
         return owners.length > 0;
     }
@@ -79,7 +78,6 @@ final class Partitions {
         return assignedCount(flow) > 0;
     }
 
-    /** Returns the number of flows that have at least one partition. */
     int flowCount() {
         return (int)
                 Arrays.stream(owners).filter(owner -> owner != null).distinct().count();

@@ -3,8 +3,8 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.log.AckRef;
 
 /**
- * A log record that must be stored before a message is presented. It marks the delivery attempt, or only advances the
- * delivery horizon to the message [LOG.md L24].
+ * A log record that must be stored before a message reaches the application. It records the delivery attempt, or only
+ * advances the {@link DeliveryHorizon} to the message [LOG.md L24].
  *
  * @param attempt the number of the attempt to mark; 0 to advance only the horizon
  * @param priority the message's priority, which selects the horizon

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The ids of the messages that are prefetched for sessions. They have not been read or presented, and do not count as
- * attempts. Prefetching is reversible: a session's buffer is returned if an earlier message becomes free, and an idle
- * session steals from other buffers. Guarded by the {@link DispatchMonitor}.
+ * The ids of the messages that are prefetched for sessions. They have not been read or passed to the application, and
+ * do not count as attempts. Prefetching is reversible: a session's buffer is returned if an earlier message becomes
+ * available, and an idle session steals from other buffers. Guarded by the {@link DispatchMonitor}.
  */
 final class PrefetchBuffers {
     private final FreeMessages free;
@@ -29,7 +29,7 @@ final class PrefetchBuffers {
     /**
      * Takes a session's next message, refilling its buffer first if that is empty.
      *
-     * @param prefetch the maximum number of unpresented messages, including the returned one; 0 disables prefetching
+     * @param prefetch the maximum number of prefetched messages, including the returned one; 0 disables prefetching
      * @param idleSessions the number of other sessions that wait for a message
      * @return {@link FreeMessages#NONE} if no message is available
      */
@@ -98,7 +98,6 @@ final class PrefetchBuffers {
         return size > 0 || !free.isEmpty();
     }
 
-    /** Returns a session's prefetched messages to the free messages. */
     void release(EngineSession session) {
         Set<Long> buffer = buffers.remove(session);
         if (buffer != null) {
@@ -107,7 +106,6 @@ final class PrefetchBuffers {
         }
     }
 
-    /** Returns all prefetched messages to the free messages. */
     void releaseAll() {
         for (EngineSession session : List.copyOf(buffers.keySet())) {
             release(session);

@@ -9,15 +9,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what one remote connection may send. A message that was open on a lost connection is <em>doubted</em>. It is
- * sent alone, as a <em>probe</em>, so that losing the connection again implicates no other message. See
- * docs/guarantees.md. Guarded by the {@link EngineConnection}.
+ * Decides what one remote connection may send. A message that was <em>open</em> (sent and unsettled) on a lost
+ * connection is <em>doubted</em>. It is sent alone, as a <em>probe</em>, so that losing the connection again implicates
+ * no other message. See docs/guarantees.md. Guarded by the {@link EngineConnection}.
  */
 final class ProbeGate {
     private static final long MAX_PAUSE_MILLIS = 60_000;
     private static final long NONE = -1;
 
-    /** The links whose next message waits to become a probe, with that message's strikes. */
+    /** The links that wait to send a probe, with the number of lost connections attributed to that message. */
     private final Map<RemoteLink, Integer> candidates = new HashMap<>(0);
 
     private final Set<RemoteLink> blocked = new LinkedHashSet<>(0);
@@ -116,7 +116,7 @@ final class ProbeGate {
         return pausedSinceMillis + (long) Math.min(MAX_PAUSE_MILLIS, 1_000 * Math.pow(2, Math.max(0, mostStrikes - 1)));
     }
 
-    /** While anything is open the pause keeps running, or a client that polls with drains would restart it each time. */
+    /** The pause runs on while a delivery is open, or a client that polls with drains would keep restarting it. */
     private void endPauseIfIdle() {
         if (openDeliveries == 0 && candidates.isEmpty()) {
             endPause();

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 
 /**
  * Records the lost connections and releases of an endpoint's messages at remote consumers. A message gets a
- * <em>strike</em> each time it is the oldest open delivery on a lost connection; see docs/guarantees.md. Guarded by the
- * {@link DispatchMonitor}.
+ * <em>strike</em> each time it is the oldest unsettled delivery on a lost connection; see docs/guarantees.md. Guarded
+ * by the {@link DispatchMonitor}.
  */
 final class RemoteDeliveryHistory {
     private static final int ALARM_STRIKES = 10;
@@ -33,7 +33,7 @@ final class RemoteDeliveryHistory {
         }
     }
 
-    /** Returns a message's strikes; empty if it was never marked as doubted. */
+    /** Returns a message's strikes; empty if it was never unsettled on a lost connection or in a failed batch. */
     OptionalInt strikes(long msgId) {
         int known = (int) strikes.getOrDefault(msgId, -1);
         return known < 0 ? OptionalInt.empty() : OptionalInt.of(known);
@@ -64,7 +64,7 @@ final class RemoteDeliveryHistory {
         suspects.add(msgId);
     }
 
-    /** Whether another node had the message when its link ended. */
+    /** Whether a consumer on another node had the message when the link to that node ended. */
     boolean isSuspect(long msgId) {
         return !suspects.isEmpty() && suspects.contains(msgId);
     }

@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session of a remote connection: it sends only what the {@link ProbeGate} admits, and tracks the open deliveries. Guarded by the
- * {@link EngineConnection}, which is not held while a message is read.
+ * A session of a remote connection: it sends only what the {@link ProbeGate} admits, and tracks the unsettled
+ * deliveries. Guarded by the {@link EngineConnection}, which is not held while a message is read.
  */
 final class RemoteLink implements RemoteSession {
     private final EngineConnection connection;
@@ -120,7 +120,7 @@ final class RemoteLink implements RemoteSession {
         session.whenClosed(callback);
     }
 
-    /** Whether a drain is in progress that has not produced a message. */
+    /** Whether the client is draining its credit, and no message has been found for it. */
     boolean drainsEmpty() {
         return drainsEmpty;
     }
@@ -143,7 +143,7 @@ final class RemoteLink implements RemoteSession {
         return session.find(token);
     }
 
-    /** The gate opens after the action, so that the next message cannot overtake a returning one. */
+    /** The next message is admitted only after the action, so that it cannot overtake one that is being returned. */
     @Override
     public void apply(Delivery delivery, DeliveryAction action) {
         synchronized (connection) {
@@ -182,7 +182,8 @@ final class RemoteLink implements RemoteSession {
     }
 
     /**
-     * Returns the open deliveries to the endpoint as doubted. No strike is counted if the broker itself ended the flow.
+     * Returns the unsettled deliveries to the endpoint after a lost connection. The loss is attributed to the oldest
+     * (see {@link RemoteDeliveryHistory}), unless the broker itself ended the flow.
      */
     void doubtOpen(boolean blame) {
         boolean strike = blame && session.flow().end().isEmpty();

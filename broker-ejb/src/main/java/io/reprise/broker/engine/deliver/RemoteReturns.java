@@ -15,7 +15,7 @@ final class RemoteReturns {
         this.timer = timer;
     }
 
-    /** Returns a delivery that was open when its connection ended, and offers it once it is stored as doubted. */
+    /** Takes back a delivery that was unsettled when its connection ended, and offers it once the log records that. */
     void returnDoubted(EngineDelivery delivery, boolean strike, boolean probe) {
         if (!delivery.isPresented()) {
             return;
@@ -57,7 +57,10 @@ final class RemoteReturns {
         timer.schedule();
     }
 
-    /** A partition has only one consumer, so there a withheld message stays in flight until its session closes. */
+    /**
+     * Stops offering a message to this consumer. A partition has no other, so there the message stays in flight until
+     * its session closes.
+     */
     void withhold(EngineDelivery delivery) {
         long expirationMillis = delivery.expirationMillis();
         if (expirationMillis != 0

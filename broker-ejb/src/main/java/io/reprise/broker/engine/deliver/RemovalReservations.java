@@ -20,8 +20,8 @@ public final class RemovalReservations {
     }
 
     /**
-     * Reserves up to {@code max} messages with ids up to {@code lastMsgId}. This includes held messages, but not those
-     * in flight or in doubt. The caller must {@link #restore} any that it does not remove.
+     * Reserves up to {@code max} messages with ids up to {@code lastMsgId}. This includes undeliverable (held)
+     * messages, but not those in flight or in doubt. The caller must {@link #restore} any that it does not remove.
      */
     public List<Long> reserve(int max, long lastMsgId) {
         synchronized (monitor) {
@@ -57,7 +57,7 @@ public final class RemovalReservations {
         }
     }
 
-    /** Reserves a message that the session has claimed but not presented. Returns false if it was removed meanwhile. */
+    /** Reserves a message that the session has taken but not delivered. Returns false if it was removed meanwhile. */
     boolean reserveClaimed(EngineSession session, long msgId) {
         return monitor.tryChange(() -> monitor.messages().reserveClaimed(session, msgId));
     }
@@ -77,7 +77,7 @@ public final class RemovalReservations {
         timer.schedule();
     }
 
-    /** Holds reserved messages that could not be dead-lettered, until {@link #releaseHeld}. */
+    /** Withholds reserved messages that could not be dead-lettered from delivery, until {@link #releaseHeld}. */
     void hold(List<MessageSlot> messages, DeathReason reason) {
         monitor.changeAndWakeAll(
                 () -> messages.forEach(slot -> monitor.messages().holdReserved(slot, reason)));
@@ -108,7 +108,7 @@ public final class RemovalReservations {
                 .orElse(0);
     }
 
-    /** Holds a reserved message that cannot be read. */
+    /** Withholds a reserved message that cannot be read from delivery. */
     public void holdCorrupt(long msgId) {
         monitor.change(() -> monitor.messages().holdCorrupt(msgId));
     }

@@ -33,7 +33,6 @@ public final class ReplayWakeup {
         stalls.put(endpointId, new Stall(reason, alarmMillis));
     }
 
-    /** Records that a replay is not stalled. */
     public void advanced(long endpointId) {
         stalls.remove(endpointId);
     }

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * the log for each priority, so reading whole entries would fetch every message that often. This fetches only the
  * messages that come next.
  *
- * <p>Messages and entry heads go into the {@link EntryCache} under negative keys, and share its bound. Special cases,
- * such as a moved, large or corrupt message, are left to the {@link MessageReader}. Thread-safe; a cache miss blocks on
- * the database.
+ * <p>Messages and entry metadata go into the {@link EntryCache} under negative keys, and share its bound. Special
+ * cases, such as a moved, large or corrupt message, are left to the {@link MessageReader}. Thread-safe; a cache miss
+ * blocks on the database.
  */
 final class ScatteredReader {
     static final int MAX_MESSAGES = 256;

@@ -47,7 +47,7 @@ final class SelectiveClaim {
             }
             boolean matches = step.action() == Action.ROUTE ? route(step) : matchesSelector(step);
             if (matches && step.action() == Action.ROUTE) {
-                readCount--; // taking it is part of this read
+                readCount--; // claiming the match does not count as another read
             } else if (matches && dispatch.sessionDispatcher().claimMatching(session, scan, step.msgId())) {
                 return step.msgId();
             } else if (step.action() == Action.TEST) {
@@ -89,7 +89,7 @@ final class SelectiveClaim {
 
     /**
      * Returns null if the message is gone or corrupt. It then counts as a match, so that the session that claims it
-     * holds it [LOG.md L11].
+     * finds and withholds it [LOG.md L11].
      */
     private @Nullable SelectorInput read(Step step) {
         long msgId = step.msgId();

@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass through an endpoint's free messages that all its selectors share [LOG.md L14]. The session that reaches a message first
- * reads it, and the message is routed to each {@link SelectorScan} that it matches. A message that returns is routed again. Guarded by
- * the {@link DispatchMonitor}.
+ * One pass through an endpoint's deliverable (free) messages that all its selectors share [LOG.md L14]. The session
+ * that reaches a message first reads it, and the message is routed to each {@link SelectorScan} that it matches. A
+ * message that returns is routed again. Guarded by the {@link DispatchMonitor}.
  */
 final class SelectorRouter {
     /** The matches that all scans of an endpoint may hold, at a few bytes each. */
@@ -67,7 +67,7 @@ final class SelectorRouter {
     void add(SelectorScan scan) {
         if (scans.isEmpty()) {
             pending.clear();
-            // The id index finds a message in the backlog without reading the others again.
+            // Selectors on ids use the IdIndex for the existing backlog, so the router can skip it.
             Arrays.setAll(position, priority -> scan.usesIndex() ? free.last(priority) : FreeMessages.NONE);
             active = (1 << Lanes.PRIORITIES) - 1;
         }

@@ -158,7 +158,7 @@ final class SessionDispatcher {
         return stored == null ? reader.read(msgId) : stored;
     }
 
-    /** The messages that sessions have reserved and not read, and the free ones that follow this one in its priority. */
+    /** Returns the messages likely to be read next: those taken or prefetched, and then those that follow this one. */
     private List<Long> upcoming(long msgId) {
         synchronized (monitor) {
             MessageStateTable messages = monitor.messages();
@@ -180,7 +180,7 @@ final class SessionDispatcher {
     ClaimInfo claimInfo(int priority, long msgId) {
         synchronized (monitor) {
             int attempts = monitor.messages().attempts(msgId);
-            // A copy that a replay added after a crash cannot have been presented before the crash, however old its id
+            // A copy that a replay added after a crash cannot have been delivered before the crash, however old its id
             // is.
             boolean suspect = monitor.backlogs().isCopy(msgId)
                     ? msgId <= monitor.backlogs().suspectMsgId()
@@ -222,8 +222,8 @@ final class SessionDispatcher {
     }
 
     /**
-     * Presents a delivery. From here on it counts as an attempt. Returns false if its message was removed meanwhile,
-     * the session has ended or delivery is paused.
+     * Records that a delivery is being passed to the application. From here on it counts as an attempt. Returns false
+     * if its message was removed meanwhile, the session has ended or delivery is paused.
      */
     boolean present(EngineDelivery delivery) {
         return handOut(delivery, delivery::recordPresented);
@@ -266,7 +266,6 @@ final class SessionDispatcher {
         monitor.changeAndWakeAll(() -> {});
     }
 
-    /** Returns a session's unsettled deliveries. */
     List<EngineDelivery> presentedTo(EngineSession session) {
         synchronized (monitor) {
             return monitor.messages().claims().presentedTo(session);
@@ -275,7 +274,7 @@ final class SessionDispatcher {
 
     // ---- Returning ----
 
-    /** Returns a delivery without counting it. If it is marked in the log, the mark is withdrawn first. */
+    /** Returns a delivery to the endpoint without counting it. A record of it in the log is withdrawn first. */
     void release(EngineDelivery delivery) {
         if (delivery.isMarked()) {
             beginReturn(delivery, DeliveryState.RETURNING);
@@ -328,7 +327,7 @@ final class SessionDispatcher {
         }
     }
 
-    /** Holds a corrupt message. Returns false if it was removed meanwhile. */
+    /** Withholds a corrupt message from delivery. Returns false if it was removed meanwhile. */
     boolean hold(EngineSession session, long msgId) {
         return monitor.tryChange(() -> monitor.messages().hold(session, msgId));
     }

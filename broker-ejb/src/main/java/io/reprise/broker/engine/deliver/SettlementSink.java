@@ -13,18 +13,18 @@ public interface SettlementSink {
      */
     PendingOutcome fail(EngineDelivery delivery);
 
-    /** Withdraws the log mark of a delivery that was never presented, and then offers the message again. */
+    /** Withdraws the log's record of a delivery that never reached the application, and then offers it again. */
     void release(EngineDelivery delivery);
 
-    /** Registers a presented delivery, which is marked in the log unless it is settled quickly [LOG.md L24]. */
+    /** Registers a delivery in progress, which the log records unless it is settled quickly [LOG.md L24]. */
     void presented(EngineDelivery delivery);
 
-    /** Stores a delivery mark before a message is presented [LOG.md L24]. */
+    /** Stores the record that a delivery needs before it reaches the application [LOG.md L24]. */
     PendingOutcome storeMark(PendingDeliveryMark mark);
 
-    /** Dead-letters messages reserved on {@code source}: moves each to a dead message queue, deletes or holds it. */
+    /** Dead-letters messages reserved on {@code source}: each is moved, deleted, or kept without being delivered. */
     PendingOutcome deadLetter(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason);
 
-    /** Reports the time from a message's arrival to its first presentation. Not called for replayed copies. */
+    /** Reports the time from a message's arrival to its first delivery. Not called for replayed copies. */
     void delivered(long millis);
 }

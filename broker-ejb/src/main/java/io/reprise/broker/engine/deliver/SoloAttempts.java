@@ -4,10 +4,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * After a crash, runs the last allowed attempt of a suspect message while no other in-process session of the endpoint
- * has a message. Otherwise another message that crashes the server could use up that attempt. The first timeout ends
- * the rule, so that a session that holds its messages delays the endpoint only once. Guarded by the {@link
- * DispatchMonitor}.
+ * After a crash, runs the last allowed attempt of a message that may have caused it while no other in-process session
+ * of the endpoint has a message. Otherwise another message that crashes the server could use up that attempt. The first
+ * timeout ends the rule, so that a session that holds its messages delays the endpoint only once. Guarded by the
+ * {@link DispatchMonitor}.
  */
 final class SoloAttempts {
     private static final long LIMIT_MILLIS = 10_000;

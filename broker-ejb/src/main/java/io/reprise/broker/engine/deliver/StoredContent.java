@@ -2,5 +2,5 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.log.MessageSlot;
 
-/** A message read from the log: its metadata from the entry's head, and its stored bytes. */
+/** A message read from the log: its metadata and its stored bytes. */
 public record StoredContent(MessageSlot slot, byte[] content) {}

@@ -9,9 +9,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The messages that no session can currently receive. Guarded by the {@link DispatchMonitor}. */
+/**
+ * The messages that no session can currently receive. Those that are corrupt or could not be dead-lettered are called
+ * <em>held</em>. Guarded by the {@link DispatchMonitor}.
+ */
 final class UndeliverableMessages {
-    /** Messages acknowledged in a prepared branch that is not yet committed or rolled back. */
+    /** Messages acknowledged in a prepared XA branch that is not yet committed or rolled back. */
     private final Set<Long> inDoubt = new HashSet<>();
     /** Corrupt messages, which are kept but not delivered [LOG.md L11]. */
     private final Set<Long> corrupt = new HashSet<>();
@@ -22,7 +25,7 @@ final class UndeliverableMessages {
     /** Messages reserved for removal, each with the due time of its delay, or 0 if it had none. */
     private final Map<Long, Long> reserved = new HashMap<>();
 
-    /** Marks a message as acknowledged in a prepared branch, which cancels any reservation for removal. */
+    /** Marks a message as acknowledged in a prepared XA branch, which cancels any reservation for removal. */
     void markInDoubt(long msgId) {
         reserved.remove(msgId);
         takeDead(msgId);
@@ -116,7 +119,6 @@ final class UndeliverableMessages {
         return inDoubt.size();
     }
 
-    /** Returns the number of messages that are corrupt or could not be dead-lettered. */
     int heldCount() {
         return corrupt.size() + expired.size() + exhausted.size();
     }

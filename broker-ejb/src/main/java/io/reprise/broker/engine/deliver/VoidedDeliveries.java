@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Presented deliveries that became void when a replay started or ended. If such a message is restored, its attempt
- * counts, even if it was too short to be marked in the log. Guarded by the {@link DispatchMonitor}.
+ * Deliveries whose messages a replay's start or end removed while an application was processing them. If such a message
+ * is restored, its attempt counts, even if it was too short to be recorded in the log. Guarded by the
+ * {@link DispatchMonitor}.
  */
 final class VoidedDeliveries {
     private final Map<AckRef, Integer> deliveries = new HashMap<>(0);
@@ -18,7 +19,7 @@ final class VoidedDeliveries {
         presented.forEach(delivery -> deliveries.merge(delivery.ref(), delivery.deliveryCount(), Math::max));
     }
 
-    /** Passes each restored message's id and delivery count on, and keeps only those still set aside. */
+    /** Reports each restored message's id and delivery count, and keeps only those that a replay still suspends. */
     void restore(EndpointState state, BiConsumer<Long, Integer> action) {
         deliveries.entrySet().removeIf(entry -> {
             AckRef ref = entry.getKey();

@@ -99,7 +99,7 @@ public final class VpnDispatch {
         }
     }
 
-    /** Returns the acknowledgements of prepared branches on an endpoint. */
+    /** Returns the acknowledgements of prepared XA branches on an endpoint. */
     private static Set<AckRef> inDoubtAcks(long endpointId, VpnState vpn) {
         Set<AckRef> acks = new HashSet<>();
         for (BranchState branch : vpn.branches()) {
@@ -119,7 +119,7 @@ public final class VpnDispatch {
         return dispatch;
     }
 
-    /** Holds reserved messages that could not be dead-lettered, until {@link #releaseHeld} finds space for them. */
+    /** Withholds messages that could not be dead-lettered, until {@link #releaseHeld} finds space for them. */
     public void hold(
             EndpointDispatch dispatch,
             List<MessageSlot> messages,
@@ -131,7 +131,7 @@ public final class VpnDispatch {
         }
     }
 
-    /** Offers the held messages that can now be dead-lettered or delivered. */
+    /** Offers the withheld messages that can now be dead-lettered or delivered. */
     public void releaseHeld() {
         endpointsWithHeld.forEach((endpointId, capacity) -> {
             EndpointDispatch dispatch = endpoints.get(endpointId);
@@ -144,7 +144,7 @@ public final class VpnDispatch {
         });
     }
 
-    /** Wakes all waiting sessions after a pause in which nothing could be presented. */
+    /** Wakes all waiting sessions after a pause in which nothing could be delivered. */
     public void resume() {
         endpoints.values().forEach(dispatch -> dispatch.sessionDispatcher().wakeAll());
     }
@@ -191,7 +191,6 @@ public final class VpnDispatch {
         }
     }
 
-    /** Returns the metrics summed over all endpoints. */
     public DispatchTotals totals() {
         DispatchCounters counters = new DispatchCounters();
         synchronized (deletedCounters) {
@@ -220,7 +219,7 @@ public final class VpnDispatch {
         return dispatch == null ? "endpoint " + endpointId : dispatch.config().label();
     }
 
-    /** Ends all flows. Presented deliveries can still be settled. */
+    /** Ends all flows. Deliveries that applications already have can still be settled. */
     public void endAll(String reason) {
         locks.end(reason);
         endpoints.values().forEach(dispatch -> dispatch.end(ErrorCode.VPN_DOWN, reason));
@@ -291,7 +290,7 @@ public final class VpnDispatch {
         }
     }
 
-    /** Applies an effect if it is a step of a replay. */
+    /** Applies a change that the log records, if it is a step of a replay. */
     private void applyReplayEffect(Effect effect, VpnState state, Set<InitialDelay> delays) {
         if (effect instanceof ReplayStarted started) {
             restart(started.endpointId(), state);

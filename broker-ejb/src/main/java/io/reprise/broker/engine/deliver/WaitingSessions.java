@@ -41,7 +41,6 @@ final class WaitingSessions {
         return waiting.isEmpty();
     }
 
-    /** Returns the number of sessions that are waiting or signalled. */
     int idleCount() {
         return waiting.size() + signalled.size();
     }

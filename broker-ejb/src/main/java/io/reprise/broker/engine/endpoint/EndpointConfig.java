@@ -44,7 +44,7 @@ public record EndpointConfig(
         return isTemporary() || EndpointName.isMqtt(name);
     }
 
-    /** Returns whether it stores direct messages. An MQTT session's queue does not, as they arrive live. */
+    /** Returns whether it stores direct messages. An MQTT session's queue does not: its client gets them at once. */
     public boolean acceptsDirect() {
         return !EndpointName.isMqtt(name) || name.startsWith(EndpointName.MQTT_SHARE_PREFIX);
     }

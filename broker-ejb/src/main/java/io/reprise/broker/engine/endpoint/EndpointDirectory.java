@@ -75,7 +75,7 @@ public final class EndpointDirectory {
         return byId.get(id);
     }
 
-    /** Returns the named endpoint, or null. The default dead message queue is also found by its alias. */
+    /** Returns the named endpoint, or null. The default dead message queue is found by both its names. */
     public @Nullable EndpointConfig byName(EndpointKind kind, String name) {
         boolean undelivered = kind == EndpointKind.QUEUE && name.equals(EndpointName.UNDELIVERED);
         return names(kind).get(undelivered ? EndpointName.DEAD_MESSAGE_QUEUE.text() : name);

@@ -49,7 +49,6 @@ public final class EndpointEntities {
         }
     }
 
-    /** Puts an endpoint's subscriptions into the routing table. */
     public static void addRoutes(EndpointConfig endpoint, RoutingTable routing) {
         if (endpoint.kind() == EndpointKind.QUEUE) {
             routing.addQueue(endpoint.id(), endpoint.name(), endpoint.subscriptions());

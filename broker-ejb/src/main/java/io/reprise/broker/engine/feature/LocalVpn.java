@@ -5,7 +5,7 @@ import io.reprise.broker.engine.client.ClientRegistry;
 import io.reprise.broker.engine.commit.CommitCounters;
 import org.jspecify.annotations.Nullable;
 
-/** A VPN on this server, across its ownership epochs. Thread-safe. */
+/** A VPN on this server, which may lose and regain its ownership. Thread-safe. */
 public interface LocalVpn {
     String vpn();
 

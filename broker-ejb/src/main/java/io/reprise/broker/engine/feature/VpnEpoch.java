@@ -5,7 +5,7 @@ import io.reprise.broker.engine.live.LiveEngine;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import java.util.concurrent.Executor;
 
-/** One ownership epoch of a VPN. Thread-safe. */
+/** One ownership epoch of a VPN: the time from a takeover until this server stops serving it. Thread-safe. */
 public interface VpnEpoch {
     VpnCore core();
 

@@ -4,11 +4,11 @@ import io.reprise.broker.engine.live.InitialMessages.InitialMessage;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 
 /**
- * Charges one subscriber's buffered messages to the memory budget. Subscribers share a message's content. Guarded by
- * the subscriber's monitor.
+ * Counts one subscriber's buffered messages against the memory budget. Subscribers share a message's content. Guarded
+ * by the subscriber's monitor.
  */
 final class BufferCharge {
-    /** The references to contents are charged in blocks, so that a subscriber that keeps up changes no broker-wide counter for them. */
+    /** Buffer entries are counted in blocks, so that a subscriber that keeps up changes no broker-wide counter. */
     private static final int BLOCK_MESSAGES = 128;
 
     private static final int BLOCK_BYTES = 8 * BLOCK_MESSAGES;
@@ -29,7 +29,7 @@ final class BufferCharge {
         }
     }
 
-    /** Removes an update's charge; {@code taken} is false if it was discarded instead of received. */
+    /** Stops counting an update; {@code taken} is false if it was discarded instead of received. */
     void remove(Update update, boolean taken) {
         if (updates-- % BLOCK_MESSAGES == 0) {
             chargeReferences();
@@ -37,7 +37,7 @@ final class BufferCharge {
         account.drop(update.content().charge(), taken);
     }
 
-    /** Charges a subscription's snapshots or history, until {@link #remove(InitialMessages)}. */
+    /** Counts the retained or past messages selected for a subscription, until {@link #remove(InitialMessages)}. */
     void add(InitialMessages initial) {
         initialMessages += initial.messages().size();
         chargeReferences();

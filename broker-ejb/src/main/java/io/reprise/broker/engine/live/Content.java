@@ -54,7 +54,7 @@ final class Content {
         this.charge = new SharedBytes((long) sizeBytes + OVERHEAD_BYTES + (long) properties * PROPERTY_BYTES);
     }
 
-    /** Returns the memory that is charged while any subscriber holds this content. */
+    /** Returns the memory that counts against the budget while any subscriber holds this content. */
     SharedBytes charge() {
         return charge;
     }
@@ -157,7 +157,7 @@ final class Content {
         return new LiveMessage(decoded, guaranteed, position, head, arrivalMillis);
     }
 
-    /** Returns whether this is a direct message that deletes its subject's snapshot. */
+    /** Returns whether this is a direct message that deletes its topic's retained message. */
     boolean deletesSnapshot() {
         Message cached = message;
         return cached != null && cached.deletesSnapshot();

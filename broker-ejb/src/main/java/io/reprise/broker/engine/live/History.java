@@ -6,12 +6,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recent guaranteed messages of all subjects, kept by id for history requests and recovery. They are limited by
- * age, by count per subject and by total size. Each subject keeps its newest messages without gaps. Used only by the
- * live loop.
+ * The recent guaranteed messages of all subjects (topics), kept by id for history requests and recovery. They are
+ * limited by age, by count per subject and by total size. Each subject keeps its newest messages without gaps. Used
+ * only by the live loop.
  */
 final class History {
-    /** The bytes charged per message in addition to its size. */
+    /** The bytes counted per message in addition to its size. */
     static final int OVERHEAD_BYTES = 64;
 
     private static final int MIN_CAPACITY = 64;
@@ -45,7 +45,6 @@ final class History {
         return bytes;
     }
 
-    /** Returns the changes since the last call. */
     HistoryChanges takeChanges() {
         HistoryChanges taken = changes;
         changes = new HistoryChanges();

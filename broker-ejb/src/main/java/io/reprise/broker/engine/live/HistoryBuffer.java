@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.live;
 
-/** A circular buffer of one subject's newest messages, oldest first and without gaps. Used only by the live loop. */
+/** A circular buffer of one topic's newest messages, oldest first and without gaps. Used only by the live loop. */
 final class HistoryBuffer {
     /** The longs per message: id, time received, and size with the lifetime in the upper 32 bits. */
     private static final int COLUMNS = 3;

@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the snapshots, history or missed messages that a new subscriber receives first; see docs/snapshots.md. Used
- * only by the live loop. It never reads the database.
+ * Selects the snapshots (retained messages), recent messages or missed messages that a new subscriber receives first;
+ * see docs/snapshots.md. Used only by the live loop. It never reads the database.
  */
 final class InitialMessageSelector {
     private final Subjects subjects;

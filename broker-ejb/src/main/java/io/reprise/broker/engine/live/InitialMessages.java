@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots or history that a subscriber receives before live messages. The live loop selects them in one step, and
- * the subscriber's thread reads their content.
+ * The retained messages (snapshots) or recent messages (history) that a subscriber receives before live messages. The
+ * live loop selects them in one step, and the subscriber's thread reads their content.
  *
  * @param messages in delivery order
  * @param recoveryComplete whether the requested recovery found every missed message; null if no recovery was requested
@@ -17,7 +17,7 @@ record InitialMessages(
         List<InitialMessage> messages, @Nullable Boolean recoveryComplete, long throughMsgId) {
     /** A reference to one selected message. */
     sealed interface InitialMessage {
-        /** Returns the position of the subject's newest guaranteed message at the time of subscribing. */
+        /** Returns the sequence position of the topic's newest guaranteed message at the time of subscribing. */
         SubjectPosition head();
     }
 

@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Charges a VPN's snapshots and the queue of its live loop to the memory budget. Used only by the live loop, unless a
- * method says otherwise.
+ * Counts a VPN's retained messages and the queue of its {@link LiveLoop} against the memory budget. Used only by the
+ * live loop, unless a method says otherwise.
  */
 final class LiveCharge {
     private final MemoryBudget budget;

@@ -17,9 +17,9 @@ import java.util.function.Supplier;
  * @param store writes to the log
  * @param executor runs the live loop, which never blocks
  * @param timer ends conflation intervals
- * @param clock measures the age of snapshots and history
+ * @param clock measures the age of retained and recent messages
  * @param settings supplies the current VPN settings; must be cheap
- * @param memory the budget that buffers are charged to
+ * @param memory the budget that buffers count against
  * @param onError receives an error from the loop, after which the VPN must be recovered
  */
 public record LiveContext(

@@ -34,9 +34,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a VPN's live subscribers, snapshots and history for one ownership epoch [LOG.md L27, L28]. Events enter an
- * {@link Inbox}, the {@link LiveLoop} applies them to the {@link LiveState}, and each subscriber's own thread reads the
- * resulting messages. Thread-safe.
+ * Serves a VPN's live subscribers, which have no endpoint, for one ownership epoch [LOG.md L27, L28]. For each
+ * <em>subject</em> (topic) it keeps a <em>snapshot</em> (the last retained message) and a <em>history</em> (the recent
+ * guaranteed messages). Events enter an {@link Inbox}, the {@link LiveLoop} applies them to the {@link LiveState}, and
+ * each subscriber's own thread reads the resulting messages. Thread-safe.
  */
 public final class LiveEngine implements LiveFeed {
     /** The largest message that any endpoint accepts. */
@@ -431,7 +432,7 @@ public final class LiveEngine implements LiveFeed {
         }
     }
 
-    /** Opens a tap. {@code check} throws if the client may not subscribe to a filter. */
+    /** Opens a best-effort subscriber. {@code check} throws if the client may not subscribe to a filter. */
     public Tap openTap(Runnable onReady, ClientCounters client, Consumer<TopicFilter> check) {
         requireServed();
         return new Tap(loop, state, host, onReady, client, check, context.memory());

@@ -62,7 +62,7 @@ final class LiveEventReader {
         return null;
     }
 
-    /** Returns a snapshot's message; null if it has expired or is deleted. Throws if it is unreadable. */
+    /** Returns a retained message; null if it has expired or is deleted. Throws if it is unreadable. */
     @Nullable
     LiveMessage readSnapshot(Snapshot snapshot) {
         Content inMemory = snapshot.inMemory();
@@ -83,8 +83,8 @@ final class LiveEventReader {
     }
 
     /**
-     * Returns whether a message is due and has not expired. This checks the content, because entry heads written by
-     * older releases may lack these times.
+     * Returns whether a message is due and has not expired. This checks the content, because metadata written by older
+     * releases may lack these times.
      */
     boolean isDeliverable(LiveMessage live) {
         long nowMillis = context.clock().millis();

@@ -26,9 +26,9 @@ public interface LiveFeed {
     /**
      * Reports a stored message during recovery. Called by one thread, in id order, before any client is served.
      *
-     * @param snapshot whether it is its subject's snapshot
-     * @param inHistory whether it is recent enough for the history, provided that it has a position on its subject. If
-     *     so, the subject's last message is reported too, but others may be missing
+     * @param snapshot whether it is its topic's retained message
+     * @param inHistory whether it is recent enough for the history, provided that it has a sequence number on its
+     *     topic. If so, the topic's last message is reported too, but others may be missing
      */
     void recovered(MessageSlot slot, boolean snapshot, boolean inHistory);
 

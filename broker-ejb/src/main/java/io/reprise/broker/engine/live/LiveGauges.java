@@ -5,7 +5,7 @@ import io.reprise.broker.model.live.LiveStatistics;
 /**
  * The sizes of a VPN's live state at one moment.
  *
- * @param snapshotBytes the size of the snapshot contents in memory
+ * @param snapshotBytes the size of the retained messages in memory
  * @param cachedBytes the size of the history, including the overhead per message
  */
 record LiveGauges(

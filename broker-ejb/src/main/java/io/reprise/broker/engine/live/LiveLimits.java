@@ -3,7 +3,8 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.model.management.VpnSettings;
 
 /**
- * The VPN settings that limit snapshots and history, as primitives for fast access.
+ * The VPN settings that limit snapshots (retained messages) and history (recent messages), as primitives for fast
+ * access.
  *
  * @param snapshotMillis the lifetime of a snapshot; 0 means unlimited
  * @param maxSnapshots the maximum number of snapshots whose content is in memory

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies each event to the subjects and subscribers. Used only by the live loop, one event at a time and in order. It
- * never blocks or reads the database.
+ * Applies each event to the {@link Subjects} and subscribers. Used only by the live loop, one event at a time and in
+ * order. It never blocks or reads the database.
  */
 final class LiveState {
     private final LiveCounters counters;
@@ -148,7 +148,7 @@ final class LiveState {
         }
     }
 
-    /** Records that a direct snapshot has been stored, unless a newer snapshot has replaced it. */
+    /** Records that a retained direct message has been stored, unless a newer one has replaced it. */
     private void onSnapshotStored(MessageSlot slot, LiveLimits limits) {
         Subject subject = subjects.find(slot.topic());
         Content written = subject == null ? null : unwritten.contentInBatch(subject);
@@ -182,7 +182,7 @@ final class LiveState {
         }
     }
 
-    /** Delivers a duplicate publish, without a position, to the subscribers that requested no initial messages. */
+    /** Delivers a duplicate publish, without a sequence number, to subscribers that requested no initial messages. */
     void retransmitted(Message message, long receivedMillis) {
         String topic = message.topic().text();
         Content content = Content.direct(
@@ -238,7 +238,7 @@ final class LiveState {
         }
     }
 
-    /** Changes a tap's filters and selects snapshots, with no message in between. */
+    /** Changes a tap's filters and selects retained messages atomically, so that no message falls in between. */
     InitialMessages changeFilters(Tap tap, Runnable setFilters, List<TopicFilter> snapshotFilters) {
         subscriptions.remove(tap);
         setFilters.run();
@@ -271,14 +271,14 @@ final class LiveState {
         }
     }
 
-    /** Ends a subscriber that missed a message. A tap continues, because it is allowed to have gaps. */
+    /** Ends a subscriber that missed a message. A {@link Tap} continues, because it may have gaps. */
     private void reportGap(Subscriber stream) {
         if (!(stream instanceof Tap)) {
             end(stream, "missed a delayed message: the VPN's limit for delayed messages is reached");
         }
     }
 
-    /** Ends a subscriber because the loop is far behind. A tap continues, because it may drop messages. */
+    /** Ends a subscriber because the loop is far behind. A {@link Tap} continues, because it may drop messages. */
     private void offerWhenBehind(Subscriber stream, Update update) {
         if (stream instanceof Tap) {
             offer(stream, update);

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 /** The log operations that the {@link LiveEngine} needs. Thread-safe. */
 public interface LiveStore {
     /**
-     * Prepares retained direct messages, at most one per subject, to be stored as snapshots. Blocks on the database if
-     * large ones must be uploaded.
+     * Prepares retained direct messages, at most one per subject (topic), to be stored as its snapshot. Blocks on the
+     * database if large ones must be uploaded.
      */
     PreparedSnapshots prepare(List<DirectSnapshot> snapshots);
 
@@ -56,7 +56,7 @@ public interface LiveStore {
     PendingOutcome delete(String subject);
 
     /**
-     * Promotes a direct message to the matching endpoints and the replay log, if they have room. Blocks only with
+     * Stores a direct message for the matching endpoints and the replay log, if they have room. Blocks only with
      * {@code promotionPolicy=backpressure}. Called by {@link LiveSubjects#publish} after the message has been queued
      * for live subscribers.
      *

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One subscriber's bounded buffer. When it is full, the oldest direct messages are dropped; guaranteed messages never
- * are. With conflation, the newest message of each subject is held until the interval ends, in arrival order. Guarded
- * by the stream's monitor.
+ * are. With conflation, the newest message of each topic is held until the interval ends, in arrival order. Guarded by
+ * the stream's monitor.
  */
 final class StreamBuffer {
     private final int maxMessages;
@@ -46,7 +46,7 @@ final class StreamBuffer {
         return true;
     }
 
-    /** Like {@link #add}, but holds the update until the interval ends, replacing its subject's previous one. */
+    /** Like {@link #add}, but holds the update until the interval ends, replacing its topic's previous one. */
     boolean conflate(Update update) {
         Update replaced = conflated.remove(update.topic());
         if (replaced != null) {
@@ -72,7 +72,6 @@ final class StreamBuffer {
         return any;
     }
 
-    /** Removes and returns the oldest update, or null if there is none. */
     @Nullable
     Update poll() {
         Update oldestGuaranteed = guaranteed.peek();
@@ -102,7 +101,7 @@ final class StreamBuffer {
         return result;
     }
 
-    /** Returns whether a subject's later message will be seen: none was ever dropped, or one is buffered. */
+    /** Returns whether a topic's later message will be seen: none was ever dropped, or one is buffered. */
     boolean hasLater(String topic) {
         return !everDiscarded
                 || conflated.containsKey(topic)

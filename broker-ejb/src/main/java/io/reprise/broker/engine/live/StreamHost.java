@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** The operations that a stream needs from its VPN. Thread-safe. */
 interface StreamHost {
     /**
-     * Reads a snapshot or history message, or returns null if it should be skipped.
+     * Reads a retained or past message, or returns null if it should be skipped.
      *
-     * @param hasLaterUpdate tests whether the subscriber will receive a later message on a subject
+     * @param hasLaterUpdate tests whether the subscriber will receive a later message on a topic
      * @throws BrokenStreamException if the message is unavailable
      */
     LiveEvent.@Nullable Received read(InitialMessage initial, Predicate<String> hasLaterUpdate);

@@ -6,8 +6,9 @@ import io.reprise.broker.model.live.SubjectPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live state of one topic. There may be millions of instances, so avoid adding fields. Used only by the live loop,
- * except that any thread may read {@link #content}.
+ * The live state of one topic: its sequence position, snapshot (last retained message) and history (recent messages).
+ * There may be millions of instances, so avoid adding fields. Used only by the live loop, except that any thread may
+ * read {@link #content}.
  */
 final class Subject {
     final String topic;

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A VPN's subjects in use, with their positions, snapshots and history. Used only by the live loop. */
+/** A VPN's {@link Subject}s: the topics that have live state. Used only by the live loop. */
 final class Subjects {
     private final Map<String, Subject> byTopic = new HashMap<>();
 
@@ -211,14 +211,14 @@ final class Subjects {
     }
 
     /**
-     * Returns whether a message took its position before its delivery time, because the delayed messages were at their limit or an older
-     * release stored it. Live subscribers cannot have it, so it is a gap.
+     * Returns whether a message got its sequence number before its delivery time, because the delayed messages were at
+     * their limit or an older release stored it. Live subscribers cannot have it, so it is a gap.
      */
     static boolean isEarly(MessageSlot slot, long nowMillis) {
         return slot.deliveryTimeMillis() > Math.max(nowMillis, slot.spooledTimeMillis());
     }
 
-    /** Returns whether a message has a subject sequence number: guaranteed, sent to a topic, and not moved. */
+    /** Returns whether a message has a sequence number on its topic: guaranteed, sent to a topic, and not moved. */
     static boolean isSequenced(MessageSlot slot) {
         return !slot.direct() && slot.alias() == null && slot.subject().seq() > 0;
     }

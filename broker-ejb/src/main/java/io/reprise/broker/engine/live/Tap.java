@@ -42,7 +42,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     private final BufferCharge charge;
     private Deque<Update> buffer = new ArrayDeque<>(2);
 
-    /** The snapshots of the cursors that are not finished. */
+    /** The retained messages of unfinished cursors, which count against the memory budget. */
     private final Set<InitialMessages> charged = Collections.newSetFromMap(new IdentityHashMap<>(1));
 
     /** Used only by the consumer. */
@@ -170,7 +170,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         charge.close();
     }
 
-    /** A tap delivers at most once, so all its messages may be lost. */
+    /** Drops guaranteed messages too, because a tap delivers at most once. */
     @Override
     public synchronized int dropDirect() {
         int dropped = clearBuffer();

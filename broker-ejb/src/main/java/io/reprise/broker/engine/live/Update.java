@@ -6,8 +6,8 @@ import io.reprise.broker.model.live.SubjectPosition;
  * An immutable live message, shared by all matching subscribers.
  *
  * @param order increases with each update
- * @param topic the subject
- * @param head the position of the subject's newest guaranteed message, including this one
+ * @param topic the topic that it was published to
+ * @param head the sequence position of the topic's newest guaranteed message, including this one
  * @param throughMsgId the message id up to which a stream is complete once this update is delivered
  */
 record Update(long order, String topic, Content content, SubjectPosition head, long throughMsgId) {

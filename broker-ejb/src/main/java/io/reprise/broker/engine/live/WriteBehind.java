@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The direct snapshots that are not stored yet, at most one per subject. One batch is written at a time [LOG.md L27].
- * Used only by the live loop.
+ * The retained direct messages (snapshots) that are not stored yet, at most one per topic. One batch is written at a
+ * time [LOG.md L27]. Used only by the live loop.
  */
 final class WriteBehind {
     private Map<Subject, Unwritten> waiting = new LinkedHashMap<>();

@@ -1,4 +1,4 @@
-/** Live delivery: subjects, snapshots, history, live subscribers and direct messages. See docs/snapshots.md. */
+/** Delivery to subscribers without an endpoint, with retained and recent messages. See docs/snapshots.md. */
 @NullMarked
 package io.reprise.broker.engine.live;
 

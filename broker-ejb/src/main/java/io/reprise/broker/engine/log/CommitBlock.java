@@ -7,12 +7,10 @@ public final class CommitBlock {
 
     private CommitBlock() {}
 
-    /** Returns the first commit number of the block that contains {@code commitNo}. */
     public static long blockStart(long commitNo) {
         return commitNo & -ENTRIES;
     }
 
-    /** Returns the last commit number of the block that contains {@code commitNo}. */
     public static long blockEnd(long commitNo) {
         return blockStart(commitNo) + ENTRIES - 1;
     }

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Defines how the log stores a topic message that waits for its delivery time. It has no position on its subject yet,
- * and is kept in a separate lane of the snapshots' backlog. When it is due, one entry removes it and publishes a copy
- * on the subject.
+ * Defines how the log stores a topic message that waits for its delivery time. It has no sequence number yet, and is
+ * kept in a separate lane of the backlog that holds retained messages (snapshots). When it is due, one entry removes it
+ * and publishes a copy on the topic.
  */
 public final class DelayedSlots {
     /** The lane of delayed messages. Snapshots use a different one, that of the default priority. */

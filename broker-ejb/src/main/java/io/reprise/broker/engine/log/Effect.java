@@ -7,9 +7,9 @@ import io.reprise.broker.model.session.SessionChange;
 import java.util.List;
 
 /**
- * A state change that a log entry records in addition to its messages. Effects are outcomes with absolute values, never
- * commands [LOG.md L12]. An effect on an endpoint or message that no longer exists is ignored. {@link EntryCodec}
- * defines the stored tags.
+ * A state change that a log entry records in addition to its messages. Effects are results with absolute values, never
+ * commands [LOG.md L12]. An effect on an endpoint or message that no longer exists is ignored. A {@code generation} is
+ * the number of one of the endpoint's backlogs. {@link EntryCodec} defines the stored tags.
  */
 public sealed interface Effect {
 
@@ -25,7 +25,7 @@ public sealed interface Effect {
     record Removed(long endpointId, int generation, Removal reason, long[] msgIds, long sizeBytes) implements Effect {}
 
     /**
-     * Sets the number of delivery attempts that a message has had, and clears its presented mark.
+     * Sets the number of delivery attempts that a message has had, and clears its {@link Presented} mark.
      *
      * @param delayedUntilMillis the earliest time of redelivery, in epoch milliseconds; 0 means immediately
      */
@@ -45,12 +45,12 @@ public sealed interface Effect {
     record Presented(long endpointId, int generation, long msgId, int attempt) implements Effect {}
 
     /**
-     * Messages of this priority up to this id may be presented without a log entry. Those with higher ids have
-     * certainly not been presented [LOG.md L24].
+     * Messages of this priority up to this id may reach an application without a log entry. Those with higher ids
+     * certainly have not [LOG.md L24].
      */
     record Horizon(long endpointId, int priority, long msgId) implements Effect {}
 
-    /** All deliveries were settled at shutdown, so no message below a horizon has an unrecorded delivery. */
+    /** All deliveries were settled at shutdown, so no message below a {@link Horizon} has an unrecorded delivery. */
     record Quiesced() implements Effect {}
 
     /**
@@ -80,7 +80,7 @@ public sealed interface Effect {
     /** An administrator made the preceding decision. The heuristic outcome is kept until {@link BranchForgotten}. */
     record BranchResolved(TransactionView outcome) implements Effect {}
 
-    /** The heuristic outcome of a branch is discarded. */
+    /** The heuristic outcome of an XA branch is discarded. */
     record BranchForgotten(BranchId branch) implements Effect {}
     /** A record of a client session was set or removed. */
     record SessionChanged(SessionChange change) implements Effect {}

@@ -34,9 +34,9 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes and decodes an entry's head: a format version, the content, and a CRC-32C in the last four bytes [LOG.md L11,
- * L12]. An unknown effect tag comes from a newer broker and is rejected, because skipping it would produce a wrong
- * state. Stateless.
+ * Encodes and decodes an entry's metadata column (head): a format version, the content, and a CRC-32C in the last four
+ * bytes [LOG.md L11, L12]. An unknown effect tag comes from a newer broker and is rejected, because skipping it would
+ * produce a wrong state. Stateless.
  */
 public final class EntryCodec {
     private static final int VERSION = 1;
@@ -74,7 +74,7 @@ public final class EntryCodec {
 
     private EntryCodec() {}
 
-    /** Returns a takeover's opening head [LOG.md L7]. Its zero totals leave the previous ones in effect. */
+    /** Returns the head of the entry that a takeover writes [LOG.md L7]. Its zero totals keep the previous ones. */
     public static byte[] openingHead(long epoch) {
         return encode(new EntryHead(0, 0, 0, 0, List.of(), List.of(new EpochOpened(epoch))));
     }
@@ -129,7 +129,7 @@ public final class EntryCodec {
         return (int) crc.getValue();
     }
 
-    /** Encodes a prepared branch's work for its checkpoint row. */
+    /** Encodes a prepared XA branch's work for its checkpoint row. */
     public static byte[] encodeWork(PreparedWork work) {
         WireWriter out = new WireWriter(256);
         writeWork(out, work);

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.log;
 
 /**
- * Encodes lane numbers [LOG.md L14].
+ * Encodes lane numbers. A lane groups the messages of a backlog that share these values [LOG.md L14]:
  * <ul>
  *   <li>Bits 0–3 are the delivery priority, which is 4 if the endpoint ignores priorities.
  *   <li>Bits 4–9 are the expiry bucket: 0 if the message never expires, otherwise 1 + log2 of its time to live in
@@ -26,7 +26,6 @@ public final class Lanes {
         return priority | bucket(timeToLiveMillis) << BUCKET_SHIFT;
     }
 
-    /** Returns the lane with its partition replaced. */
     public static int withPartition(int lane, int partition) {
         return lane & (1 << PARTITION_SHIFT) - 1 | partition << PARTITION_SHIFT;
     }
@@ -39,7 +38,6 @@ public final class Lanes {
         return lane & PRIORITY_MASK;
     }
 
-    /** Returns whether the lane's messages have a time to live. */
     public static boolean expires(int lane) {
         return (lane >> BUCKET_SHIFT & BUCKET_MASK) != 0;
     }

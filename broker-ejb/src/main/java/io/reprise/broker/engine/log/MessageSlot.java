@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param logged whether the replay log holds it
  * @param spooledTimeMillis when the broker accepted it
  * @param senderExpirationMillis the expiration time set by the publisher, in epoch milliseconds; 0 means never
- * @param subject its position on its subject. A direct message has the position of the last guaranteed message before
- *     it, and a message sent to a queue has {@code NONE}
+ * @param subject its sequence position on its topic. A direct message has the position of the last guaranteed message
+ *     before it, and a message sent to a queue has {@code NONE}
  * @param placements the endpoints that received it
  * @param body the location of its bytes
  * @param dmqEligible false if the publisher asked for it not to be dead-lettered
  * @param deliveryTimeMillis the earliest delivery time set by the publisher, in epoch milliseconds; 0 means immediately
- * @param direct whether it is a direct message that was promoted or stored as a snapshot
+ * @param direct whether it is a direct message that was stored for an endpoint or as a retained message
  * @param alias the link to the original, whose body it shares, if the message was moved or copied [LOG.md L13]
  */
 public record MessageSlot(

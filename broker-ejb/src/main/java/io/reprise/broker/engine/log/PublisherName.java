@@ -15,7 +15,7 @@ public final class PublisherName {
 
     private PublisherName() {}
 
-    /** Returns the name under which a channel of one-phase commits is stored [LOG.md L25]. */
+    /** Returns the name that tracks the one-phase commits of a {@code CommitTicket} channel [LOG.md L25]. */
     public static String ofChannel(long channel) {
         return CHANNEL_PREFIX + Long.toHexString(channel);
     }

@@ -12,7 +12,7 @@ import io.reprise.broker.model.replay.ReplayFailure;
 import java.util.Arrays;
 import java.util.List;
 
-/** Encodes and decodes the replay effects, without their tags. Stateless. */
+/** Encodes and decodes the {@link Effect}s of replays, without their tags. Stateless. */
 final class ReplayCodec {
     private static final int SAME_LANE = 1;
     private static final int EXPIRING = 1 << 1;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes and decodes the message slots of an entry's head. Stateless. */
+/** Encodes and decodes the per-message metadata of a log entry. Stateless. */
 final class SlotCodec {
     private static final int PERSISTENT = 1;
     private static final int LOGGED = 1 << 1;
@@ -23,7 +23,7 @@ final class SlotCodec {
     private static final int KNOWN_FLAGS =
             PERSISTENT | LOGGED | UPLOADED | NOT_ELIGIBLE | ALIAS | DELIVERY_TIME | EPOCH | DIRECT;
 
-    /** The kinds of alias. */
+    /** The kinds of {@link Alias}, which links a moved message to its original. */
     private static final int RETRIED = 0;
 
     private static final int DEAD = 1;

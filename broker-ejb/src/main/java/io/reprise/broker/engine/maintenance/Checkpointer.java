@@ -17,7 +17,7 @@ public final class Checkpointer implements BackgroundTask {
     private final AtomicLong durableTailFrom;
     private boolean written;
 
-    /** History changes that reach the entry index only once a checkpoint has stored their floor [LOG.md L28]. */
+    /** Changes that reach the entry index only once a checkpoint has stored their lower bound (floor) [LOG.md L28]. */
     private HistoryChanges history = new HistoryChanges();
 
     /**
@@ -63,7 +63,7 @@ public final class Checkpointer implements BackgroundTask {
 
     /** Writes a batch, and returns whether it was full, so that another should follow immediately. */
     private boolean write(CheckpointBatch batch) {
-        // Taken after the copy, so that the changes cover every entry below the batch's tail_from.
+        // Taken after the copy, so that the changes cover every entry that recovery from this batch would skip.
         history.addAll(core.takeHistoryChanges());
         batch.checkpoint().historyFloor(history.floorMsgId());
 

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the entries that may have become wasteful, and rewrites those that have [LOG.md L16]. One run at a time. */
+/** Finds the log entries with many unneeded bytes, and rewrites them without those [LOG.md L16]. One run at a time. */
 public final class Compactor implements BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(Compactor.class);
 
@@ -53,7 +53,7 @@ public final class Compactor implements BackgroundTask {
     private Set<Long> postponedBefore = Set.of();
     private long next;
 
-    /** An entry as the committer saw it. The heads are null if it is missing or damaged. */
+    /** An entry as the committer saw it. Its metadata (heads) is null if it is missing or damaged. */
     private record Examined(
             long commitNo,
             long releases,

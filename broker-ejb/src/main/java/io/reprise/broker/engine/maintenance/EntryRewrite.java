@@ -111,7 +111,7 @@ final class EntryRewrite {
         return copies;
     }
 
-    /** Moves the bodies of the slots at these indexes into one new upload, and empties the group. */
+    /** Moves the bodies of the messages at these indexes into one new upload, and empties the group. */
     private void upload(List<Integer> group, List<MessageSlot> slots) {
         if (group.isEmpty()) {
             return;
@@ -150,7 +150,7 @@ final class EntryRewrite {
 
         state.uploads().discard(measured.replacedUploads());
         if (!state.entries().isAlive(row.commitNo())) {
-            // The reclaimer may have read the old head.
+            // The reclaimer may have read the entry before the rewrite, and would then miss the new uploads.
             state.uploads().discard(created);
         }
     }

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** An entry's stored size and still needed size, computed from its head and its uploads' lengths. */
+/** An entry's stored size and still needed size, computed from its metadata and its uploads' lengths. */
 final class Measurement {
     private final long commitNo;
     private final EntryHead needed;
@@ -40,12 +40,12 @@ final class Measurement {
 
         long stored = row.head().length + (long) row.bodyBytes() + sum(storedUploadBytes);
         long rest = EntryCodec.encode(needed).length + neededBodyBytes + sum(neededUploadBytes);
-        // A repaired entry is an opening entry with a body that a prepared branch may need.
+        // A repaired entry looks like a takeover's entry, but has a body that a prepared XA branch may need.
         boolean opening = head.effects().stream().anyMatch(Effect.EpochOpened.class::isInstance);
         this.usage = EntryUsage.of(needed, row.bodyBytes(), stored, opening ? stored : Math.min(stored, rest));
     }
 
-    /** The upload of a prepared branch is needed whole, because a commit may be reading it. */
+    /** The upload of a prepared XA branch is needed whole, because a commit may be reading it. */
     private void count(MessageSlot slot, boolean prepared) {
         UploadRef upload = slot.body().upload();
         if (upload == null) {
@@ -77,7 +77,7 @@ final class Measurement {
         return usage;
     }
 
-    /** Whether a rewrite replaces an upload, which it does if more than an eighth is waste. */
+    /** Whether a rewrite replaces an upload, which it does if more than an eighth is unneeded. */
     boolean replaces(UploadRef upload) {
         return neededUploadBytes.getOrDefault(upload, 0L) * 8 < storedBytes(upload) * 7;
     }

@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Deletes expired snapshots, and evicts subjects that have neither a snapshot nor history. Readers never see an expired
- * snapshot, even before it is deleted. Ids increase with time, so the sweep starts at the lowest id. Runs must not
- * overlap.
+ * Deletes expired snapshots (retained messages), and forgets subjects (topics) that have neither a snapshot nor recent
+ * messages. Readers never see an expired snapshot, even before it is deleted. Ids increase with time, so the sweep
+ * starts at the lowest id. Runs must not overlap.
  */
 public final class SnapshotSweeper implements BackgroundTask {
     private static final int BATCH = 1_000;

@@ -10,7 +10,7 @@ import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Selects the needed parts of entries below {@code tail_from}. Used by the committer, between entries. */
+/** Selects what compaction must keep of checkpointed entries. Used by the committer, between entries. */
 final class Survivors {
     private final VpnState state;
 
@@ -24,7 +24,7 @@ final class Survivors {
                 .toList();
     }
 
-    /** Returns the head without the messages, placements and effects that are no longer needed. */
+    /** Returns the entry's metadata without the messages, destinations and state changes that are no longer needed. */
     EntryHead of(long commitNo, EntryHead head) {
         List<MessageSlot> messages = new ArrayList<>();
         for (MessageSlot slot : head.messages()) {
@@ -33,7 +33,7 @@ final class Survivors {
             for (Placement placement : slot.placements()) {
                 boolean holds = holds(placement, slot.msgId());
                 held |= holds;
-                // A placement among the snapshots also tells recovery what kind of message it was.
+                // Recovery needs this placement to tell that the message was retained or delayed.
                 if (holds || placement.endpointId() == VpnState.SNAPSHOTS) {
                     placements.add(placement);
                 }
@@ -62,7 +62,7 @@ final class Survivors {
                 || replaying.stream().anyMatch(endpoint -> endpoint.holds(msgId));
     }
 
-    /** The checkpoint reflects every effect, but an undecided branch's prepare also locates its bodies. */
+    /** The checkpoint has every state change, but the prepare of an undecided XA branch also locates its bodies. */
     private boolean isNeeded(Effect effect, long commitNo) {
         BranchState branch = effect instanceof Effect.BranchPrepared prepared ? state.branch(prepared.branch()) : null;
         return branch != null && branch.prepareCommitNo() == commitNo;

@@ -23,7 +23,8 @@ public final class UploadSweeper implements BackgroundTask {
         UnusedUploads uploads = core.uploads();
         List<UploadRef> decided = uploads.decided();
         if (!decided.isEmpty()) {
-            // Fails if an entry that may refer to them has an unknown outcome.
+            // An empty write waits for earlier entries, and fails if one that may use the uploads has an unknown
+            // outcome.
             core.write(draft -> {}).await().orThrow();
             uploads.settled(decided);
         }
@@ -38,13 +39,13 @@ public final class UploadSweeper implements BackgroundTask {
 
     private void sweepFormerOwners() {
         List<UploadRef> referenced = new ArrayList<>();
-        // After a log repair, only the checkpoint may know a branch's uploads.
+        // After a log repair, only the checkpoint may know an XA branch's uploads.
         core.callOnCommitter(state -> List.copyOf(state.branches()))
                 .forEach(branch -> Reclaimer.collect(branch.work().messages(), referenced));
         for (long commitNo : core.callOnCommitter(state -> state.entries().withUploads())) {
             for (LogEntry entry : core.store().readHeads(commitNo, commitNo)) {
                 if (!EntryCodec.isIntact(entry.head())) {
-                    // Any upload could belong to this entry, whose head may yet be restored.
+                    // Any upload could belong to this entry, whose metadata may yet be restored.
                     swept = true;
                     return;
                 }

@@ -140,7 +140,6 @@ public final class EngineMetrics {
                 .register(registry);
     }
 
-    /** Registers the metrics of the AMQP and MQTT listeners. */
     public void registerListeners(WireRegistry wire) {
         new WireMetrics(registry, wire).register();
     }
@@ -161,7 +160,6 @@ public final class EngineMetrics {
                 .register(registry);
     }
 
-    /** Registers the metrics of REST delivery points. */
     public void registerPushes(Source<List<PushStatistics>> source) {
         CounterWithCallback.builder()
                 .name("reprise_pushed_messages_total")
@@ -225,12 +223,10 @@ public final class EngineMetrics {
         return histograms.listener(vpn);
     }
 
-    /** Removes the histograms of a deleted VPN. */
     public void removeVpn(String vpn) {
         histograms.removeVpn(vpn);
     }
 
-    /** Writes all metrics in the Prometheus text format. */
     public void write(OutputStream out) throws IOException {
         MetricSnapshots snapshots;
         synchronized (scrapeLock) {

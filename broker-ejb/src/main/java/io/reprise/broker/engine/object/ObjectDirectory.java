@@ -27,7 +27,6 @@ public final class ObjectDirectory implements ObjectLookup {
         return byName.get(name);
     }
 
-    /** Adds an object, or replaces the one with the same name. */
     public void put(ObjectView object) {
         byName.put(object.name(), object);
         generation.incrementAndGet();

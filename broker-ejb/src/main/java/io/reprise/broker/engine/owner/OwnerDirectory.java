@@ -43,7 +43,6 @@ public final class OwnerDirectory {
         return Optional.ofNullable(owners.get(vpn));
     }
 
-    /** Returns the owners by VPN name. */
     public Map<String, Owner> owners() {
         return owners;
     }

@@ -30,7 +30,7 @@ final class BrowseCursor {
      * A message to browse.
      *
      * @param isCopy whether a replay added it; it then expires at {@code expirationMillis} instead of the time in its
-     *     slot
+     *     metadata
      * @param expirationMillis a copy's expiration time, in epoch milliseconds; 0 means never
      */
     record BrowseItem(int lane, long msgId, int attempts, boolean isCopy, long expirationMillis) {}

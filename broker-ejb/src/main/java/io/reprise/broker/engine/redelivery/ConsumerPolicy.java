@@ -73,7 +73,7 @@ public final class ConsumerPolicy implements DeliveryPolicy {
         return (long) Math.min(initialBackoffMillis * Math.pow(backoffMultiplier, deliveries - 1.0), maxBackoffMillis);
     }
 
-    /** The last attempt of a crash suspect runs alone, so that another message cannot use it up by halting the server. */
+    /** A message that may have caused a crash has its last attempt alone, so that another's crash cannot use it up. */
     @Override
     public boolean requiresSoloAttempt(EngineDelivery delivery) {
         return delivery.isSuspect() && isExhausted(delivery.deliveryCount());

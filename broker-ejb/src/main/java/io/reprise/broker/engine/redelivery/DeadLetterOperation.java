@@ -41,7 +41,7 @@ final class DeadLetterOperation extends Operation {
         return 64 + Draft.moveBytes(messages) + failureBytes;
     }
 
-    /** Holds exhausted or expired messages; those chosen by overflow or an administrator are restored. */
+    /** Withholds exhausted or expired messages. Those chosen by overflow or an administrator are offered again. */
     private void holdOrRestoreUnmoved() {
         if (reason == DeathReason.REDELIVERY || (reason == DeathReason.TTL && !isExpirySuspended())) {
             deadLetters.hold(source, unmoved, reason);

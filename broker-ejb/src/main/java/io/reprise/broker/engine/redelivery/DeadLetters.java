@@ -157,7 +157,7 @@ final class DeadLetters {
         return null;
     }
 
-    /** Holds reserved messages for which {@link #deadLetter} returned false. */
+    /** Withholds from delivery the reserved messages for which {@link #deadLetter} returned false. */
     void hold(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason) {
         dispatch.hold(source, messages, reason, () -> estimateCapacity(source.config()));
     }

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Expires the messages of one lane of an endpoint. A sweep reads the oldest page, and further pages while it finds expired messages.
- * Times to live within a lane differ by a factor of two at most, so a message that expires out of order is found at the latest when those
+ * Expires the messages of one <em>lane</em>: an endpoint's messages with the same priority, partition and range of time
+ * to live. A sweep reads the oldest page, and further pages while it finds expired messages. Times to live within a
+ * lane differ by a factor of two at most, so a message that expires out of order is found at the latest when those
  * before it expire. Not thread-safe.
  */
 final class ExpiringLane {
@@ -38,7 +39,7 @@ final class ExpiringLane {
     /** Whether a sweep can become necessary without a change of the backlog, which is then checked in memory at every run. */
     private boolean watched;
 
-    /** The expired messages up to this one are held. That is true for as long as {@link #heldVersion} is current. */
+    /** The expired messages up to this one could not be dead-lettered. Valid while {@link #heldVersion} is current. */
     private long heldThroughMsgId;
 
     private Object heldVersion;

@@ -179,7 +179,7 @@ final class MessageActions {
         }
     }
 
-    /** The size was in the damaged head, so it is derived from the quota usage that the readable messages do not explain. */
+    /** The stored size is damaged, so it is derived from the quota usage that no readable message accounts for. */
     private int damagedSize(long msgId) {
         while (!damagedSizes.containsKey(msgId)) {
             Optional<BacklogAudit> before = audit(msgId);

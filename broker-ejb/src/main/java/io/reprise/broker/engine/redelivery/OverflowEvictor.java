@@ -164,7 +164,7 @@ public final class OverflowEvictor implements BackgroundTask {
 
     /**
      * Reserves enough of the oldest messages to cover the excess. A database failure cancels the reservations. A
-     * message that is missing from the log is held [LOG.md L11].
+     * message that is missing from the log is withheld from delivery [LOG.md L11].
      */
     private List<MessageSlot> reserveOldest(EndpointDispatch dispatch, long excessBytes) {
         List<Long> reserved = new ArrayList<>();

@@ -14,7 +14,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Stored;
 
 /**
  * Ends a delivery without an acknowledgement. Either the attempt failed and is counted, or the application never saw
- * the message and its presented mark is cleared. The message is then redelivered or dead-lettered.
+ * the message and the log's record of the delivery is cleared. The message is then redelivered or dead-lettered.
  */
 final class ReturnOperation extends Operation {
     private final DeadLetters deadLetters;
@@ -42,7 +42,7 @@ final class ReturnOperation extends Operation {
         }
     }
 
-    /** Counts the attempt or clears the mark, and dead-letters a rejected or exhausted message. */
+    /** Counts the attempt or clears its record in the log, and dead-letters a rejected or exhausted message. */
     @Override
     protected boolean decide(Draft draft) {
 

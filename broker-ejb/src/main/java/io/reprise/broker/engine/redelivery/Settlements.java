@@ -63,7 +63,7 @@ public final class Settlements implements SettlementSink {
         core.listener().delivered(millis);
     }
 
-    /** Counts an attempt for each delivery that was presented but unsettled when the VPN last stopped [LOG.md L24]. */
+    /** Counts an attempt for each delivery that the log shows as in progress at the VPN's last stop [LOG.md L24]. */
     public static PendingOutcome countUnsettled(VpnCore core) {
         return core.write(draft -> draft.state().endpoints().forEach(endpoint -> countUnsettled(endpoint, draft)));
     }

@@ -37,8 +37,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Replaces the damaged heads that recovery needs, and appends one entry that makes the remaining state consistent [LOG.md L11].
- * The constructor plans the repair without writing. Used once, by one thread.
+ * Replaces the damaged entry metadata (heads) that recovery needs, and appends one entry that makes the remaining state
+ * consistent [LOG.md L11]. The constructor plans the repair without writing. Used once, by one thread.
  */
 final class LogRepair {
     private final VpnStore store;
@@ -79,7 +79,7 @@ final class LogRepair {
             correct(new EndpointDeleted(endpoint.id()));
             return;
         }
-        if (endpoint.replay().state().isRunning()) { // One of its steps may be lost.
+        if (endpoint.replay().state().isRunning()) { // A step of this replay may have been in a damaged entry.
             failedReplays.add(config.label());
             correct(new ReplayEnded(
                     endpoint.id(), endpoint.replay().generation(), ReplayFailure.FAILED, state.lastTimeMillis()));
@@ -155,7 +155,7 @@ final class LogRepair {
     void apply() {
         appendAfterOpening(store, corrections, writes -> {});
         for (LogDamage.Entry lost : damaged) {
-            // The body stays, because a branch in the checkpoint may have its messages there.
+            // The body stays, because an XA branch in the checkpoint may have its messages there.
             LogEntry row = store.readEntries(lost.commitNo(), 1, 1).get(0);
             store.rewriteEntry(new LogEntry(
                     row.vpn(),
@@ -172,7 +172,7 @@ final class LogRepair {
         }
     }
 
-    /** Writes the only entry of an epoch that has no committer. */
+    /** Writes one entry after the takeover's. No committer runs for a damaged VPN. */
     static void appendAfterOpening(VpnStore store, List<Effect> effects, Consumer<ConfigurationWrites> change) {
         long opening = store.openingCommitNo();
         long time = store.readHeads(opening, opening).get(0).lastTime();

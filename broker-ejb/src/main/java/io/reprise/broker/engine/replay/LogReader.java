@@ -19,9 +19,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the replay log page by page from entry heads, and tolerates concurrent trimming. The index lets it skip entries
- * without logged messages. A corrupt head loses only its own messages [LOG.md L11]. Thread-safe. It blocks on the
- * database, but each read is short [LOG.md L18].
+ * Reads the replay log page by page from the entries' metadata (heads), and tolerates concurrent trimming. The index
+ * lets it skip entries without logged messages. A corrupt head loses only its own messages [LOG.md L11]. Thread-safe.
+ * It blocks on the database, but each read is short [LOG.md L18].
  */
 public final class LogReader {
     private static final System.Logger LOG = SafeLogger.of(LogReader.class);
@@ -99,7 +99,7 @@ public final class LogReader {
     }
 
     /**
-     * Returns a logged message's slot, or null if the replay log does not hold it.
+     * Returns a logged message's metadata, or null if the replay log does not hold it.
      *
      * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
@@ -189,7 +189,7 @@ public final class LogReader {
                         slots.add(slot);
                     }
                 }
-                return !entrySlots.isEmpty(); // A log repair leaves it empty.
+                return !entrySlots.isEmpty(); // A log repair leaves an entry without messages.
             } catch (MalformedWireException e) {
                 problem = "is damaged: " + e.getMessage();
             }

@@ -34,12 +34,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the steps of a replay, each of which is an effect in the log: the start, each batch of copies, the join with
- * the held-back messages, and the end [LOG.md L21-L23]. A start has an entry to itself, and an entry has at most one
- * step per endpoint. Decisions run on the committer thread.
+ * Decides the steps of a replay, each of which the log records: the start, each batch of copies, the <em>join</em>,
+ * which releases the messages that were published and held back meanwhile, and the end [LOG.md L21-L23]. A start has an
+ * entry to itself, and an entry has at most one step per endpoint. Decisions run on the committer thread.
  */
 final class ReplayDecider {
-    /** The maximum bytes that one copy adds to an entry: its id, lane, expiration time and share of a horizon. */
+    /** The maximum bytes that one copy adds to an entry: id, lane, expiry and a share of the delivery horizon. */
     private static final int COPY_BYTES = 24;
 
     private final VpnCore core;
@@ -171,7 +171,7 @@ final class ReplayDecider {
             end(endpointState, ReplayFailure.MESSAGE_REJECTED, draft);
         } else {
             long cursorMsgId = copies.complete ? feed.throughMsgId() : copies.cursor(feed.fromMsgId());
-            // An entry beyond the new cursor is reported by a later step.
+            // An unreadable entry beyond the new cursor is reported by a later step.
             feed.lost().stream()
                     .filter(entry -> Math.min(entry.lastMsgId(), replay.throughMsgId()) <= cursorMsgId)
                     .forEach(entry -> draft.addEffect(new ReplaySkipped(
@@ -240,7 +240,7 @@ final class ReplayDecider {
         });
     }
 
-    /** Counts the copies on the endpoint that the draft does not remove. */
+    /** Counts the copies on the endpoint that the draft entry does not remove. */
     private static long remainingCopies(EndpointState endpointState, Draft draft) {
         int generation = endpointState.replay().generation();
         long[] count = {0};

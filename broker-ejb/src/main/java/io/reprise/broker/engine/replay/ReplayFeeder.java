@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the log for one endpoint's replay, and proposes as many copies as the endpoint has room for [LOG.md L23]. It
- * has no durable state, because the replay's progress is in the log. Runs on one thread at a time.
+ * Reads the log for one endpoint's replay, and proposes as many copies of logged messages as the endpoint has room for
+ * [LOG.md L23]. It has no durable state, because the replay's progress is in the log. Runs on one thread at a time.
  */
 final class ReplayFeeder {
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Computes the preview of a replay by reading every head in the replay log. Not thread-safe. */
+/** Computes the preview of a replay from the metadata of the whole replay log. Not thread-safe. */
 public final class ReplayPreviewer {
     private final VpnCore core;
     private final LogReader log;

@@ -63,7 +63,7 @@ final class BranchDecider {
         return recent;
     }
 
-    /** Prepares a branch. Returns false if that must wait for the next entry. */
+    /** Prepares an XA branch. Returns false if that must wait for the next entry. */
     boolean prepare(PrepareOperation prepare, Draft draft) {
         if (draft.touchesBranch(prepare.branch())) {
             return false;
@@ -74,7 +74,7 @@ final class BranchDecider {
             return true;
         }
         EncodedUnit work = prepare.work();
-        // A cancelled replay may have given the message to another delivery, which a rollback here must not undo.
+        // After a cancelled replay, the message may have been delivered again. A rollback here must not undo that.
         List<EngineDelivery> current = new ArrayList<>(work.acknowledgements());
         current.removeIf(EngineDelivery::isOvertakenAfterReplay);
         List<AckRef> acks = acceptor.effectiveAcks(current, draft);
@@ -106,13 +106,13 @@ final class BranchDecider {
         return true;
     }
 
-    /** Commits or rolls back a branch. Returns false if that must wait for the next entry. */
+    /** Commits or rolls back an XA branch. Returns false if that must wait for the next entry. */
     boolean complete(BranchCompletion completion, Operation operation, Draft draft) {
         if (draft.touchesBranch(completion.branch())) {
             return false;
         }
         BranchState branch = state.branch(completion.branch());
-        // A commit without the bodies was requested before the branch was prepared.
+        // A commit that lacks the bodies was requested before the branch was prepared, so it too finds no branch.
         if (branch == null
                 || (completion.isCommit()
                         && completion.bodies().size()
@@ -180,8 +180,8 @@ final class BranchDecider {
     }
 
     /**
-     * Builds the slot of a prepared message for the endpoints that still exist. Limits were already checked at prepare
-     * [LOG.md L26]. The replay log honours its reservation, unless it has since been deleted or made too small.
+     * Builds the metadata of a prepared message for the endpoints that still exist. Limits were already checked at
+     * prepare [LOG.md L26]. The replay log honours its reservation, unless it has since been deleted or made too small.
      */
     private MessageSlot committedSlot(MessageSlot prepared, BranchBody body, Draft draft) {
         List<Placement> placements = new ArrayList<>(prepared.placements());

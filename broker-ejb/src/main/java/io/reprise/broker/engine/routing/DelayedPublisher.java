@@ -28,7 +28,7 @@ import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes delayed messages on their subjects when they are due. Thread-safe. */
+/** Publishes delayed messages to live subscribers when they are due. Thread-safe. */
 final class DelayedPublisher {
     private static final System.Logger LOG = SafeLogger.of(DelayedPublisher.class);
 
@@ -148,7 +148,7 @@ final class DelayedPublisher {
         return copies;
     }
 
-    /** Endpoints and the replay log already have the original, so the copy goes only to the subject. */
+    /** Endpoints and the replay log already have the original, so the copy is only for live subscribers. */
     private static MessageSlot copy(MessageSlot delayed, EncodedMessage content, Draft draft) {
         return new MessageSlot(
                 0,

@@ -6,13 +6,13 @@ import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.List;
 
-/** The authorized, encoded messages of a unit of work, and its deliveries, which have begun settling. */
+/** The authorized, encoded messages of a work unit, and the deliveries that it acknowledges. */
 record EncodedUnit(
         List<EncodedMessage> messages,
         List<EngineDelivery> acknowledgements,
         PublishRight right,
         PublishRecorder recorder) {
-    /** Counts the outcome, and returns the deliveries of a rejected unit to their consumers. */
+    /** Counts the outcome, and returns the deliveries of a rejected work unit to their consumers. */
     void settled(CommitOutcome outcome) {
         recorder.settled(outcome);
         if (outcome instanceof CommitOutcome.Rejected) {

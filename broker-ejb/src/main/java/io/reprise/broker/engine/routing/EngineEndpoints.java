@@ -106,7 +106,7 @@ final class EngineEndpoints implements EndpointsSpi {
     public void removeSubscription(EndpointKind kind, String name, TopicFilter filter) {
         EndpointConfig current = requireDurable(kind, name, Permission.MODIFY_TOPIC, "unsubscribing");
         if (filter.isException()) {
-            // Removing an exception widens the other subscriptions.
+            // Removing a topic exception widens the other subscriptions.
             scope.requireSubscribe(current.subscriptions());
         }
         commit(steps -> steps.unsubscribe(kind, name, filter));

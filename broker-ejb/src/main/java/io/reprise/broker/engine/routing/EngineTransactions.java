@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Lists and resolves a VPN's prepared branches for administrators. Stateless. */
+/** Lists and resolves a VPN's prepared XA branches for administrators. Stateless. */
 public final class EngineTransactions implements Transactions {
     private final CallScope scope;
     private final EngineVpn vpn;

@@ -93,7 +93,7 @@ public final class EngineVpn implements VpnSpi {
                 .await();
     }
 
-    /** Submits an encoded unit, either to commit or to prepare it. */
+    /** Submits an encoded work unit, either to commit or to prepare it. */
     private interface Submitter {
         PendingOutcome submit(Publishing publishing, EncodedUnit unit);
     }
@@ -150,7 +150,7 @@ public final class EngineVpn implements VpnSpi {
         }
     }
 
-    /** Rejects the unit if another consumer may have received one of its messages. Skips void acks. */
+    /** Rejects the work unit if another consumer may have received one of its messages. Skips acks without effect. */
     private PendingOutcome beginAndSubmit(
             WorkUnit unit, List<EncodedMessage> messages, PublishRight right, VpnEpoch epoch, Submitter submitter) {
         List<EngineDelivery> settling;

@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A unit's messages, prepared for an entry on the publisher's thread. They are encoded and measured, and uploaded first
- * if their total size is large [LOG.md L3, L4].
+ * A work unit's messages, prepared for an entry on the publisher's thread. They are encoded and measured, and uploaded
+ * first if their total size is large [LOG.md L3, L4].
  *
  * @param messages the encoded messages, in order
  * @param upload their upload; null if there is none

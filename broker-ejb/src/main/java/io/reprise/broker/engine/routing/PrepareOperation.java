@@ -9,7 +9,6 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prepares an XA branch. */
 final class PrepareOperation extends Operation {
     private final BranchDecider branches;
     private final BranchId branch;

@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bodies of a prepared branch. The caller's thread reads them from the prepare entry, so that they can be copied
+ * The bodies of a prepared XA branch. The caller's thread reads them from the prepare entry, so that they can be copied
  * into the commit entry [LOG.md L26]. Large bodies are uploaded again, because the prepare's uploads are deleted with
  * its entry.
  *
@@ -46,7 +46,7 @@ record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
                 : inline(contents);
     }
 
-    /** Compaction moves the bodies, so the entry's head locates them. After a log repair only the state has the branch. */
+    /** Compaction moves bodies, so the entry locates them. After a log repair only the state has the branch. */
     private static List<MessageSlot> currentSlots(BranchState branch, List<LogEntry> entries) {
         if (!entries.isEmpty() && EntryCodec.isIntact(entries.get(0).head())) {
             for (Effect effect : EntryCodec.decode(entries.get(0).head()).effects()) {

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The steps that plain and XA publishes share: routing, rejecting messages that cannot be stored, and building their
- * slots. Used only by the committer thread.
+ * metadata. Used only by the committer thread.
  */
 final class PublishAcceptor {
     private final VpnState state;
@@ -57,7 +57,7 @@ final class PublishAcceptor {
     /**
      * The result of planning an operation.
      *
-     * @param isDecided false if the operation must wait until the current draft is stored; nothing was changed
+     * @param isDecided false if the operation must wait until the current draft entry is stored; nothing was changed
      * @param accepted the decision for each message; null if nothing is stored now, because the operation was rejected,
      *     parked or deferred
      */
@@ -99,12 +99,12 @@ final class PublishAcceptor {
         return null;
     }
 
-    /** Parks a direct message if a publish on its subject is already parked, and returns whether it did. */
+    /** Parks a direct message if a publish on its topic is already parked, and returns whether it did. */
     boolean parkIfBehindParked(DirectOrderingOperation ordering) {
         return parked.parkIfBehind(ordering, ordering.subject());
     }
 
-    /** Plans a direct message's promotion. Full endpoints are skipped without notifying the publisher. */
+    /** Plans where a direct message is stored. Full endpoints are skipped without notifying the publisher. */
     Plan planPromotion(PromoteOperation promote, Draft draft) {
         List<RoutingDecision> planned =
                 planner.plan(PublishRight.UNRESTRICTED.username(), promote.message(), List.of(), draft);
@@ -188,7 +188,7 @@ final class PublishAcceptor {
         return delays;
     }
 
-    /** Builds an accepted message's slot, without an id, and appends its body to the draft. */
+    /** Builds an accepted message's metadata, without an id, and appends its body to the entry being built. */
     MessageSlot buildSlot(RoutingDecision.Accepted accepted, Draft draft) {
         EncodedMessage encoded = accepted.message();
         Message message = encoded.message();
@@ -234,7 +234,7 @@ final class PublishAcceptor {
         return slot;
     }
 
-    /** Returns the acks that change the state. A void one, such as from before a replay, has no effect. */
+    /** Returns the acks that change the state. An outdated one, such as from before a replay, has no effect. */
     List<AckRef> effectiveAcks(List<EngineDelivery> deliveries, Draft draft) {
         if (deliveries.isEmpty()) {
             return List.of();

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Routes a publish: it finds the matching endpoints, checks whether each admits the message, and decides whether the
- * message is stored. It considers the committed state, the draft and the unit's earlier messages, and changes none of
- * them. Used only by the committer thread.
+ * message is stored. It considers the committed state, the entry being built and the work unit's earlier messages, and
+ * changes none of them. Used only by the committer thread.
  */
 final class PublishPlanner {
     private final VpnState state;
@@ -65,7 +65,7 @@ final class PublishPlanner {
 
     /**
      * Returns a decision for each message, in order. If a message is rejected, or the replay log has no room for the
-     * unit, the list contains only that result.
+     * work unit, the list contains only that result.
      *
      * @param username the user that scopes the messages' publisher ids
      * @param acknowledged the messages that the unit removes, whose quota is available to its publishes
@@ -92,7 +92,7 @@ final class PublishPlanner {
         return planned;
     }
 
-    /** The unit's own additions so far, before it is known whether the unit will be stored. */
+    /** The work unit's own additions so far, before it is known whether the unit will be stored. */
     private static final class UnitTotals {
         final String username;
         final Map<Long, long[]> messagesAndBytes = new HashMap<>(2);
@@ -102,7 +102,7 @@ final class PublishPlanner {
         long allBytes;
         /** The bytes added to the replay log. */
         long loggedBytes;
-        /** Actions that count silent discards by endpoints. They run only if the whole unit is accepted. */
+        /** Actions that count silent discards by endpoints. They run only if the whole work unit is accepted. */
         final List<Runnable> skipped = new ArrayList<>(0);
 
         UnitTotals(String username) {
@@ -168,7 +168,7 @@ final class PublishPlanner {
         if (publisher != null) {
             totals.accept(publisher);
         }
-        // A direct message is logged only if an endpoint promoted it.
+        // A direct message enters the replay log only if an endpoint stores it.
         boolean logged = (isGuaranteed || !placements.isEmpty()) && log.accepts(message.topic());
         totals.loggedBytes += logged ? encoded.sizeBytes() : 0;
         return new RoutingDecision.Accepted(encoded, placements, expirationMillis, publisher, logged);

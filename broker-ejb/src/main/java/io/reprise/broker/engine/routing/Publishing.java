@@ -30,7 +30,7 @@ public final class Publishing {
                 state, acceptor, core.replayLogQuota(), new RecentBranches(core), new RollbackDelays(core));
     }
 
-    /** Returns the operations that store direct messages and snapshots. */
+    /** Returns the operations that store direct and retained messages. */
     public LiveStore liveStore(Executor background) {
         return new LiveOperations(core, acceptor, undecided, background);
     }
@@ -49,7 +49,7 @@ public final class Publishing {
         return core.offer(new PrepareOperation(branch, work, branches, core.timeoutMillis()));
     }
 
-    /** Returns the bodies needed to commit a branch; none if it is not prepared. May block on the database. */
+    /** Returns the bodies needed to commit an XA branch; none if it is not prepared. May block on the database. */
     PreparedBodies bodies(BranchId branch) {
         PreparedBodies recent = branches.recent().find(branch);
         if (recent != null) {

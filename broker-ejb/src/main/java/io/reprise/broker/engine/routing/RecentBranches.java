@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the bodies of prepared branches until their second phase, which then needs no read. A branch that is missing here is read from the
- * log. Thread-safe.
+ * Keeps the bodies of prepared XA branches until their second phase, which then needs no read. A branch that is missing
+ * here is read from the log. Thread-safe.
  */
 final class RecentBranches {
     private static final long MAX_BYTES = 16 << 20;

@@ -33,7 +33,7 @@ public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
     public VpnSpi open(Caller caller) {
         CallScope scope = host().scope(caller);
         VpnEpoch epoch = scope.vpn().epochOrNull();
-        // The rules are unknown during recovery. Every later call checks them again.
+        // The access rules are unknown during recovery. Every later call checks them again.
         if (epoch != null) {
             scope.access().requireConnect(epoch.core().directory());
         }

@@ -20,7 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Submits direct snapshots in batches. The caller uploads large ones first [LOG.md L4]. Thread-safe. */
+/** Submits retained direct messages in batches. The caller uploads large ones first [LOG.md L4]. Thread-safe. */
 final class SnapshotWriter {
     /** The maximum size of one operation, which leaves room for other operations in the same entry. */
     private static final int BATCH_BYTES = 256 * 1024;

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class TemporaryTopics {
     private static final int MAX_TOPICS = 100_000;
 
-    /** The number of holds, by topic. */
+    /** How many creators and subscriptions keep each topic alive. */
     private final Map<String, Integer> holds = new ConcurrentHashMap<>();
 
     TemporaryEndpoint create(String username) {

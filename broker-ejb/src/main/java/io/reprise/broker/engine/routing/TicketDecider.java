@@ -12,10 +12,11 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
 
 /**
- * Records and resolves the tickets of one-phase commits [LOG.md L25]. Runs on the committer thread.
+ * Records one-phase commits by their {@link CommitTicket}, so that a caller who lost the answer can ask for the outcome
+ * [LOG.md L25]. Runs on the committer thread.
  *
- * <p>A channel is stored as a publisher under a reserved name. Its highest sequence is that of its latest commit, or
- * the odd number after it if that commit was cancelled.
+ * <p>A ticket's channel is stored as a publisher under a reserved name. Its highest sequence is that of its latest
+ * commit, or the odd number after it if that commit was cancelled.
  */
 final class TicketDecider {
     static final int MAX_CHANNELS = 2_000;

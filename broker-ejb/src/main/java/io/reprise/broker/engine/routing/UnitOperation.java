@@ -59,8 +59,8 @@ final class UnitOperation extends Operation {
     }
 
     /**
-     * Records that the unit is in a draft, and answers the sender now if it does not wait for storage. Called by the
-     * committer thread.
+     * Records that the work unit is in the entry being built, and answers the sender now if it does not wait for
+     * storage. Called by the committer thread.
      */
     void admitted(int messagesInDraft) {
         if (answeredAtAdmission) {

@@ -66,7 +66,7 @@ public final class SelectorIndex<C> {
         byField.forEach((field, all) -> {
             Object value = fields.value(field);
             if (value instanceof Float) {
-                all.forEach(test); // It equals every whole number that rounds to it.
+                all.forEach(test); // A float equals every whole number that rounds to it, so it cannot be looked up.
             } else if (value != null) {
                 byEquality.getOrDefault(new Equality(field, value), List.of()).forEach(test);
             }

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A group of an endpoint's messages that a replay sets aside, restores or drops as a whole. It holds their ids in
- * lanes, and notes for the messages that have delivery state. An endpoint has a single backlog until it is replayed.
- * The backlog's number is its generation, which appears in checkpoint rows and acknowledgements and is never reused
- * [LOG.md L14, L22]. Used only by the committer thread.
+ * {@link Lane}s, and a {@link Note} for each message that has delivery state. An endpoint has a single backlog until it
+ * is replayed. The backlog's number is its generation, which appears in checkpoint rows and acknowledgements and is
+ * never reused [LOG.md L14, L22]. Used only by the committer thread.
  */
 final class Backlog {
     /** Up to this many lanes are searched one by one. A partitioned queue has a lane per partition. */

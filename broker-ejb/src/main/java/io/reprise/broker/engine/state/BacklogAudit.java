@@ -13,7 +13,7 @@ import java.util.Set;
 import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
-/** Compares a backlog with the heads of the log, to find unreadable messages and the quota that they use. */
+/** Compares a backlog with the log's metadata, to find unreadable messages and the quota that they use. */
 public final class BacklogAudit {
     private static final int HEADS_PER_READ = 128;
 
@@ -30,7 +30,7 @@ public final class BacklogAudit {
 
     /** The unreadable ids, ascending, and the backlog's byte count minus its readable messages' sizes. */
     public record Result(List<Long> unreadable, long unexplainedBytes) {
-        /** Divides the unexplained bytes evenly among the unreadable messages. */
+        /** Divides the quota usage that no readable message accounts for evenly among the unreadable ones. */
         public Map<Long, Integer> estimatedSizes() {
             Map<Long, Integer> sizes = new HashMap<>();
             long remaining = Math.max(0, unexplainedBytes);
@@ -47,7 +47,7 @@ public final class BacklogAudit {
         return msgIds.contains(msgId);
     }
 
-    /** Reads the head of every entry that holds one of the messages. Thread-safe; blocks on the database. */
+    /** Reads the metadata of every entry that holds one of the messages. Thread-safe; blocks on the database. */
     public Result run(VpnStore store, EntryIndex index) {
         List<Long> unreadable = new ArrayList<>();
         long unexplained = countedBytes;

@@ -39,7 +39,6 @@ final class BacklogRoles {
     private int replayed;
     private int last = FIRST;
 
-    /** Returns a backlog's role, or null if it does not exist. */
     @Nullable
     Role roleOf(int number) {
         return roles.get(number);
@@ -56,7 +55,6 @@ final class BacklogRoles {
         return replayed;
     }
 
-    /** Returns the highest backlog number assigned so far. */
     int last() {
         return last;
     }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The backlogs of one endpoint, by number, with their roles. A backlog without a role has been dropped, although its
- * checkpoint rows may still exist. Used only by the committer thread.
+ * The backlogs of one endpoint, by number, with their {@link BacklogRoles}. A backlog without a role has been dropped,
+ * although its checkpoint rows may still exist. Used only by the committer thread.
  */
 final class Backlogs {
     private final long endpointId;
@@ -89,7 +89,7 @@ final class Backlogs {
         return isCopy(msgId) ? roles.replayed() : roles.backlogFor(msgId);
     }
 
-    /** Returns a message's note from the backlog that holds, or would hold, it. */
+    /** Returns a message's delivery state from the backlog that holds, or would hold, it. */
     Note note(long msgId) {
         return note(generationOf(msgId), msgId);
     }

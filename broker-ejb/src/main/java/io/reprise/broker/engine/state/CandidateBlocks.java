@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The index blocks that may have work for a background task, so that it need not scan the others. Not thread-safe. */
+/** The blocks of the {@link EntryIndex} that may have work for a background task. Not thread-safe. */
 final class CandidateBlocks {
     private final TreeMap<Long, IndexBlock> blocks = new TreeMap<>();
     private @Nullable IndexBlock lastAdded;

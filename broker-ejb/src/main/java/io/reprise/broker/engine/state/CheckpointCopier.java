@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointCopier {
     public static final int MAX_ROWS = 256;
 
-    /** The log's first commit number. Slot 0 of the first index block stays empty. */
+    /** The log's first commit number. Position 0 of the first index block stays empty. */
     private static final long FIRST_COMMIT_NO = 1;
 
     private final String vpn;
@@ -52,7 +52,6 @@ public final class CheckpointCopier {
         return Math.max(FIRST_COMMIT_NO, Math.min(state.dirty().oldestCommitNo(nextCommitNo), unsaved));
     }
 
-    /** Returns the number of rows that are waiting to be written. */
     public int pendingRows() {
         return state.dirty().size() + (state.entries().shouldSaveOpenBlock() ? 1 : 0);
     }
@@ -61,7 +60,7 @@ public final class CheckpointCopier {
         return copy(MAX_ROWS);
     }
 
-    /** Puts the open block of the entry index into the next batch, so that {@code tail_from} can pass its entries. */
+    /** Puts the entry index's partly filled block into the next batch, so that recovery can start after its entries. */
     void saveOpenBlock() {
         state.dirty().markFull(state.entries().saveOpenBlock());
     }
@@ -121,18 +120,18 @@ public final class CheckpointCopier {
         }
     }
 
-    /** Records that compaction rewrote an entry below {@code tail_from}. */
+    /** Records that compaction rewrote an entry, which is always older than those that recovery applies. */
     public void entryRewritten(long commitNo, EntryUsage usage, boolean hasUploads) {
         state.entries().recordRewrite(commitNo, usage, hasUploads);
         blockChanged(commitNo);
     }
 
-    /** No entry caused the change, so it must not move {@code tail_from} back to the last entry. */
+    /** No entry caused the change, so it must not make recovery start as early as the last entry. */
     private void blockChanged(long commitNo) {
         state.dirty().mark(new BlockKey(IndexBlock.firstCommitOfBlockWith(commitNo)), state.lastCommitNo() + 1);
     }
 
-    /** Applies history changes, after a checkpoint with their history floor has been stored. */
+    /** Applies changes of the live subscribers' history, once a checkpoint has stored their lower bound (floor). */
     public void historyWritten(HistoryChanges changes) {
         state.references().apply(changes);
     }

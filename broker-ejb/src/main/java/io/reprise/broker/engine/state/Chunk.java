@@ -11,11 +11,11 @@ import org.roaringbitmap.PeekableIntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * A range of a lane: a compressed set of message ids, starting at {@code base} [LOG.md L14]. Once it has received
- * {@link #CLOSE_ADDS} ids and spans {@link #CLOSE_SPAN}, the next id starts a new chunk. That keeps its row within
- * about 8 KB: a dense chunk is one bitmap container of at most 8 KB, and a sparse one has few values.
+ * A part of a {@link Lane}: a compressed set of message ids, starting at {@code base} [LOG.md L14]. Once it has
+ * received {@link #CLOSE_ADDS} ids and spans {@link #CLOSE_SPAN}, the next id starts a new chunk. That keeps its row
+ * within about 8 KB: a dense chunk is one bitmap container of at most 8 KB, and a sparse one has few values.
  *
- * <p>{@code asOf} is the commit that the loaded checkpoint row reflects, so effects up to it are already included
+ * <p>{@code asOf} is the commit that the loaded checkpoint row reflects, so changes up to it are already included
  * [LOG.md L15]. Not thread-safe.
  */
 final class Chunk {

@@ -4,7 +4,7 @@ import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.engine.state.CheckpointKey.NoteKey;
 import java.util.Map;
 
-/** The notes that wait for a checkpoint, oldest change first. A burst of delayed messages can leave millions of them. */
+/** The {@link Note}s that await a checkpoint, oldest change first. A burst of delayed messages can leave millions. */
 final class DirtyNotes {
     /** The key is the endpoint, generation and message id. The value is the commit number. */
     private final PackedTable byKey = new PackedTable(3);

@@ -35,8 +35,8 @@ final class DirtyRows {
     }
 
     /**
-     * Marks a part of the state that did not exist before this commit. A predecessor's row may remain as long as its
-     * deletion is unconfirmed.
+     * Marks a part of the state that did not exist before this commit. An older row with the same key may still exist
+     * while its deletion is being written.
      */
     void markCreated(CheckpointKey key, long commitNo) {
         if (dirty.putIfAbsent(key, commitNo) == null && !writing.containsKey(key)) {

@@ -18,7 +18,8 @@ import java.util.List;
  * @param starts the number of replays started
  * @param successes the number that completed
  * @param failures the number that failed or were cancelled
- * @param generation the backlog of its copies, which identifies the replay [LOG.md L22]; 0 if there was none
+ * @param generation the number of the backlog that holds its copies, which identifies the replay [LOG.md L22]; 0 if
+ *     there was none
  * @param fromMsgId the start of the range, exclusive
  * @param cursorMsgId the last id scanned
  * @param throughMsgId the end of the range, inclusive
@@ -30,7 +31,7 @@ import java.util.List;
  * @param failedMillis when a replay last failed
  * @param failure the reason for that failure
  * @param fedMillis when copies were last added
- * @param suspectMsgId copies up to this id may have been presented before an unclean stop [LOG.md L24]
+ * @param suspectMsgId copies up to this id may have been delivered before an unclean stop [LOG.md L24]
  * @param usedReplayIds the ids of accepted client requests, oldest first
  */
 public record EndpointReplay(
@@ -98,7 +99,7 @@ public record EndpointReplay(
         return with(ReplayState.PENDING_COMPLETE, cursorMsgId, fedMsgs, fedMillis, suspectMsgId);
     }
 
-    /** Returns the state after a takeover, when all copies added so far may have been presented. */
+    /** Returns the state after a takeover, when all copies added so far may have been delivered. */
     EndpointReplay suspected() {
         return with(state, cursorMsgId, fedMsgs, fedMillis, cursorMsgId);
     }

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The durable state of an endpoint: its backlogs, quota usage, attempt counts and replay. Unless stated otherwise,
- * methods consider only live messages, not those that a replay has set aside or holds back. Changed only by {@link
- * VpnState#apply}, and used only by the committer thread.
+ * methods consider only live messages, not the old backlog that a replay has <em>set aside</em>, or the new messages
+ * that it <em>holds back</em>. A <em>generation</em> is the number of a {@link Backlog}. Changed only by
+ * {@link VpnState#apply}, and used only by the committer thread.
  */
 public final class EndpointState {
     private static final int FORMAT = 1;
@@ -90,17 +91,16 @@ public final class EndpointState {
         return bytes.heldBack();
     }
 
-    /** Returns the number of messages that prepared branches will add. */
+    /** Returns the number of messages that prepared XA branches will add. */
     public long reservedMessages() {
         return reservedMessages;
     }
 
-    /** Returns the quota that prepared branches have reserved. */
+    /** Returns the quota that prepared XA branches have reserved. */
     public long reservedBytes() {
         return reservedBytes;
     }
 
-    /** Returns the state of the running or last replay. */
     public EndpointReplay replay() {
         return replay;
     }
@@ -164,17 +164,17 @@ public final class EndpointState {
         return backlogs.liveAliasesByRoot();
     }
 
-    /** Returns the id up to which messages of this priority may be presented without a log entry [LOG.md L24]. */
+    /** Returns the id up to which messages of this priority may be delivered without a log entry [LOG.md L24]. */
     public long horizon(int priority) {
         return horizons.reserved(priority);
     }
 
-    /** Returns the id up to which messages without a note may have had an unrecorded delivery [LOG.md L24]. */
+    /** Returns the id up to which messages without a {@link Note} may have had an unrecorded delivery [LOG.md L24]. */
     public long suspectUpTo(int priority) {
         return horizons.suspect(priority);
     }
 
-    /** Visits every message that the log marks as presented, including set-aside ones. */
+    /** Visits every message whose delivery the log records as in progress, including set-aside ones. */
     public void forEachPresented(PresentedVisitor visitor) {
         backlogs.forEachPresented(visitor);
     }
@@ -219,7 +219,7 @@ public final class EndpointState {
         return backlogs.lastMsgId();
     }
 
-    /** Visits every message with its lane, in ascending id order within each lane. */
+    /** Visits every message with its {@link Lane}, in ascending id order within each lane. */
     public void forEach(LaneVisitor visitor) {
         backlogs.forEachLive(visitor);
     }
@@ -391,7 +391,7 @@ public final class EndpointState {
         changeNote(generation, msgId, commitNo, note -> note.withStrikes(strikes));
     }
 
-    /** Returns the strikes of a message that is marked as a suspect; empty if it is not. */
+    /** Returns how many lost connections are attributed to a message; empty if it is not under suspicion. */
     public OptionalInt strikes(long msgId) {
         int doubt = backlogs.note(msgId).doubt();
         return doubt == 0 ? OptionalInt.empty() : OptionalInt.of(doubt - 1);
@@ -416,7 +416,7 @@ public final class EndpointState {
         }
     }
 
-    /** Handles a takeover: any message within a horizon, and any replayed copy, may have been presented. */
+    /** Handles a takeover: any message within the {@link Horizons}, and any replayed copy, may have been delivered. */
     void markHorizonsSuspect(long commitNo) {
         if (commitNo <= totalAsOf) {
             return;
@@ -445,12 +445,12 @@ public final class EndpointState {
         totals.addReservedBytes(sizeBytes);
     }
 
-    /** Starts a replay, and drops the empty backlogs that the effect lists. */
+    /** Starts a replay, and drops the empty backlogs that {@code start} lists. */
     void startReplay(ReplayStarted start, long commitNo) {
         if (commitNo <= totalAsOf) {
             return;
         }
-        if (replay.state().isRunning()) { // A log repair discarded its end.
+        if (replay.state().isRunning()) { // A log repair discarded the entry that ended the previous replay.
             endReplay(new ReplayEnded(id, replay.generation(), ReplayFailure.FAILED, start.timeMillis()), commitNo);
         }
         totals.addMessages(-messages());
@@ -508,7 +508,7 @@ public final class EndpointState {
         }
         List<Backlog> dropped = new ArrayList<>(2);
         if (end.failure() == ReplayFailure.NONE) {
-            if (replay.state().holdsBack()) { // A log repair discarded the join.
+            if (replay.state().holdsBack()) { // A log repair discarded the entry that released the held-back messages.
                 joinReplay(commitNo);
             }
             backlogs.roles().complete().forEach(number -> dropped.add(backlogs.drop(number)));
@@ -540,7 +540,6 @@ public final class EndpointState {
         backlogs.all().forEach(Backlog::trimLanes);
     }
 
-    /** Returns the backlog with this number, or null if the endpoint has none. */
     @Nullable
     Backlog existing(int number) {
         return backlogs.existing(number);

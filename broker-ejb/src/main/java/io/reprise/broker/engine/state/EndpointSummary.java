@@ -6,7 +6,7 @@ package io.reprise.broker.engine.state;
  *
  * @param messages the number of messages, including those in flight
  * @param sizeBytes their quota usage
- * @param reservedMessages the messages that prepared branches will add
+ * @param reservedMessages the messages that prepared XA branches will add
  * @param reservedBytes the quota reserved for them
  * @param oldestMsgId 0 if the endpoint is empty
  * @param newestMsgId 0 if the endpoint is empty

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * monitor, which is held only for microseconds.
  */
 public final class EntryIndex {
-    /** The open block is checkpointed when its unsaved entries store this much, so that they can be reclaimed. */
+    /** The unfinished block is checkpointed once its unsaved entries reach this size, so that they can be deleted. */
     private static final int MAX_UNSAVED_BYTES = 256 << 10;
 
     private final TreeMap<Long, IndexBlock> byCommit = new TreeMap<>();
@@ -85,7 +85,6 @@ public final class EntryIndex {
         return found;
     }
 
-    /** Returns the number of entries in the log. */
     public synchronized long entries() {
         return entries;
     }
@@ -145,7 +144,7 @@ public final class EntryIndex {
         return block != null && block.slot(commitNo) < block.filled;
     }
 
-    /** Sets the last appended entry's usage. Only the history may need its {@code unreferenced} messages. */
+    /** Sets the last entry's usage. Its {@code unreferenced} messages are needed at most by live subscribers. */
     synchronized void setEstimate(long commitNo, EntryUsage estimate, int unreferenced) {
         appendedBytes += estimate.storedBytes();
         update(commitNo, (block, slot) -> {
@@ -228,7 +227,7 @@ public final class EntryIndex {
         }
         usage.subtract(block, slot);
         block.references.set(slot, block.references.get(slot) + delta);
-        // A recount classifies at its end.
+        // A recount classifies all entries once, when it ends.
         if (!recounting) {
             if (delta < 0) {
                 block.usage.addReleases(slot, -delta);
@@ -346,13 +345,13 @@ public final class EntryIndex {
         return new StorageUsage(usage.storedBytes(), usage.neededBytes(), appendedBytes);
     }
 
-    /** Returns whether an entry is referenced, or is an opening entry. */
+    /** Returns whether an entry is referenced, or was written by a takeover and so is never deleted. */
     public synchronized boolean isAlive(long commitNo) {
         IndexBlock block = blockWith(commitNo);
         return block != null && block.isAlive(block.slot(commitNo));
     }
 
-    /** Returns the bytes of an entry's head, body and uploads, or 0 if it does not exist. */
+    /** Returns the stored bytes of an entry and its uploads, or 0 if it does not exist. */
     public synchronized long storedBytes(long commitNo) {
         IndexBlock block = blockWith(commitNo);
         return block == null ? 0 : block.storedBytes(block.slot(commitNo));
@@ -411,12 +410,12 @@ public final class EntryIndex {
         return IndexBlockCodec.encode(Objects.requireNonNull(byCommit.get(firstCommitNo)));
     }
 
-    /** Returns whether the open block should be checkpointed before it is full. */
+    /** Returns whether the last block should be checkpointed before it is full. */
     synchronized boolean shouldSaveOpenBlock() {
         return unsavedBytes >= MAX_UNSAVED_BYTES;
     }
 
-    /** Records that later checkpoints contain the open block's entries. Returns its first commit number. */
+    /** Records that later checkpoints contain the last block's entries. Returns its first commit number. */
     synchronized long saveOpenBlock() {
         IndexBlock open = byCommit.lastEntry().getValue();
         open.saved = open.filled;
@@ -428,7 +427,7 @@ public final class EntryIndex {
         return byCommit.containsKey(firstCommitNo);
     }
 
-    /** Returns the open block's first commit that no checkpoint contains. Recovery must not start later. */
+    /** Returns the last block's first commit that no checkpoint contains. Recovery must not start later. */
     synchronized long firstUnsavedCommitNo(long lastCommitNo) {
         long start = IndexBlock.firstCommitOfBlockWith(lastCommitNo);
         IndexBlock block = byCommit.get(start);

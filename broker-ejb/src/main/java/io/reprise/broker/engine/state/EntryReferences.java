@@ -13,7 +13,7 @@ import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
  * Counts the references that keep log entries from being reclaimed: messages on endpoints, moved messages that share a
- * body [LOG.md L13], messages in the replay log or the history, and prepared branches. Used only by the committer
+ * body [LOG.md L13], messages in the replay log or the history, and prepared XA branches. Used only by the committer
  * thread, except for {@link #entries()} and {@link #uploads()}.
  */
 final class EntryReferences {
@@ -39,8 +39,8 @@ final class EntryReferences {
     }
 
     /**
-     * Adds a new entry, with one reference for each placement on an existing endpoint and each logged message. Returns
-     * whether the entry filled its index block.
+     * Adds a new entry, with one reference for each message on each existing endpoint, and one for each message in the
+     * replay log. Returns whether the entry filled its index block.
      *
      * @param endpointIds the existing endpoints
      */
@@ -125,7 +125,7 @@ final class EntryReferences {
         }
     }
 
-    /** Adds a reference to the entry in which a branch was prepared. */
+    /** Adds a reference to the entry in which an XA branch was prepared. */
     void retainEntry(long commitNo) {
         entries.retainEntry(commitNo);
     }

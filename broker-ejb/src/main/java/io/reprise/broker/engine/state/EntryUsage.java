@@ -16,7 +16,7 @@ import io.reprise.broker.engine.log.MessageSlot;
  */
 public record EntryUsage(
         int bodyBytes, long storedBytes, long neededBytes, int messages, long bytesPerRelease, boolean perReference) {
-    /** Waste up to this size is never worth a rewrite. */
+    /** Up to this many unneeded bytes are never worth a rewrite. */
     static final int NEGLIGIBLE_BYTES = 128;
 
     private static final int HEAD_BYTES = 24;
@@ -25,9 +25,7 @@ public record EntryUsage(
     private static final int PLACEMENT_BYTES = 8;
     private static final int MANY_PLACEMENTS = 16;
 
-    /**
-     * @param needed the entry's head, reduced to the parts that are still needed
-     */
+    /** @param needed the entry's metadata, reduced to the parts that are still needed */
     public static EntryUsage of(EntryHead needed, int bodyBytes, long storedBytes, long neededBytes) {
         int messages = needed.messages().size();
         if (needed.effects().stream().anyMatch(Effect.BranchPrepared.class::isInstance)) {
@@ -45,7 +43,7 @@ public record EntryUsage(
                 bodyBytes, storedBytes, neededBytes, messages, messages > 1 ? largest : PLACEMENT_BYTES, wide);
     }
 
-    /** Estimates the usage of a new entry, whose messages are all needed and whose effects are not. */
+    /** Estimates the usage of a new entry. All its messages are needed, and its other state changes are not. */
     static EntryUsage estimate(EntryHead head, int headBytes, int bodyBytes) {
         long directory = HEAD_BYTES;
         long uploaded = 0;
@@ -75,7 +73,7 @@ public record EntryUsage(
         return neededBytes < minNeededBytes(storedBytes);
     }
 
-    /** Returns how many references can be released before the entry may be wasteful. */
+    /** Returns how many references can be released before {@link #isWasteful} may become true. */
     long tolerance() {
         return Math.max(0, neededBytes - minNeededBytes(storedBytes)) / bytesPerRelease;
     }

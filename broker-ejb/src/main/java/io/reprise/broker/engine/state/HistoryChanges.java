@@ -5,8 +5,9 @@ import java.util.function.LongConsumer;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
- * The messages that entered and left the subjects' history since the last checkpoint [LOG.md L28]. A message that did
- * both is in neither set, so each set is bounded by the size of the history. Not thread-safe.
+ * The messages that entered and left the history (the recent messages kept for live subscribers) since the last
+ * checkpoint [LOG.md L28]. A message that did both is in neither set, so each set is bounded by the size of the
+ * history. Not thread-safe.
  */
 public final class HistoryChanges {
     private final Roaring64NavigableMap added = new Roaring64NavigableMap();
@@ -25,7 +26,7 @@ public final class HistoryChanges {
         }
     }
 
-    /** Notes that a subject's last message may be missing from the history if its id is at most this. */
+    /** Raises the <em>floor</em>: the id up to which a topic's last message may be missing from the history. */
     public void raiseFloor(long msgId) {
         floorMsgId = Math.max(floorMsgId, msgId);
     }

@@ -6,15 +6,15 @@ import io.reprise.broker.model.message.WireWriter;
 import java.util.Arrays;
 
 /**
- * An endpoint's horizons: for each priority, the id up to which messages may be presented without a log entry. It also
- * keeps the horizons from before the last unclean stop. A message within those that has no note is <em>suspect</em>,
- * because it may have been presented [LOG.md L24]. Used only by the committer thread.
+ * An endpoint's delivery horizons: for each priority, the id up to which messages may be delivered without a log entry.
+ * It also keeps the horizons from before the last unclean stop. A message within those that has no {@link Note} is
+ * <em>suspect</em>, because it may have been delivered [LOG.md L24]. Used only by the committer thread.
  */
 final class Horizons {
     private final long[] reserved = new long[Lanes.PRIORITIES];
     private final long[] suspect = new long[Lanes.PRIORITIES];
 
-    /** Returns the id up to which messages of this priority may be presented. */
+    /** Returns the id up to which messages of this priority may be delivered. */
     long reserved(int priority) {
         return reserved[priority];
     }

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The in-memory metadata of {@link #ENTRIES} consecutive entries: which of them exist, their first message id and
- * count, their stored and needed bytes, their reference counts, and their part of the replay log. It uses 6 to 20 bytes
- * per entry, and 16 more if the block has logged messages. Guarded by {@link EntryIndex}.
+ * count, their stored and needed bytes, their reference counts, and their part of the replay log. A <em>slot</em> is an
+ * entry's position in the block. It uses 6 to 20 bytes per entry, and 16 more if the block has logged messages. Guarded
+ * by {@link EntryIndex}.
  */
 final class IndexBlock {
     static final int ENTRIES = CommitBlock.ENTRIES;
@@ -15,10 +16,10 @@ final class IndexBlock {
     static final int EXISTS = 1;
     static final int OPENING = 1 << 1;
     static final int UPLOADS = 1 << 2;
-    /** The entry has logged messages. Each counts as a reference until it is trimmed [LOG.md L17]. */
+    /** The entry has messages in the replay log. Each counts as a reference until it is trimmed [LOG.md L17]. */
     static final int LOGGED = 1 << 3;
 
-    /** The entry's usage is an estimate that may hide any amount of waste. */
+    /** The entry's usage is an estimate, so any number of its bytes may be unneeded. */
     static final int UNMEASURED = 1 << 5;
 
     /** See {@link EntryUsage#perReference}. */
@@ -76,7 +77,7 @@ final class IndexBlock {
         idOffsets.set(slot, msgId - baseMsgId);
     }
 
-    /** An opening entry is never reclaimable, because it fences the former owner [LOG.md L7]. */
+    /** The entry that a takeover writes is never deleted, because it fences the former owner [LOG.md L7]. */
     boolean isReclaimable(int slot) {
         return (flags[slot] & (EXISTS | OPENING)) == EXISTS && references.get(slot) == 0;
     }

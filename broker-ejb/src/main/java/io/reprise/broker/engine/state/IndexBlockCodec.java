@@ -6,10 +6,10 @@ import io.reprise.broker.model.message.WireWriter;
 
 /** Encodes or decodes an {@link IndexBlock}. An instance handles one block. */
 final class IndexBlockCodec {
-    /** Lists only the entries that exist, with their usage. The block need not be full. */
+    /** The format that lists only the entries that exist, with their usage. The block need not be full. */
     private static final int FORMAT = 3;
 
-    /** Lists all slots of a full block. */
+    /** The older format, which lists every entry of a full block. */
     private static final int FORMAT_WITHOUT_USAGE = 2;
 
     private static final int FORMAT_WITHOUT_LOG = 1;
@@ -86,7 +86,7 @@ final class IndexBlockCodec {
         }
     }
 
-    /** Fills the slots of deleted entries. A block without entries begins at the id that follows it. */
+    /** Fills the positions of deleted entries. A block without entries begins at the id that follows it. */
     private void skip(int slots, int following, long msgId) {
         if (slots < 0 || slots > IndexBlock.ENTRIES - block.filled - following) {
             throw new MalformedWireException("the entry block starting at " + block.firstCommitNo + " has more than "

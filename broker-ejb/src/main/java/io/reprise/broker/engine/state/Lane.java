@@ -6,8 +6,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sorted set of message ids, stored in {@link Chunk}s of one checkpoint row each [LOG.md L14]. Each change carries
- * its commit number, so that recovery from a fuzzy checkpoint applies nothing twice [LOG.md L15]. Not thread-safe.
+ * The sorted ids of a backlog's messages with the same priority, partition and range of time to live, stored in
+ * {@link Chunk}s of one checkpoint row each [LOG.md L14]. Each change carries its commit number, so that recovery from
+ * checkpoint rows of different ages applies nothing twice [LOG.md L15]. Not thread-safe.
  */
 final class Lane {
     private final TreeMap<Long, Chunk> chunks = new TreeMap<>();

@@ -44,12 +44,10 @@ public final class LogTotals {
         newestMsgId = newest;
     }
 
-    /** Returns the number of messages ever logged. */
     public long loggedCount() {
         return loggedCount;
     }
 
-    /** Returns the bytes ever logged. */
     public long loggedBytes() {
         return loggedBytes;
     }
@@ -59,17 +57,14 @@ public final class LogTotals {
         return trimmedThroughMsgId;
     }
 
-    /** Returns the number of messages ever trimmed. */
     public long trimmedCount() {
         return trimmedCount;
     }
 
-    /** Returns the bytes ever trimmed. */
     public long trimmedBytes() {
         return trimmedBytes;
     }
 
-    /** Returns the number of messages in the replay log. */
     public long messages() {
         return loggedCount - trimmedCount;
     }

@@ -81,7 +81,7 @@ final class LoggedBlocks {
         return block.lastMsgId(columns(block).last());
     }
 
-    /** Returns the spooled time of the block's last logged messages. */
+    /** Returns when the block's newest messages in the replay log were stored. */
     static long lastTimeMillis(IndexBlock block) {
         return columns(block).timeMillis(columns(block).last());
     }

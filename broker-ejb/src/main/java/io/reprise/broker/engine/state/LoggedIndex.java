@@ -172,14 +172,12 @@ public final class LoggedIndex {
         }
     }
 
-    /** Returns the number of messages in the replay log. */
     public long messages() {
         synchronized (monitor) {
             return wholeMessages + partialMessages;
         }
     }
 
-    /** Returns the replay log's quota usage. */
     public long sizeBytes() {
         synchronized (monitor) {
             return wholeBytes + partialBytes;
@@ -306,17 +304,17 @@ public final class LoggedIndex {
         }
     }
 
-    /** Returns the cut of the oldest entries that total at least {@code sizeBytes}, or of all entries. */
+    /** Returns the prefix of the oldest entries that total at least {@code sizeBytes}, or all entries. */
     public Cut oldest(long sizeBytes) {
         return cut((block, slot, before) -> before.sizeBytes() < sizeBytes);
     }
 
-    /** Returns the cut of the entries that were spooled before a time. */
+    /** Returns the prefix of the entries that were stored before a time. */
     public Cut olderThan(long timeMillis) {
         return cut((block, slot, before) -> columns(block).timeMillis(slot) < timeMillis);
     }
 
-    /** Returns the cut of the entries whose ids are all below this one. */
+    /** Returns the prefix of the entries whose ids are all below this one. */
     public Cut entirelyBelow(long msgId) {
         return cut((block, slot, before) -> block.lastMsgId(slot) < msgId);
     }

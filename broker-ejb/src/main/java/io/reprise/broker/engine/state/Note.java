@@ -9,7 +9,7 @@ package io.reprise.broker.engine.state;
  * @param rootMsgId the original whose body a moved message shares; otherwise 0 [LOG.md L13]
  * @param expirationMillis a replayed copy's expiration time, in epoch milliseconds; 0 if it never expires or is not a
  *     copy
- * @param doubt 0 if the message is not marked as a suspect; otherwise its strikes plus one
+ * @param doubt 0 if the message is not under suspicion; otherwise one plus the lost connections attributed to it
  * @param asOf the commit that the loaded checkpoint row reflects; 0 if it was not loaded
  */
 record Note(

@@ -65,7 +65,7 @@ final class PreparedBranchTable {
         return inDoubt.contains(ack);
     }
 
-    /** Returns the bytes that prepared branches will add to the replay log. */
+    /** Returns the bytes that prepared XA branches will add to the replay log. */
     long reservedLogBytes() {
         return reservedLogBytes;
     }

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.state;
 
-/** Visits presented messages with the number of the attempt in progress. */
+/** Visits the messages whose delivery is in progress, with the number of that attempt. */
 @FunctionalInterface
 public interface PresentedVisitor {
     void visit(int generation, long msgId, int attempt);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Rebuilds a VPN's state from its checkpoint and the log's tail [LOG.md L9, L11, L15]. Not thread-safe. */
 public final class Recovery {
-    /** A head can be a third of a 1 MB entry [LOG.md L4]. This many fit in memory even in that case. */
+    /** An entry's metadata can be a third of its 1 MB [LOG.md L4]. This many fit in memory even in that case. */
     private static final int HEADS_PER_READ = 128;
 
     private final VpnStore store;
@@ -59,7 +59,7 @@ public final class Recovery {
         return new Recovery(store, null).run();
     }
 
-    /** Recovers with a substitute for each head that fails its checksum. Writes nothing. */
+    /** Recovers with a substitute for each entry whose metadata fails its checksum. Writes nothing. */
     public static VpnState recoverWith(VpnStore store, Function<LogEntry, EntryHead> substitute) {
         return new Recovery(store, substitute).run().state();
     }

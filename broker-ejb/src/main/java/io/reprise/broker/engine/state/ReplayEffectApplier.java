@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the replay effects to endpoints [LOG.md L21-L23]. It has no other side effects. */
+/** Applies the steps of replays that the log records to endpoints [LOG.md L21-L23], and changes nothing else. */
 final class ReplayEffectApplier {
     private ReplayEffectApplier() {}
 

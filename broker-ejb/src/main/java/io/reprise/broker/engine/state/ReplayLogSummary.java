@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.state;
 
 /**
- * An immutable summary of the replay log after one entry; all 0 if it is empty. Times are spooled times, in epoch
+ * An immutable summary of the replay log after one entry; all 0 if it is empty. Times are those of storing, in epoch
  * milliseconds.
  */
 public record ReplayLogSummary(

@@ -5,8 +5,8 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
 /**
- * An endpoint's usage in bytes, by backlog role. The steps of a replay move whole sums between roles. Used only by the
- * committer thread.
+ * An endpoint's usage in bytes, by {@link BacklogRoles.Role}. The steps of a replay move whole sums between roles. Used
+ * only by the committer thread.
  */
 final class SpoolBytes {
     private long live;

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A VPN's totals of live and held-back messages on all endpoints, and its counts of replays. Each endpoint updates
- * them. They are invalid during recovery, and are recounted at its end. Used only by the committer thread.
+ * A VPN's totals of the messages on all endpoints, except backlogs that a replay has set aside, and its counts of
+ * replays. Each endpoint updates them. They are invalid during recovery, and are recounted at its end. Used only by the
+ * committer thread.
  */
 final class SpoolTotals {
     private long messages;

@@ -9,15 +9,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the uploads of this ownership epoch that no entry refers to [LOG.md L4]. Even an accepted transaction can leave one, if all
- * its messages were duplicates. It holds an upload from its transaction's decision until the next sweep. Thread-safe.
+ * Finds the uploads (large bodies stored ahead of their entry) of this ownership epoch that no entry refers to
+ * [LOG.md L4]. Even an accepted transaction can leave one, if all its messages were duplicates. It holds an upload from
+ * its transaction's decision until the next sweep. Thread-safe.
  */
 public final class UnusedUploads {
     private final Set<UploadRef> referenced = new HashSet<>();
     private final Set<UploadRef> decided = new HashSet<>();
     private final Set<UploadRef> unused = new HashSet<>();
 
-    /** Notes the uploads of a new entry. Those of direct snapshots are never {@link #decided} here: their writer deletes them. */
+    /** Notes a new entry's uploads. Those of direct messages are never {@link #decided}: their writer deletes them. */
     synchronized void referenced(List<MessageSlot> slots) {
         for (MessageSlot slot : slots) {
             UploadRef upload = slot.body().upload();

@@ -6,7 +6,7 @@ import io.reprise.broker.model.message.WireWriter;
 
 /** The last {@link EntryUsage} of each entry of a block. Most values are zero and take no memory. Guarded by {@link EntryIndex}. */
 final class UsageColumns {
-    /** The head and the uploads. */
+    /** The size of the entry's metadata and uploads. */
     final PackedColumn otherBytes = PackedColumn.zeros(IndexBlock.ENTRIES);
 
     final PackedColumn wasteBytes = PackedColumn.zeros(IndexBlock.ENTRIES);

@@ -48,7 +48,7 @@ final class UsageIndex {
         }
     }
 
-    /** Returns whether the entry is, or may be, wasteful. */
+    /** Returns whether the entry has, or may have, enough unneeded bytes to be compacted. */
     private boolean isDue(IndexBlock block, int slot) {
         return block.isAlive(slot)
                 && (block.has(slot, IndexBlock.UNMEASURED)
@@ -57,7 +57,7 @@ final class UsageIndex {
                                 && hasChanged(block, slot)));
     }
 
-    /** A live entry has lost no message if it had only one, or if the replay log holds all. */
+    /** An entry that is still referenced has lost no message if it had only one, or if the replay log holds all. */
     private boolean hasChanged(IndexBlock block, int slot) {
         long messages = block.neededMessages(slot);
         return block.isAlive(slot)

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VpnState {
     /**
-     * The id of the pseudo endpoint that holds each subject's newest retained message, so that its entry is kept
+     * The id of the pseudo endpoint that holds each topic's newest retained message, so that its entry is kept
      * [LOG.md L27]. Its backlog is checkpointed and recovered like any other.
      */
     public static final long SNAPSHOTS = 0;
@@ -60,7 +60,7 @@ public final class VpnState {
     private final EntryReferences references = new EntryReferences();
     private final DroppedBacklogs dropped = new DroppedBacklogs(references);
     private final DirtyRows dirty = new DirtyRows();
-    /** Has its own totals, so that snapshots count against no quota. */
+    /** Has its own totals, so that retained messages count against no quota. */
     private final EndpointState snapshots =
             new EndpointState(SNAPSHOTS, new SpoolTotals(), key -> dirty.mark(key, lastCommitNo()));
 
@@ -102,7 +102,7 @@ public final class VpnState {
         }
     }
 
-    /** Applies an entry whose encoded head length is not known. */
+    /** Applies an entry whose encoded metadata has an unknown length. */
     public void apply(long commitNo, EntryHead head, int bodyBytes) {
         apply(commitNo, head, EntryCodec.encode(head).length, bodyBytes);
     }
@@ -289,14 +289,14 @@ public final class VpnState {
         }
     }
 
-    /** Returns all endpoints, without the pseudo endpoint for snapshots. */
+    /** Returns all endpoints, without {@link #snapshots}. */
     public Collection<EndpointState> endpoints() {
         List<EndpointState> result = new ArrayList<>(endpoints.values());
         result.remove(snapshots);
         return result;
     }
 
-    /** Returns the pseudo endpoint that holds each subject's newest retained message. */
+    /** Returns the pseudo endpoint that holds each topic's newest retained message. */
     public EndpointState snapshots() {
         return snapshots;
     }
@@ -315,7 +315,7 @@ public final class VpnState {
         return publishers.excess(limit, max);
     }
 
-    /** Like {@link #excessPublishers}, for the channels of one-phase commits. */
+    /** Like {@link #excessPublishers}, for the {@code CommitTicket} channels that identify one-phase commits. */
     public List<String> excessChannels(long limit, int max) {
         return publishers.excessChannels(limit, max);
     }
@@ -342,7 +342,7 @@ public final class VpnState {
         heuristics.put(outcome.xid(), outcome);
     }
 
-    /** Returns whether a prepared branch acknowledges this message. */
+    /** Returns whether a prepared XA branch acknowledges this message. */
     public boolean isInDoubt(AckRef ack) {
         return branches.isInDoubt(ack);
     }
@@ -352,7 +352,7 @@ public final class VpnState {
         return references.isRoot(msgId);
     }
 
-    /** Returns whether a message was in its subject's history at the last checkpoint [LOG.md L28]. */
+    /** Returns whether a message was kept in the live subscribers' history at the last checkpoint [LOG.md L28]. */
     public boolean isInHistory(long msgId) {
         return references.isInHistory(msgId);
     }
@@ -386,17 +386,16 @@ public final class VpnState {
         return totals.messages();
     }
 
-    /** Returns the VPN's spool usage. */
     public long spooledBytes() {
         return totals.bytes();
     }
 
-    /** Returns the spool quota that prepared branches have reserved. */
+    /** Returns the spool quota that prepared XA branches have reserved. */
     public long reservedBytes() {
         return totals.reservedBytes();
     }
 
-    /** Returns the replay log quota that prepared branches have reserved. */
+    /** Returns the replay log quota that prepared XA branches have reserved. */
     public long reservedLogBytes() {
         return branches.reservedLogBytes();
     }

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param lastMsgId the last assigned message id
  * @param spooledMessages the messages on all endpoints, counted once per endpoint
  * @param spooledBytes their total size
- * @param reservedBytes the bytes that prepared branches will add to endpoints
+ * @param reservedBytes the bytes that prepared XA branches will add to endpoints
  * @param reservedLogBytes the bytes that prepared branches will add to the replay log
  * @param logEntries the number of stored entries
  * @param preparedBranches the number of in-doubt branches
@@ -53,7 +53,6 @@ public record VpnSummary(
         return oldest;
     }
 
-    /** Returns the number of endpoints with a running replay. */
     public int runningReplays() {
         return replays.entrySet().stream()
                 .filter(entry -> entry.getKey().isRunning())

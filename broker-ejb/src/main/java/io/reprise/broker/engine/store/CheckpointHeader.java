@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The start and the end of a recovery.
  *
- * @param originBits the VPN's random origin, which forms half of each {@code replicationGroupMsgId}
+ * @param originBits the VPN's random id, which forms half of each {@code replicationGroupMsgId}
  * @param checkpoint the VPN's checkpoint row; null if there is none yet, in which case recovery starts at commit 1
- * @param tailCommitNo the last entry of the log, which is this takeover's opening entry
+ * @param tailCommitNo the last entry of the log, which this takeover wrote
  */
 public record CheckpointHeader(long originBits, @Nullable Checkpoint checkpoint, long tailCommitNo) {}

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * uses and closes it, but any thread may abort it.
  */
 final class CommitterConnection {
-    /** A generous allowance for the parts of an insert other than head and body. */
+    /** A generous allowance for the parts of an insert other than the entry's metadata and body. */
     private static final long PACKET_OVERHEAD_BYTES = 8_192;
 
     private final DataSource dataSource;
@@ -40,7 +40,7 @@ final class CommitterConnection {
         return session;
     }
 
-    /** Returns the limit for head plus body, from {@code max_allowed_packet} at the last open [LOG.md L3]. */
+    /** Returns the size limit of an entry, from {@code max_allowed_packet} at the last open [LOG.md L3]. */
     long maxRowBytes() {
         return maxRowBytes;
     }

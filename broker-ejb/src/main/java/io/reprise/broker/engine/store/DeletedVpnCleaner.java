@@ -12,8 +12,8 @@ import org.hibernate.StatelessSession;
  * Deletes the rows that a deleted VPN has left. The cleaner first takes the VPN over like an owner [LOG.md L7, L8].
  * That fences the last owner, and protects a VPN of the same name that is created meanwhile.
  *
- * <p>The owner's row, the opening entries and one final entry are kept. They keep all former owners fenced, also from a
- * later VPN of the same name, which continues their commit numbers, ids and epochs.
+ * <p>The owner's row, the entries that takeovers wrote, and one final entry are kept. They keep all former owners
+ * fenced, also from a later VPN of the same name, which continues their commit numbers, ids and epochs.
  *
  * <p>The clean-up is idempotent and may be repeated after a failure. It may run on any thread.
  */

@@ -10,7 +10,7 @@ import org.hibernate.StatelessSession;
  *
  * <p>These entries are never deleted, even on request:
  * <ul>
- *   <li>opening entries, whose commit numbers must stay taken [LOG.md L7];
+ *   <li>opening entries, which takeovers write and whose commit numbers must stay taken [LOG.md L7];
  *   <li>the last entry, which marks the tail and lets the owner recognise its log [LOG.md L9];
  *   <li>entries that recovery would apply.
  * </ul>
@@ -49,7 +49,7 @@ final class EntryCleaner {
     }
 
     /**
-     * Replaces the heads and bodies of entries, and keeps their commit numbers, nonces, ids and times. A row with a
+     * Replaces the metadata and bodies of entries, and keeps their commit numbers, nonces, ids and times. A row with a
      * different nonce is left unchanged.
      */
     void rewrite(List<LogEntry> compacted) {

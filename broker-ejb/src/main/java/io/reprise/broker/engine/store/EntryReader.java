@@ -33,7 +33,7 @@ final class EntryReader {
                 .getResultList());
     }
 
-    /** Queries the sizes first, so that heads beyond the caller's byte limit are not transferred. */
+    /** Queries the sizes first, so that metadata beyond the caller's byte limit is not transferred. */
     List<LogEntry> heads(List<Long> commitNos, long maxBytes) {
         List<Long> selected = limitByHeadSize(commitNos, maxBytes);
         if (selected.isEmpty()) {

@@ -36,7 +36,7 @@ final class Heartbeat implements Liveness {
     private boolean beat() throws SQLException {
         Connection open = connection.get();
         long requestStartNanos = System.nanoTime();
-        // Verified first, because incrementing the counter could hide a lost write.
+        // Verify first: incrementing the counter could hide that the database has lost an earlier increment.
         if (writes.verify(open) != OwnerWrites.Verdict.OWNED || !writes.updateOwnerRow(open, "touch = touch + 1")) {
             status.endLease();
             return false;

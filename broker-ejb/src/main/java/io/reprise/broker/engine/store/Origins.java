@@ -8,7 +8,8 @@ import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the origins of VPNs, and detects when a VPN was restored from a dump (see docs/backup.md).
+ * Creates the <em>origins</em> of VPNs, the random ids that make message ids globally unique, and detects when a VPN
+ * was restored from a dump (see docs/backup.md).
  *
  * <p>Each database has a mark, which changes when it is loaded from a dump. Its VPNs then get new origins, because the
  * original database may assign the same ids to other messages. All methods run in the caller's transaction.

@@ -89,7 +89,7 @@ final class OwnerWrites {
         }
         galeraWrites.lock();
         try {
-            // A member is only known to have the entries that were committed before the transaction began.
+            // Read before the transaction: a Galera member is only known to have the entries committed before it began.
             EntryIdentity expected = lastEntry;
             Conflicts.retry(() -> {
                 inTransaction(() -> expected, work);
@@ -115,7 +115,7 @@ final class OwnerWrites {
         }
     }
 
-    /** A heartbeat aborts a transaction on another member, but must not wait long for one that may be stuck. */
+    /** A heartbeat would abort a transaction on another Galera member, but must not wait long for a stuck one. */
     private boolean tryLockBriefly() {
         try {
             return galeraWrites.tryLock(HEARTBEAT_WAIT_MILLIS, TimeUnit.MILLISECONDS);
@@ -153,7 +153,7 @@ final class OwnerWrites {
                     return Verdict.OWNED;
                 }
                 status.rolledBack("Another broker or an administrator reported that the database lost commits");
-            } else if (entry.equals(lastEntry)) { // otherwise the entry may have been reclaimed
+            } else if (entry.equals(lastEntry)) { // else a newer entry exists, and this one may have been deleted
                 Origins.invalidate(connection, vpn);
                 status.rolledBack(describeLoss());
             }

@@ -32,7 +32,7 @@ public final class StoreStatus {
         return lease.dividedBy(4);
     }
 
-    /** Whether the lease is valid. Without it, another broker may already have delivered the messages. */
+    /** Whether messages may be delivered. Once the lease has expired, another broker may have delivered them. */
     public boolean mayPresent() {
         boolean valid = hasLease();
         if (!valid) {
@@ -72,7 +72,7 @@ public final class StoreStatus {
         return System.nanoTime() - leaseEndNanos < 0;
     }
 
-    /** Takes the time from before the request that the database confirmed, because its answer may have been delayed. */
+    /** The lease runs from when the confirmed request was sent, because its answer may have been delayed. */
     void renewLease(long requestStartNanos) {
         leaseEndNanos = requestStartNanos + lease.toNanos();
     }

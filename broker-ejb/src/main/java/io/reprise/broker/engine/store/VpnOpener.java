@@ -153,7 +153,10 @@ final class VpnOpener {
         return EntryIdentity.of(opening);
     }
 
-    /** Recovery rejects a checkpoint beyond the tail. Opening entries must not extend the log until such a checkpoint fits. */
+    /**
+     * Recovery rejects a checkpoint that is ahead of the log. Repeated takeovers each append an entry, and must not
+     * hide that damage by catching up with it.
+     */
     private static void keepCheckpointAhead(StatelessSession session, LogEntry opening) {
         session.createNativeMutationQuery(
                         "UPDATE checkpoint SET as_of = as_of + 1 WHERE vpn = :vpn AND as_of = :opening")

@@ -53,7 +53,6 @@ final class VpnRows {
         return new BrokerException(ErrorCode.NOT_FOUND, "VPN '" + vpn + "' does not exist");
     }
 
-    /** Creates a VPN. Returns false if it already exists. */
     boolean createIfAbsent(String vpn, VpnSettings settings) {
         int inserted = Conflicts.retry(() -> sessions.inTransaction(session -> session.createNativeMutationQuery(
                         "INSERT IGNORE INTO vpn (name, origin, created, settings, version, origin_mark)"

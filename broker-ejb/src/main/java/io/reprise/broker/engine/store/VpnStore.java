@@ -10,8 +10,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage of one VPN for one ownership epoch. A takeover creates it [LOG.md L7], and its owner closes it. Each
- * method states which thread may call it.
+ * The storage of one VPN for one ownership epoch. A takeover creates it [LOG.md L7], and its owner closes it. An
+ * entry's <em>head</em> is its metadata column, and its body holds the messages' content. Each method states which
+ * thread may call it.
  *
  * <p>Every method except {@link #append} may throw {@link StoreUnavailableException}, after which the call may be
  * retried, or {@link FencedException}, after which this owner must step down.
@@ -22,7 +23,7 @@ public interface VpnStore extends AutoCloseable {
     /** Returns the ownership epoch, which increases with each takeover. */
     long epoch();
 
-    /** Returns the commit number of this takeover's opening entry. The first append uses the next number. */
+    /** Returns the commit number of the entry that this takeover wrote. The first append uses the next number. */
     long openingCommitNo();
 
     /** Returns the node that owned the VPN in an epoch, or an empty string if that is unknown. Any thread. */
@@ -140,8 +141,8 @@ public interface VpnStore extends AutoCloseable {
     void writeCheckpoint(CheckpointBatch batch);
 
     /**
-     * Streams all checkpoint rows to the consumer: backlogs, totals, delivery notes, publisher sequences, client
-     * sessions, prepared branches and entry blocks. Called by the recovering thread.
+     * Streams all checkpoint rows to the consumer: backlogs, totals, delivery state, publisher sequences, client
+     * sessions, prepared XA branches and entry blocks. Called by the recovering thread.
      */
     CheckpointHeader loadCheckpoint(Consumer<Object> rows);
 

@@ -62,11 +62,11 @@ final class WarmUpStore extends JpaVpnStore {
         return List.of(new Vpn(vpn(), 0, 0, 0, "{}", 1));
     }
 
-    /** The log consists of its opening entry. */
+    /** The log consists of the one entry that a takeover writes. */
     @Override
     public List<LogEntry> readHeads(long fromCommitNo, long toCommitNo) {
         EntryReader reader = new EntryReader(sessions, Broker.DEFAULT_VPN);
-        // The first entry is an opening entry, which is small and never deleted.
+        // The first entry was written by a takeover, so it is small and never deleted.
         reader.heads(1, 1);
         reader.heads(List.of(1L), 0);
         reader.entries(1, 1, 0);

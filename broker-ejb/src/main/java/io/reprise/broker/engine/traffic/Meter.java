@@ -49,7 +49,6 @@ public final class Meter {
         add(nowMillis, 1, sizeBytes);
     }
 
-    /** Adds several events with their total size. */
     public void add(long nowMillis, long count, long sizeBytes) {
         if (count == 0 && sizeBytes == 0) {
             return;
@@ -79,7 +78,6 @@ public final class Meter {
         return first > second ? Amount.NONE : total().minus(totalsBySecond[slot(first)]);
     }
 
-    /** Returns a reading without rates. */
     public Reading readTotal() {
         return new Reading(total(), Amount.NONE, Amount.NONE);
     }

@@ -114,7 +114,7 @@ final class OwnedVpn implements VpnEpoch {
                 listener,
                 Settlements::new,
                 context.memory());
-        // First in the log: interrupted deliveries are counted before they are presented again.
+        // First in the log: interrupted deliveries are counted before they are delivered again.
         Settlements.countUnsettled(core);
         Publishing publishing = new Publishing(core, recovered.state());
         this.live = new LiveEngine(new LiveContext(
@@ -314,8 +314,8 @@ final class OwnedVpn implements VpnEpoch {
     }
 
     /**
-     * Ends the epoch. Unsaved direct snapshots are written, the entry in progress is finished, and waiting operations
-     * are rejected.
+     * Ends the epoch. Unsaved retained direct messages are written, the entry in progress is finished, and waiting
+     * operations are rejected.
      *
      * @param abandonAppend true if the database is unavailable; the entry in progress is then abandoned and nothing
      *     more is written

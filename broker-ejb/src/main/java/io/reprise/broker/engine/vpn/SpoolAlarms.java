@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Raises a VPN's alarms for filling quotas and for held or failing messages. Not thread-safe. */
+/** Raises a VPN's alarms for filling quotas and for undeliverable or failing messages. Not thread-safe. */
 final class SpoolAlarms {
     private static final AlarmThreshold DEAD_MESSAGE_QUEUE = new AlarmThreshold(80, 75);
     private static final AlarmThreshold SPOOL = new AlarmThreshold(90, 85);

@@ -62,7 +62,7 @@ final class VpnAlarmMonitor implements BackgroundTask {
      *
      * @param stalled the time that the committer spends on one entry
      * @param lagEntries the entries that a recovery would apply, at about 50,000 per second
-     * @param prepared the time that a prepared branch stays in doubt
+     * @param prepared the time that a prepared XA branch stays in doubt
      */
     record Thresholds(Duration stalled, long lagEntries, Duration prepared) {
         static final Thresholds DEFAULTS = new Thresholds(STALL_THRESHOLD, 200_000, Duration.ofMinutes(10));

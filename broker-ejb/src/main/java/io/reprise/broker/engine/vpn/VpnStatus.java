@@ -16,7 +16,6 @@ enum VpnStatus {
     /** Stopped for good. */
     STOPPED;
 
-    /** Returns the states that may follow this one. */
     Set<VpnStatus> allowedSuccessors() {
         return switch (this) {
             case STARTING, FENCED -> EnumSet.of(ACTIVE, STOPPED);

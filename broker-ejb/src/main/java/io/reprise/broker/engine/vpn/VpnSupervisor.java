@@ -444,7 +444,7 @@ final class VpnSupervisor implements LocalVpn {
         return true;
     }
 
-    /** Stops presenting new messages to consumers. */
+    /** Stops passing new messages to consumers. */
     void beginDrain() {
         OwnedVpn current = epochOrNull();
         if (current != null) {
@@ -452,7 +452,7 @@ final class VpnSupervisor implements LocalVpn {
         }
     }
 
-    /** Stops presenting new messages, and waits up to the timeout for the presented ones to be settled [LOG.md L29]. */
+    /** Stops new deliveries, and waits up to the timeout for those in progress to be settled [LOG.md L29]. */
     void drain(Duration timeout) {
         OwnedVpn current = epochOrNull();
         if (current != null) {
@@ -513,7 +513,7 @@ final class VpnSupervisor implements LocalVpn {
         OwnedVpn current = epochOrNull();
         if (current != null && current.store().epoch() < owner.epoch()) {
             String reason = "node '" + owner.node() + "' has taken it over";
-            // Senders and consumers move on first, because the committer may be blocked in the database driver.
+            // Senders and consumers are released first, because the committer may be blocked in the database driver.
             String text = "VPN '" + vpn + "' steps down: " + reason;
             current.core().close(new Rejected(ErrorCode.STEPPED_DOWN, text));
             current.core().dispatch().endAll(text);

@@ -9,7 +9,7 @@ import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 
-/** A delivery at the consumer's node. Its handle is the owner's token; its own token is unique in this JVM. Immutable. */
+/** A delivery at the consumer's node. The owner knows it by its handle; its token is unique in this JVM. Immutable. */
 final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
     private final LinkedSession session;
     private final long token;

@@ -38,7 +38,7 @@ record EpochLocks(LocalVpn localVpn, VpnEpoch epoch) implements LocalVpn {
             return held.fence(unit);
         }
 
-        /** The committer of an ended epoch refuses the change. */
+        /** Once this ownership epoch has ended, its committer refuses the change. */
         @Override
         public void change(QueueChange change) {
             RoutingService routing = new RoutingService();

@@ -208,7 +208,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
         temporaries.close();
     }
 
-    /** A lock's next holder must see every unit that this link's holder submitted. */
+    /** A lock's next holder must see every work unit that this link's holder submitted. */
     @Override
     public void settled() {
         locks.close();

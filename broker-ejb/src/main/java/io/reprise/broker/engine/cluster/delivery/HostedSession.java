@@ -122,7 +122,7 @@ final class HostedSession {
         (connection == null ? flow.reads() : connection.reads()).execute(this::sendAvailable);
     }
 
-    /** The engine wakes one session per message, so an unused wake-up is passed on. */
+    /** The engine wakes only one session per message, so a session that cannot send passes the wake-up on. */
     private synchronized void available() {
         if (maySend()) {
             resume();
@@ -137,8 +137,8 @@ final class HostedSession {
         do {
             synchronized (this) {
                 if (!maySend()) {
-                    // The window is full. An in-process consumer polls again; a remote one renews its credit as it
-                    // takes.
+                    // The byte window is full. An in-process consumer polls again; a remote one renews its credit as it
+                    // consumes.
                     if (sent < limit && drain && connection == null) {
                         drained();
                     }
@@ -219,7 +219,7 @@ final class HostedSession {
         flow.link().send(ServiceId.DELIVERY, notice.toByteArray());
     }
 
-    /** Waits for the log if the delivery needs a mark. */
+    /** Blocks if the log must record the delivery before the application receives it. */
     boolean present(long handle, boolean batch) {
         Delivery delivery = find(handle);
         return delivery != null && (batch ? session.beginBatch(delivery) : session.present(delivery));
@@ -255,7 +255,7 @@ final class HostedSession {
         return unsettled.remove(handle);
     }
 
-    /** An in-process consumer's message may have halted the other node before its presentation was reported. */
+    /** An in-process consumer's message may have crashed the other node before that reported the delivery's start. */
     synchronized void linkEnded() {
         stopSending();
         if (connection == null) {

@@ -21,7 +21,8 @@ record LinkedLock(LinkedOwner owner, long id, ClusterLock.Holder holder) impleme
                 owner.open(Command.LOCK.to(lock.id).writeString(name).writeString(demand)))) {
             return Optional.empty();
         }
-        // No notice is lost permanently: a demand is repeated, and the link ends after the lock is lost.
+        // A notice sent before this registration is harmless: a request to release the lock is repeated, and a lost
+        // lock ends the link.
         owner.register(lock.id, lock);
         return Optional.of(lock);
     }

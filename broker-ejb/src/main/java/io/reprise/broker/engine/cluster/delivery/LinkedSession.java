@@ -37,7 +37,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private final Map<Long, DeliveryCopy> unsettled = new HashMap<>();
     private boolean closed;
 
-    /** The notice that the latest take found. For a remote consumer, {@code DRAINED} stays until the credit is withdrawn. */
+    /** The notice that the last receive found. A remote consumer keeps {@code DRAINED} until credit is withdrawn. */
     private @Nullable Notice lastNotice;
 
     private @Nullable Runnable wakeUp;
@@ -69,7 +69,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         this.remote = remote;
         owner = flow.owner;
         id = owner.nextId();
-        // The inbox counts as a cache, because the owner can take its messages back and send them again.
+        // For the memory budget, the inbox is a cache: the owner can take its messages back and send them again.
         memory = remote ? owner.link().memory().open(MemoryUse.CACHE, reason -> dropInbox()) : null;
         inbox = new SessionInbox(owner, id, memory);
     }

@@ -36,7 +36,7 @@ public record RoutedConsumers(Routes routes) {
                             .writeString(endpointName)
                             .writeString(selector));
                     Browse browser = new LinkedBrowser(owner, id);
-                    // A browser has no close method.
+                    // A browser has no close method, so the owner is told when it has been garbage-collected.
                     routes.local()
                             .shared(Cleaner.class, Cleaner::create)
                             .register(browser, () -> owner.send(Command.CLOSE_BROWSER.to(id)));

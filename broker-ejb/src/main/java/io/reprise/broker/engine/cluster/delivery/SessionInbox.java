@@ -37,7 +37,7 @@ final class SessionInbox {
     private boolean grantedDrain;
     private long highestLimit;
 
-    /** @param memory charged with the arrivals; null if they are not accounted for */
+    /** @param memory counts the received frames against the memory budget; null if they are not counted */
     SessionInbox(LinkedOwner owner, long sessionId, @Nullable MemoryAccount memory) {
         this.owner = owner;
         this.sessionId = sessionId;

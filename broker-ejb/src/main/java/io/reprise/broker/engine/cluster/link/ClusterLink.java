@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One end of a link, from its greeting to its end. Thread-safe. The lock order is {@code receiving}, then this object. */
+/** One end of a link, from its handshake on. Thread-safe. The lock order is {@code receiving}, then this object. */
 public final class ClusterLink implements Link {
     /** Used instead of a request number when any request may have been read. */
     static final long ANY_REQUEST = Long.MAX_VALUE;

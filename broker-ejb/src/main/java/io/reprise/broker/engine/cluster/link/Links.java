@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All links of this node: opens them, answers greetings, and hands each packet to its link. Thread-safe. */
+/** All links of this node: opens them, answers handshakes, and hands each packet to its link. Thread-safe. */
 public final class Links implements Transport.Listener {
     /** The VPN name of a link that joins two nodes as peers. */
     public static final String NO_VPN = "";
@@ -73,7 +73,6 @@ public final class Links implements Transport.Listener {
         return memory;
     }
 
-    /** Joins the cluster. */
     public void start(NodeIdentity own) {
         identity = own;
         transport.start(own, this);
@@ -84,7 +83,7 @@ public final class Links implements Transport.Listener {
         return members;
     }
 
-    /** Greets a member. The link opens when the member accepts it. */
+    /** Starts the handshake with a member. The link opens when the member accepts it. */
     public ClusterLink open(String member, String vpnName) {
         long id = ids.nextLong();
         ClusterLink link = new ClusterLink(this, id, member, vpnName, null);
@@ -106,7 +105,7 @@ public final class Links implements Transport.Listener {
 
     @Override
     public void viewChanged(Set<String> current, boolean merged) {
-        // A link that opens in the merged view has lost nothing.
+        // A merge may have lost frames only on the links that existed before it.
         List<ClusterLink> earlier = List.copyOf(links.values());
         members = Set.copyOf(current);
         for (ClusterLink link : links.values()) {

@@ -35,7 +35,7 @@ final class Outbox {
         this.work = new SerialWork(workers, this::sendAll);
     }
 
-    /** Sends the greeting or its answer, ahead of all frames. */
+    /** Sends the handshake or its answer, ahead of all frames. */
     void open(byte[] packet) {
         synchronized (this) {
             firstPacket = closed ? null : packet;

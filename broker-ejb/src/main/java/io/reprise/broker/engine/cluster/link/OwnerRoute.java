@@ -28,7 +28,7 @@ public final class OwnerRoute {
     private final Supplier<@Nullable BrokerException> failFastReason;
     private final SeenCommits commits = new SeenCommits();
     private volatile @Nullable ClusterLink link;
-    /** The link while its owner has been replaced. */
+    /** The link to a former owner, while that may still return requests; otherwise null. */
     private volatile @Nullable ClusterLink replaced;
 
     private long replacedNanos;
@@ -163,7 +163,7 @@ public final class OwnerRoute {
         return target() != null || (reached && refusalSince(reachedNanos) == null);
     }
 
-    /** Ends a link to a former owner and greets the current one. Never blocks. */
+    /** Ends a link to a former owner, and opens one to the current owner. Never blocks. */
     public synchronized void maintain(String ownAddress) {
         recordCommits();
         Owner owner = engine.owners().owner(vpnName).orElse(null);
@@ -211,7 +211,7 @@ public final class OwnerRoute {
         return null;
     }
 
-    /** The earlier epoch comes first, so that its last commit number is compared with the later one's opening. */
+    /** Records the earlier epoch first, so that its last commit number is compared with the later epoch's first. */
     private void recordCommits() {
         record(lastOwned);
         ClusterLink current = link;

@@ -31,7 +31,7 @@ public final class PeerLinks implements Peers, LinkService {
         self = new Peer(node, "", transactionNodeId);
     }
 
-    /** Greets the members to which there is no link. One thread at a time. */
+    /** Opens a link to each member that has none. One thread at a time. */
     public void maintain(Links links, String ownAddress) {
         self = new Peer(self.node(), ownAddress, self.transactionNodeId());
         byAddress.values().removeIf(link -> link.endReason() != null);

@@ -1,4 +1,4 @@
-/** The link protocol: greetings, packets, requests and the end of a link. */
+/** The link protocol: handshakes, packets, requests and the end of a link. */
 @NullMarked
 package io.reprise.broker.engine.cluster.link;
 

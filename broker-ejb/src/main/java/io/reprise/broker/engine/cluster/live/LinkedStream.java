@@ -33,7 +33,7 @@ final class LinkedStream implements LiveSubscription {
     private volatile @Nullable BrokerException end;
     private volatile boolean closed;
 
-    /** Losses reported with expired messages, to be reported with the next message. Used only by the polling thread. */
+    /** Drops reported with expired messages, to be added to the next message. Used only by the polling thread. */
     private long discarded;
 
     LinkedStream(Link link, long id, Runnable ready, Runnable release, InstantSource clock) {

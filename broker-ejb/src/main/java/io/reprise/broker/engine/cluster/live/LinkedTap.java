@@ -8,7 +8,10 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A tap at another node. Snapshots are read one at a time, so that the owner holds back later messages until the last one is read. */
+/**
+ * A best-effort live subscription at another node. Retained messages are read one at a time, so that the owner holds
+ * back later messages until the last one is read.
+ */
 final class LinkedTap implements LiveTap {
     private final LinkedStream stream;
     private long lastCursor;

@@ -68,7 +68,7 @@ public record RoutedLive(
     /** Waits for the owner's answer, which reports refusals, keeps the publisher's order and applies back pressure. */
     @Override
     public void publish(Message direct) {
-        // Guaranteed messages take another path to the owner, and must not be overtaken on their subject [LOG.md L28].
+        // Guaranteed messages take another path to the owner, and must not be overtaken on their topic [LOG.md L28].
         earlierSends.apply(direct.topic()).forEach(PendingOutcome::await);
         routes.call(
                 caller.vpnName(),

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A subscription or tap that the owner holds for another node, which sends one request for it at a time. */
+/** A live subscription that the owner holds for another node, which sends one request for it at a time. */
 abstract class ServedStream {
     private static final int BATCH_EVENTS = 256;
     private static final int BATCH_BYTES = 256 * 1024;

@@ -29,7 +29,7 @@ final class OwnerReports {
                         new Report(readsDatabase() ? engine.owners().owners() : Map.of()))));
     }
 
-    /** The limit is shorter than the silence after which an owner is replaced. */
+    /** Uses a time limit shorter than the silence after which an owner is replaced. */
     private boolean readsDatabase() {
         return engine.owners().wasReadWithin(engine.ownerSilence().dividedBy(3));
     }

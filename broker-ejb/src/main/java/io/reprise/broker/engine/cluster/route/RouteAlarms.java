@@ -48,7 +48,7 @@ final class RouteAlarms {
 
     /** Never blocks. One thread at a time. */
     void check() {
-        // Before that time, the heartbeat could be the last one of an owner that has crashed.
+        // In a shorter outage, the heartbeat could be the last one of an owner that has crashed.
         boolean unreachable = route.target() == null
                 && route.outage().compareTo(engine.ownerSilence()) > 0
                 && engine.owners()

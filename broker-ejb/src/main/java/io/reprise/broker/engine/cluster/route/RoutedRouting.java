@@ -17,7 +17,7 @@ record RoutedRouting(ClusterRoutes routes) implements RoutingSpi {
         ClusterVpn vpn = routes.vpn(caller.vpnName());
         RoutedVpn connection =
                 new RoutedVpn(routes, vpn, caller, null, routes.engine().connection(caller));
-        // Without an owner the rules are unknown, as during recovery. Every later call checks them again.
+        // Without an owner the access rules are unknown, as during recovery. Every later call checks them again.
         if (caller.client() != null && vpn.route().expectsOwner()) {
             connection.call(new VpnCall.Connect());
         }

@@ -40,7 +40,7 @@ sealed interface VpnCall {
         }
     }
 
-    /** Returns the prepared branches. */
+    /** Returns the prepared XA branches. */
     record Recover() implements VpnCall {
         static final ValueCodec<List<Xid>> BRANCHES = ValueCodec.of(Xid.class).list();
 

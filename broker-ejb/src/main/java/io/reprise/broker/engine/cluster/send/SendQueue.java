@@ -101,7 +101,7 @@ public final class SendQueue {
         return linked.isEmpty() ? target : null;
     }
 
-    /** A unit that acknowledges is never repeated, because the next owner delivers its messages again. */
+    /** A work unit that acknowledges is never repeated, because the next owner delivers its messages again. */
     private void sendTo(@Nullable Target origin, PendingSend send) {
         if (origin == null) {
             send.settle(deliveryLost());
@@ -179,7 +179,7 @@ public final class SendQueue {
         return usedBytes == 0 || (usedBytes < CREDIT_BYTES && !budget.isQueueShareUsed());
     }
 
-    /** A new owner is used only when the previous one has no request left that could come back. */
+    /** A new owner is used only once the previous one can no longer hand a request back, which preserves the order. */
     private synchronized @Nullable Target claimTarget(Queued queued) {
         Target target = route.target();
         if (target == null || (target.equals(current) ? currentRefuses : !running.isEmpty())) {
@@ -261,7 +261,7 @@ public final class SendQueue {
                                 "Another node took over VPN '" + route.vpnName() + "' while this was being stored")));
         synchronized (this) {
             if (running.isEmpty() && !Objects.equals(current, route.target())) {
-                // Releases the state of an ended epoch.
+                // Lets the former owner's state be garbage-collected.
                 current = null;
             }
             if (waiting.isEmpty()) {

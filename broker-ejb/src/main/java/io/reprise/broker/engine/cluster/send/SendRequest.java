@@ -70,7 +70,7 @@ public record SendRequest(
         return size;
     }
 
-    /** @param acknowledged the unit's deliveries, which must all belong to the link that carries the request */
+    /** @param acknowledged the work unit's deliveries, which must all belong to the link that carries the request */
     byte[] encode(List<LinkedDelivery> acknowledged) {
         long size = sizeBytes();
         if (size > MAX_BYTES) {
