@@ -179,7 +179,7 @@ final class CommittedFeed {
 
     /** Offers the messages published during a replay, behind the replayed ones, once its whole range is added. */
     void replayJoined(EndpointState state, Set<AckRef> inDoubtAcks) {
-        LiveBacklogs before = monitor.backlogs();
+        BacklogGenerations before = monitor.backlogs();
         monitor.changeAndWakeAll(() -> {
             monitor.backlogs(state);
             long nowMillis = monitor.context().clock().millis();

@@ -25,7 +25,7 @@ final class DispatchMonitor {
     private final DispatchCounters counters = new DispatchCounters();
     private volatile MessageStateTable messages;
     private volatile EndpointConfig config;
-    private volatile LiveBacklogs backlogs = LiveBacklogs.FIRST;
+    private volatile BacklogGenerations backlogs = BacklogGenerations.FIRST;
 
     DispatchMonitor(DispatchContext context, EndpointConfig config) {
         this.context = context;
@@ -48,7 +48,7 @@ final class DispatchMonitor {
     }
 
     /** Returns which backlog holds each message id. The committer updates it. Does not need the monitor. */
-    LiveBacklogs backlogs() {
+    BacklogGenerations backlogs() {
         return backlogs;
     }
 
@@ -94,7 +94,7 @@ final class DispatchMonitor {
 
     /** Updates the mapping of message ids to backlogs from the endpoint's state. */
     void backlogs(EndpointState state) {
-        backlogs = LiveBacklogs.of(state);
+        backlogs = BacklogGenerations.of(state);
     }
 
     /** Clears the state of all messages, and restarts the selector scans. */

@@ -75,7 +75,7 @@ public final class EndpointDispatch {
     }
 
     /** Returns which backlog holds each of the endpoint's message ids. The committer updates it. */
-    LiveBacklogs backlogs() {
+    BacklogGenerations backlogs() {
         return monitor.backlogs();
     }
 

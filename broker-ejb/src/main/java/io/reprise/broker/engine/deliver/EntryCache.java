@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryCache {
     private final long maxBytes;
     private final Map<Long, LoadedEntry> entries = new LinkedHashMap<>(256, 0.75f, true);
-    private final CacheCharge charge = new CacheCharge(this::sizeBytes, this::shrinkTo);
+    private final CacheMemoryUsage charge = new CacheMemoryUsage(this::sizeBytes, this::shrinkTo);
     private long bytes;
 
     /**
@@ -32,7 +32,7 @@ final class EntryCache {
         return entries.get(commitNo);
     }
 
-    CacheCharge charge() {
+    CacheMemoryUsage charge() {
         return charge;
     }
 

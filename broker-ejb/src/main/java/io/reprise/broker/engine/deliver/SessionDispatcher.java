@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionDispatcher {
     private final DispatchMonitor monitor;
-    private final KeyGate keyGate;
+    private final KeyOrderCheck keyGate;
 
     SessionDispatcher(DispatchMonitor monitor) {
         this.monitor = monitor;
-        this.keyGate = new KeyGate(monitor);
+        this.keyGate = new KeyOrderCheck(monitor);
     }
 
     // ---- Claiming and waiting ----
@@ -172,7 +172,7 @@ final class SessionDispatcher {
         }
     }
 
-    KeyGate keyGate() {
+    KeyOrderCheck keyGate() {
         return keyGate;
     }
 

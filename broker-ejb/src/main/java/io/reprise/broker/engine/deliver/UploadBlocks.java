@@ -28,7 +28,7 @@ final class UploadBlocks {
     private final Cache<Key, byte[]> cache;
     private final SingleFlight<Key, byte @Nullable []> loads = new SingleFlight<>();
 
-    private final CacheCharge charge = new CacheCharge(this::sizeBytes, this::shrinkTo);
+    private final CacheMemoryUsage charge = new CacheMemoryUsage(this::sizeBytes, this::shrinkTo);
 
     private record Key(UploadRef upload, int blockNo) {}
 
@@ -62,7 +62,7 @@ final class UploadBlocks {
         return result;
     }
 
-    CacheCharge charge() {
+    CacheMemoryUsage charge() {
         return charge;
     }
 

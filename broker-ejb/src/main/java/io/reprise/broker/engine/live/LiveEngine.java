@@ -55,7 +55,7 @@ public final class LiveEngine implements LiveFeed {
     private final LiveState state;
     private final LiveEventReader eventReader;
     private final DelayedMessages delayed;
-    private final LiveCharge charge;
+    private final LiveMemoryUsage charge;
     private final StreamHost host = new Host();
     private volatile LiveGauges gauges = LiveGauges.EMPTY;
     private volatile @Nullable String endReason;
@@ -78,7 +78,8 @@ public final class LiveEngine implements LiveFeed {
                 context.memory()::relieve,
                 this::onLoopError);
         this.delayed = new DelayedMessages(context, this::enqueueDelayed);
-        this.charge = new LiveCharge(context.memory(), state, () -> inbox.sizeBytes() + delayed.directBytes(), loop);
+        this.charge =
+                new LiveMemoryUsage(context.memory(), state, () -> inbox.sizeBytes() + delayed.directBytes(), loop);
     }
 
     private void onLoopError(Error error) {

@@ -36,7 +36,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     private final Runnable onReady;
     private final StreamHost host;
     private final ClientCounters client;
-    private final BufferCharge charge;
+    private final BufferMemoryUsage charge;
     private final StreamBuffer buffer;
     private final boolean isConflated;
 
@@ -52,7 +52,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         this.onReady = onReady;
         this.host = host;
         this.client = client;
-        this.charge = new BufferCharge(memory.open(MemoryUse.LIVE, this));
+        this.charge = new BufferMemoryUsage(memory.open(MemoryUse.LIVE, this));
         this.buffer = new StreamBuffer(request.bufferMessages(), request.bufferBytes(), charge);
         this.isConflated = !request.conflation().isZero();
         client.subscribed();

@@ -22,13 +22,13 @@ final class StreamBuffer {
     private final Deque<Update> guaranteed = new ArrayDeque<>(2);
     private final Deque<Update> direct = new ArrayDeque<>(2);
     private final Map<String, Update> conflated = new LinkedHashMap<>(2);
-    private final BufferCharge charge;
+    private final BufferMemoryUsage charge;
     private int messages;
     private long bytes;
     private long discarded;
     private boolean everDiscarded;
 
-    StreamBuffer(int maxMessages, long maxBytes, BufferCharge charge) {
+    StreamBuffer(int maxMessages, long maxBytes, BufferMemoryUsage charge) {
         this.charge = charge;
         this.maxMessages = maxMessages;
         this.maxBytes = maxBytes;

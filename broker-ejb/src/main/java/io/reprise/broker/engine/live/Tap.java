@@ -39,7 +39,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     private final Runnable onReady;
     private final ClientCounters client;
     private final Consumer<TopicFilter> check;
-    private final BufferCharge charge;
+    private final BufferMemoryUsage charge;
     private Deque<Update> buffer = new ArrayDeque<>(2);
 
     /** The retained messages of unfinished cursors, which count against the memory budget. */
@@ -73,7 +73,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
         this.onReady = onReady;
         this.client = client;
         this.check = check;
-        this.charge = new BufferCharge(memory.open(MemoryUse.LIVE, this));
+        this.charge = new BufferMemoryUsage(memory.open(MemoryUse.LIVE, this));
         client.subscribed();
     }
 

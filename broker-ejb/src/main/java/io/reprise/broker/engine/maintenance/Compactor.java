@@ -116,7 +116,7 @@ public final class Compactor implements BackgroundTask {
         List<Long> page =
                 commitNos.stream().filter(commitNo -> commitNo <= last).toList();
 
-        for (Measurement measured : measure(page, rows)) {
+        for (EntryMeasurement measured : measure(page, rows)) {
             if (measured.usage().isWasteful() && !postpones(measured)) {
                 rewrite(measured);
             }
@@ -125,19 +125,19 @@ public final class Compactor implements BackgroundTask {
         return last;
     }
 
-    private List<Measurement> measure(List<Long> page, Map<Long, LogEntry> rows) {
+    private List<EntryMeasurement> measure(List<Long> page, Map<Long, LogEntry> rows) {
         Map<Long, EntryHead> heads = new HashMap<>();
         rows.values().stream()
                 .filter(row -> EntryCodec.isIntact(row.head()))
                 .forEach(row -> heads.put(row.commitNo(), EntryCodec.decode(row.head())));
         List<Examined> examined = core.callOnCommitter(state -> examine(page, heads, state));
 
-        List<Measurement> measurements = new ArrayList<>();
+        List<EntryMeasurement> measurements = new ArrayList<>();
         Map<Long, EntryUsage> usages = new HashMap<>();
         for (Examined entry : examined) {
             LogEntry row = rows.get(entry.commitNo());
             if (row != null && entry.head() != null && entry.needed() != null) {
-                Measurement measured = new Measurement(row, entry.head(), entry.needed(), core.store());
+                EntryMeasurement measured = new EntryMeasurement(row, entry.head(), entry.needed(), core.store());
                 measurements.add(measured);
                 usages.put(entry.commitNo(), measured.usage());
             }
@@ -151,7 +151,7 @@ public final class Compactor implements BackgroundTask {
     }
 
     private List<Examined> examine(List<Long> page, Map<Long, EntryHead> heads, VpnState state) {
-        Survivors survivors = new Survivors(state);
+        NeededEntryParts survivors = new NeededEntryParts(state);
         List<Examined> examined = new ArrayList<>();
         for (long commitNo : page) {
             EntryHead head = heads.get(commitNo);
@@ -161,13 +161,13 @@ public final class Compactor implements BackgroundTask {
         return examined;
     }
 
-    private boolean postpones(Measurement measured) {
+    private boolean postpones(EntryMeasurement measured) {
         return measured.copiedBytes() > EntryRewrite.MAX_INLINE_BYTES
                 && !postponedBefore.contains(measured.commitNo())
                 && postponed.add(measured.commitNo());
     }
 
-    private void rewrite(Measurement measured) {
+    private void rewrite(EntryMeasurement measured) {
         long commitNo = measured.commitNo();
         try {
             for (LogEntry row : core.store().readEntries(commitNo, 1, 1)) {

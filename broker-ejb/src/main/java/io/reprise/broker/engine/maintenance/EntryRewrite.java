@@ -30,7 +30,7 @@ final class EntryRewrite {
     private static final int MAX_UPLOAD_BYTES = 4 << 20;
 
     private final VpnCore core;
-    private final Measurement measured;
+    private final EntryMeasurement measured;
     private final byte[] oldBody;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private final List<UploadRef> created = new ArrayList<>();
@@ -43,7 +43,7 @@ final class EntryRewrite {
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code CORRUPT_BODY} if a remaining message is corrupt
      */
-    EntryRewrite(VpnCore core, Measurement measured, LogEntry old) {
+    EntryRewrite(VpnCore core, EntryMeasurement measured, LogEntry old) {
         this.core = core;
         this.measured = measured;
         this.oldBody = Objects.requireNonNullElse(old.body(), new byte[0]);

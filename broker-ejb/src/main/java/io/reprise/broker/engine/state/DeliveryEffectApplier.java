@@ -9,7 +9,7 @@ import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.Quiesced;
 import java.util.Map;
 
-/** Applies the log's attempt counts, deliveries in progress, delays and {@link Horizons} [LOG.md L24]. */
+/** Applies the log's attempt counts, deliveries in progress, delays and {@link StoredHorizons} [LOG.md L24]. */
 final class DeliveryEffectApplier {
     private DeliveryEffectApplier() {}
 

@@ -30,7 +30,7 @@ public final class EndpointState {
     final long id;
     private final Backlogs backlogs;
     private final SpoolBytes bytes = new SpoolBytes();
-    private final Horizons horizons = new Horizons();
+    private final StoredHorizons horizons = new StoredHorizons();
     private final SpoolTotals totals;
     private final Consumer<CheckpointKey> markDirty;
     private EndpointReplay replay = EndpointReplay.NONE;
@@ -416,7 +416,7 @@ public final class EndpointState {
         }
     }
 
-    /** Handles a takeover: any message within the {@link Horizons}, and any replayed copy, may have been delivered. */
+    /** Handles a takeover: messages within the {@link StoredHorizons}, and replayed copies, may have been delivered. */
     void markHorizonsSuspect(long commitNo) {
         if (commitNo <= totalAsOf) {
             return;

@@ -50,7 +50,7 @@ class StoredRowsFormat1Test {
 
     @Test
     void readsHorizons() {
-        Horizons horizons = new Horizons();
+        StoredHorizons horizons = new StoredHorizons();
         horizons.load(HEX.parseHex(HORIZONS));
 
         assertThat(horizons.reserved(4)).isEqualTo(70_000);
@@ -65,7 +65,7 @@ class StoredRowsFormat1Test {
         byte[] bytes = HEX.parseHex(HORIZONS);
         for (int length = 1; length < bytes.length; length++) {
             byte[] part = Arrays.copyOf(bytes, length);
-            assertThatThrownBy(() -> new Horizons().load(part)).isInstanceOf(MalformedWireException.class);
+            assertThatThrownBy(() -> new StoredHorizons().load(part)).isInstanceOf(MalformedWireException.class);
         }
     }
 

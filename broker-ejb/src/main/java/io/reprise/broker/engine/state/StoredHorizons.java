@@ -10,7 +10,7 @@ import java.util.Arrays;
  * It also keeps the horizons from before the last unclean stop. A message within those that has no {@link Note} is
  * <em>suspect</em>, because it may have been delivered [LOG.md L24]. Used only by the committer thread.
  */
-final class Horizons {
+final class StoredHorizons {
     private final long[] reserved = new long[Lanes.PRIORITIES];
     private final long[] suspect = new long[Lanes.PRIORITIES];
 

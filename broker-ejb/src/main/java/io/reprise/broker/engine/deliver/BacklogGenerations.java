@@ -14,13 +14,13 @@ import java.util.TreeMap;
  * @param suspectMsgId copies up to this id may have been delivered before a crash
  * @param holdsBack whether newly published messages wait for the replay
  */
-record LiveBacklogs(TreeMap<Long, Integer> ranges, int replayGeneration, long suspectMsgId, boolean holdsBack) {
+record BacklogGenerations(TreeMap<Long, Integer> ranges, int replayGeneration, long suspectMsgId, boolean holdsBack) {
     /** The value for a new endpoint. */
-    static final LiveBacklogs FIRST = new LiveBacklogs(new TreeMap<>(Map.of(0L, 1)), 0, 0, false);
+    static final BacklogGenerations FIRST = new BacklogGenerations(new TreeMap<>(Map.of(0L, 1)), 0, 0, false);
 
-    static LiveBacklogs of(EndpointState state) {
+    static BacklogGenerations of(EndpointState state) {
         EndpointReplay replay = state.replay();
-        return new LiveBacklogs(
+        return new BacklogGenerations(
                 new TreeMap<>(state.liveRanges()),
                 replay.state().isRunning() ? replay.generation() : 0,
                 replay.suspectMsgId(),

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Counts a VPN's retained messages and the queue of its {@link LiveLoop} against the memory budget. Used only by the
  * live loop, unless a method says otherwise.
  */
-final class LiveCharge {
+final class LiveMemoryUsage {
     private final MemoryBudget budget;
     private final LiveState state;
     private final LongSupplier waitingBytes;
@@ -22,7 +22,7 @@ final class LiveCharge {
     private volatile long unwrittenBytes;
     private boolean closed;
 
-    LiveCharge(MemoryBudget budget, LiveState state, LongSupplier waitingBytes, LiveLoop loop) {
+    LiveMemoryUsage(MemoryBudget budget, LiveState state, LongSupplier waitingBytes, LiveLoop loop) {
         this.budget = budget;
         this.state = state;
         this.waitingBytes = waitingBytes;

@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Selects what compaction must keep of checkpointed entries. Used by the committer, between entries. */
-final class Survivors {
+final class NeededEntryParts {
     private final VpnState state;
 
     /** Replayed copies are on endpoints that the message may not have been published to. */
     private final List<EndpointState> replaying;
 
-    Survivors(VpnState state) {
+    NeededEntryParts(VpnState state) {
         this.state = state;
         this.replaying = state.endpoints().stream()
                 .filter(endpoint -> endpoint.replayedMessages() > 0)

@@ -8,12 +8,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reports a read cache's size to the memory budget, which can shrink the cache. Thread-safe. */
-final class CacheCharge {
+final class CacheMemoryUsage {
     private final LongSupplier sizeBytes;
     private final LongConsumer shrinkTo;
     private volatile @Nullable MemoryAccount account;
 
-    CacheCharge(LongSupplier sizeBytes, LongConsumer shrinkTo) {
+    CacheMemoryUsage(LongSupplier sizeBytes, LongConsumer shrinkTo) {
         this.sizeBytes = sizeBytes;
         this.shrinkTo = shrinkTo;
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** An entry's stored size and still needed size, computed from its metadata and its uploads' lengths. */
-final class Measurement {
+final class EntryMeasurement {
     private final long commitNo;
     private final EntryHead needed;
     private final Map<UploadRef, Long> storedUploadBytes = new HashMap<>();
@@ -23,7 +23,7 @@ final class Measurement {
     private long neededBodyBytes;
 
     /** @param needed the part of {@code head} that is still needed */
-    Measurement(LogEntry row, EntryHead head, EntryHead needed, VpnStore store) {
+    EntryMeasurement(LogEntry row, EntryHead head, EntryHead needed, VpnStore store) {
         this.commitNo = row.commitNo();
         this.needed = needed;
 

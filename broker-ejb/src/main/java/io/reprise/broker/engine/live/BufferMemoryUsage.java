@@ -7,7 +7,7 @@ import io.reprise.broker.model.spi.memory.MemoryAccount;
  * Counts one subscriber's buffered messages against the memory budget. Subscribers share a message's content. Guarded
  * by the subscriber's monitor.
  */
-final class BufferCharge {
+final class BufferMemoryUsage {
     /** Buffer entries are counted in blocks, so that a subscriber that keeps up changes no broker-wide counter. */
     private static final int BLOCK_MESSAGES = 128;
 
@@ -18,7 +18,7 @@ final class BufferCharge {
     private int updates;
     private long initialMessages;
 
-    BufferCharge(MemoryAccount account) {
+    BufferMemoryUsage(MemoryAccount account) {
         this.account = account;
     }
 

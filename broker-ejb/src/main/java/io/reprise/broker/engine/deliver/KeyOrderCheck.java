@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * Keeps a session's next message from overtaking an earlier one with the same key ({@link BlockedKeys}). Reads happen
  * outside the {@link DispatchMonitor}. Thread-safe.
  */
-final class KeyGate {
+final class KeyOrderCheck {
     private final DispatchMonitor monitor;
 
-    KeyGate(DispatchMonitor monitor) {
+    KeyOrderCheck(DispatchMonitor monitor) {
         this.monitor = monitor;
     }
 
