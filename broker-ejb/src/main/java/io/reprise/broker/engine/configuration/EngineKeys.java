@@ -7,7 +7,9 @@ import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.util.regex.Pattern;
 
-/** Declares the engine's configuration properties. {@code docs/configuration.md} is generated from them. */
+/**
+ * Declares the engine's configuration properties. {@code docs/reference/system-properties.md} is generated from them.
+ */
 public final class EngineKeys {
     static final AttributeList ALL = new AttributeList("broker");
 

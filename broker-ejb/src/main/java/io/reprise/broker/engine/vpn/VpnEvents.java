@@ -23,8 +23,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongFunction;
 
 /**
- * Derives events from committed entries (see docs/events.md). The committer only inspects the entries. Another thread
- * reports the events, because logging may block.
+ * Derives events from committed entries (see docs/reference/events.md). The committer only inspects the entries.
+ * Another thread reports the events, because logging may block.
  */
 final class VpnEvents implements CommitListener {
     private static final long TRIM_QUIET_PERIOD_MILLIS = 60_000;

@@ -133,14 +133,6 @@ class ConfigurationTest {
             table.row("`" + key.name() + "`", key.allowed(), "`" + key.defaultValue() + "`", key.text());
         }
 
-        CheckedInDocument.named("configuration.md").assertContentEquals("""
-                        # Settings of the engine
-
-                        Generated from `EngineKeys`; do not edit. Set these as system properties, with `-D` or
-                        `/system-property=…:add`. Numeric values are integers in the unit shown. They are read at
-                        start-up. An unknown name or invalid value fails the deployment, and all problems are reported
-                        together.
-
-                        """ + table);
+        CheckedInDocument.named("reference/system-properties.md").assertSectionEquals("Engine", table);
     }
 }

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Checks that docs/metrics.md lists exactly the metrics that a scrape returns. */
+/** Checks that docs/reference/metrics.md lists exactly the metrics that a scrape returns. */
 class MetricsDocumentTest {
     private static final VpnStatistics EMPTY_STATISTICS = new VpnStatistics(
             "ACTIVE", 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
@@ -79,13 +79,13 @@ class MetricsDocumentTest {
                 .forEach(help -> table.row(
                         "`" + help.getKey() + "`", String.valueOf(types.get(help.getKey())), help.getValue()));
 
-        CheckedInDocument.named("metrics.md").assertContentEquals("""
+        CheckedInDocument.named("reference/metrics.md").assertContentEquals("""
                         # Metrics of the engine
 
                         Generated from the engine's registry; do not edit. `/reprise/metrics` serves these in Prometheus
                         text format, in base units. All except the database metrics have the label `vpn`. Alarms, events
                         and rejections are also labelled by name. `reprise_endpoint_*` has `kind` and `endpoint`. See also
-                        [Monitoring](monitoring.md).
+                        [Monitoring](../monitoring.md).
 
                         """ + table);
     }

@@ -27,7 +27,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the events and alarms that operators see; see docs/events.md. */
+/** Tests the events and alarms that operators see; see docs/reference/events.md. */
 class EventsAndAlarmsTest {
     private static final String DMQ = "#DEAD_MSG_QUEUE";
 

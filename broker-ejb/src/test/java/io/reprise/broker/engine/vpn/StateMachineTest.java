@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** Checks the transition table of each state machine, and that docs/state-machine.md matches the tables. */
+/** Checks the transition table of each state machine, and that docs/reference/state-machine.md matches the tables. */
 class StateMachineTest {
     @Test
     void terminalStatesHaveNoOutgoingTransitions() {
@@ -40,7 +40,7 @@ class StateMachineTest {
 
     @Test
     void documentMatchesTheTransitionTables() {
-        CheckedInDocument.named("state-machine.md")
+        CheckedInDocument.named("reference/state-machine.md")
                 .assertContentEquals("""
                         # State machines
 
@@ -49,7 +49,7 @@ class StateMachineTest {
                         ## An operation on its way to the log: `OperationState`
 
                         The caller queues an operation, and the committer takes and settles it. A timeout can withdraw
-                        it only while it is `QUEUED` ([L5](design/LOG.md)).
+                        it only while it is `QUEUED` ([L5](../design/LOG.md)).
 
                         """
                         + diagram(OperationState.values(), OperationState::next)
@@ -57,7 +57,7 @@ class StateMachineTest {
 
                         ## A message on an endpoint: `DeliveryState`
 
-                        Only a `PRESENTED` message can become `FAILED` and [use up an attempt](redelivery.md).
+                        Only a `PRESENTED` message can become `FAILED` and [use up an attempt](../redelivery.md).
                         `EndpointDispatch` checks these transitions when assertions are enabled, as they are in tests.
 
                         """
@@ -76,7 +76,7 @@ class StateMachineTest {
 
                         ## The replay of an endpoint: `ReplayState`
 
-                        Each transition is stored in the log, so a [replay](replay.md) resumes after a restart. Live
+                        Each transition is stored in the log, so a [replay](../replay.md) resumes after a restart. Live
                         messages are held back during `INITIALIZING` and `ACTIVE`, and follow the replayed ones from
                         `PENDING_COMPLETE` on.
 

@@ -5,7 +5,7 @@ import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.SempDefaults;
 
-/** Declares the settings of an ACL profile. {@code docs/object-settings.md} is generated from this class. */
+/** Declares the settings of an ACL profile. {@code docs/reference/settings.md} is generated from this class. */
 public final class AclProfileAttributes {
     public static final AttributeList ALL = SempDefaults.listFor("ACL profile");
 

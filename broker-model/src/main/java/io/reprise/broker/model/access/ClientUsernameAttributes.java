@@ -5,7 +5,7 @@ import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.SempDefaults;
 
-/** Declares the settings of a client username. {@code docs/object-settings.md} is generated from this class. */
+/** Declares the settings of a client username. {@code docs/reference/settings.md} is generated from this class. */
 public final class ClientUsernameAttributes {
     public static final AttributeList ALL = SempDefaults.listFor("client username");
 

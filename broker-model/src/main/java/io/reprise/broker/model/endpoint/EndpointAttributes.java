@@ -14,7 +14,7 @@ import java.util.Objects;
 
 /**
  * Declares every endpoint setting, with its name, range and default in the management API. Validation, the JSON form
- * and {@code docs/endpoint-settings.md} are derived from these declarations. An endpoint's name is its identity, not a
+ * and {@code docs/reference/settings.md} are derived from these declarations. An endpoint's name is its identity, not a
  * setting.
  */
 public final class EndpointAttributes {

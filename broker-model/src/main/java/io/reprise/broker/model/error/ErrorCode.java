@@ -9,7 +9,7 @@ import static io.reprise.broker.model.error.ErrorKind.UNCERTAIN;
 
 /**
  * The catalogue of the broker's errors. Each has a stable slug, a management API status, an HTTP status for the other
- * APIs, and a retryable flag. {@code docs/errors.md} is generated from this enum.
+ * APIs, and a retryable flag. {@code docs/reference/errors.md} is generated from this enum.
  *
  * <p>A retryable request can be resent unchanged without causing duplicates, and may then succeed without a
  * configuration change.

@@ -1,6 +1,6 @@
 package io.reprise.broker.model.error;
 
-/** The category of an error, which is also its section in {@code docs/errors.md}. */
+/** The category of an error, which is also its section in {@code docs/reference/errors.md}. */
 public enum ErrorKind {
     REQUEST("Requests", "The request was rejected and had no effect."),
     NACK("Publishing: refused", "The message was rejected. It was not stored on any endpoint or in the replay log."),

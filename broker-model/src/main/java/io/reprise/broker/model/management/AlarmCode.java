@@ -3,8 +3,8 @@ package io.reprise.broker.model.management;
 import java.util.Locale;
 
 /**
- * The conditions that need an operator's attention. Their names never change. {@code docs/events.md} is generated from
- * this enum.
+ * The conditions that need an operator's attention. Their names never change. {@code docs/reference/events.md} is
+ * generated from this enum.
  */
 public enum AlarmCode {
     MESSAGES_HELD(

@@ -1,6 +1,6 @@
 package io.reprise.broker.model.management;
 
-/** The state of a message on an endpoint; see docs/state-machine.md. */
+/** The state of a message on an endpoint; see docs/reference/state-machine.md. */
 public enum MessageState {
     /** Available for delivery. */
     FREE("free"),

@@ -4,7 +4,7 @@ import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 
-/** Declares the settings of a replay log. {@code docs/replay-log-settings.md} is generated from this class. */
+/** Declares the settings of a replay log. {@code docs/reference/settings.md} is generated from this class. */
 public final class ReplayLogAttributes {
     public static final AttributeList ALL = new AttributeList("replay log");
 

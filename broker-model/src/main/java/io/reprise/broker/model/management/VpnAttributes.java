@@ -5,7 +5,7 @@ import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.SempDefaults;
 
-/** Declares the settings of a VPN. {@code docs/vpn-settings.md} is generated from this class. */
+/** Declares the settings of a VPN. {@code docs/reference/settings.md} is generated from this class. */
 public final class VpnAttributes {
     public static final AttributeList ALL = SempDefaults.listFor("VPN");
 

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Declares the settings of a REST delivery point's queue binding, which has the name of its queue. {@code
- * docs/object-settings.md} is generated from this class.
+ * docs/reference/settings.md} is generated from this class.
  */
 public final class QueueBindingAttributes {
     public static final AttributeList ALL = SempDefaults.listFor("queue binding");

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Declares the settings of a REST consumer, which is a target of a REST delivery point. The names, ranges and defaults
- * follow SEMP. {@code docs/object-settings.md} is generated from this class.
+ * follow SEMP. {@code docs/reference/settings.md} is generated from this class.
  */
 public final class RestConsumerAttributes {
     public static final AttributeList ALL = SempDefaults.listFor("REST consumer");

@@ -4,7 +4,7 @@ import io.reprise.broker.model.endpoint.SempName;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The state of an endpoint's replay; see docs/state-machine.md. */
+/** The state of an endpoint's replay; see docs/reference/state-machine.md. */
 public enum ReplayState implements SempName {
     /** The endpoint has never been replayed. */
     NONE("n/a"),

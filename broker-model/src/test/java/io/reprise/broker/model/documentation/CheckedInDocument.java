@@ -19,8 +19,7 @@ public final class CheckedInDocument {
     }
 
     /**
-     * Returns the page with the given file name. The path is relative to the module's directory, in which its tests
-     * run.
+     * Returns the page at a path under {@code docs/}. Tests run in their module's directory.
      */
     public static CheckedInDocument named(String fileName) {
         return new CheckedInDocument(Path.of("..", "docs", fileName));
@@ -28,14 +27,36 @@ public final class CheckedInDocument {
 
     /** Fails unless the page equals the generated text. */
     public void assertContentEquals(String expected) {
+        if ("write".equals(System.getProperty("reprise.docs"))) {
+            write(expected);
+        }
+        assertThat(read())
+                .as("%s is stale; produce it with: mvn test -Dreprise.docs=write", file.getFileName())
+                .isEqualTo(expected);
+    }
+
+    /** Fails unless the text under an existing second-level heading equals the generated text. */
+    public void assertSectionEquals(String heading, Object expected) {
+        String page = read();
+        String headingLine = "\n## " + heading + "\n";
+        assertThat(page).as("headings of %s", file.getFileName()).contains(headingLine);
+        int start = page.indexOf(headingLine) + headingLine.length();
+        int next = page.indexOf("\n## ", start);
+        assertContentEquals(page.substring(0, start) + "\n" + expected + (next < 0 ? "" : page.substring(next)));
+    }
+
+    private String read() {
         try {
-            if ("write".equals(System.getProperty("reprise.docs"))) {
-                Files.createDirectories(file.getParent());
-                Files.writeString(file, expected);
-            }
-            assertThat(Files.exists(file) ? Files.readString(file) : "")
-                    .as("docs/%s is stale; produce it with: mvn test -Dreprise.docs=write", file.getFileName())
-                    .isEqualTo(expected);
+            return Files.exists(file) ? Files.readString(file) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void write(String text) {
+        try {
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -16,13 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that links in the documentation, and citations in the source code, lead somewhere. */
 @NullMarked
 class ManualLinksTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final List<String> MODULES = List.of(
+    static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    static final List<String> MODULES = List.of(
             "broker-model",
             "broker-ejb",
             "broker-rar",
@@ -44,9 +43,9 @@ class ManualLinksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs", "docs/adr", "docs/design"})
-    void indexListsEveryPageOfItsDirectory(String directory) throws IOException {
-        Path index = ROOT.resolve(directory).resolve("README.md");
+    @CsvSource({"docs, docs", "docs/reference, docs", "docs/design, docs", "docs/adr, docs/adr"})
+    void indexListsEveryPageOfItsDirectory(String directory, String indexDirectory) throws IOException {
+        Path index = ROOT.resolve(indexDirectory).resolve("README.md");
         List<Path> unlisted = new ArrayList<>(files(ROOT.resolve(directory), 1, ".md"));
 
         unlisted.removeAll(new MarkdownPage(index).linkedFiles());
@@ -98,7 +97,7 @@ class ManualLinksTest {
         return numbers;
     }
 
-    private static List<Path> files(Path directory, int depth, String suffix) throws IOException {
+    static List<Path> files(Path directory, int depth, String suffix) throws IOException {
         try (Stream<Path> files = Files.walk(directory, depth)) {
             return files.filter(file -> file.toString().endsWith(suffix)).toList();
         }

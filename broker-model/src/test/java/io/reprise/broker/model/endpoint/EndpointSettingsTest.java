@@ -260,26 +260,19 @@ class EndpointSettingsTest {
 
     @Test
     void documentIsCurrent() {
-        CheckedInDocument.named("endpoint-settings.md").assertContentEquals(page());
+        CheckedInDocument.named("reference/settings.md").assertSectionEquals("Queues and topic endpoints", section());
     }
 
     private static long deliveryLimitAfter(long current, Map<String, Object> change) {
         return RedeliveryView.applyChange(current, change, Collections.emptyList());
     }
 
-    private static String page() {
+    private static String section() {
         MarkdownTable table = new MarkdownTable("Attribute", "Allowed", "Default", "Topic endpoint", "Meaning");
         for (EndpointAttribute<?> attribute : EndpointAttributes.ALL) {
             addRow(table, attribute);
         }
-        return """
-                # Settings of queues and topic endpoints
-
-                Generated from `EndpointAttributes`; do not edit. The column *Topic endpoint* shows where topic
-                endpoints differ from queues. See [Topics and queues](topics-and-queues.md) and
-                [Redelivery](redelivery.md) for examples.
-
-                """ + table;
+        return "The column *Topic endpoint* shows where topic endpoints differ from queues.\n\n" + table;
     }
 
     private static <T> void addRow(MarkdownTable table, EndpointAttribute<T> attribute) {

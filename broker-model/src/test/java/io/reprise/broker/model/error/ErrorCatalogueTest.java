@@ -58,7 +58,7 @@ class ErrorCatalogueTest {
 
     @Test
     void documentIsCurrent() {
-        CheckedInDocument.named("errors.md").assertContentEquals(page());
+        CheckedInDocument.named("reference/errors.md").assertContentEquals(page());
     }
 
     private static String page() {

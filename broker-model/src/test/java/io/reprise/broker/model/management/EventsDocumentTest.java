@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests the list of alarms, and checks that docs/events.md is current. */
+/** Tests the list of alarms, and checks that docs/reference/events.md is current. */
 class EventsDocumentTest {
     @Test
     void documentIsCurrent() {
@@ -23,7 +23,7 @@ class EventsDocumentTest {
         for (EventCode code : EventCode.values()) {
             events.row("`" + code.slug() + "`", code.text());
         }
-        CheckedInDocument.named("events.md").assertContentEquals("""
+        CheckedInDocument.named("reference/events.md").assertContentEquals("""
                 # Events and alarms
 
                 Generated from `EventCode` and `AlarmCode`; do not edit. Alarms and event counts are kept in memory on

@@ -22,31 +22,16 @@ class ObjectKindTest {
 
     @Test
     void documentIsCurrent() {
-        CheckedInDocument.named("object-settings.md")
-                .assertContentEquals("""
-                # Settings of ACL profiles, client usernames and other objects of a VPN
-
-                Generated from `ObjectKind`; do not edit. The paths are under `config/msgVpns/{vpn}` in the [management
-                API](management-api.md). See [Security](security.md) and [Webhooks](webhooks.md) for examples.
-
-                """
-                        + Arrays.stream(ObjectKind.values())
+        CheckedInDocument.named("reference/settings.md")
+                .assertSectionEquals(
+                        "Access rules and webhooks",
+                        Arrays.stream(ObjectKind.values())
+                                .filter(kind -> !kind.attributes().all().isEmpty())
                                 .map(ObjectKindTest::section)
                                 .collect(Collectors.joining("\n")));
     }
 
     private static String section(ObjectKind kind) {
-        String path = kind.parent()
-                        .map(parent -> parent.collection() + "/{" + parent.nameAttribute() + "}/")
-                        .orElse("")
-                + kind.collection()
-                + "/{"
-                + (kind.syntaxAttribute().isEmpty() ? "" : kind.syntaxAttribute() + "},{")
-                + kind.nameAttribute()
-                + "}";
-        String table = kind.attributes().all().isEmpty()
-                ? "This object has no settings besides its name.\n"
-                : SettingsTable.of(kind.attributes()).toString();
-        return "## `" + path + "`\n\n" + table;
+        return "### `" + kind.collection() + "`\n\n" + SettingsTable.of(kind.attributes());
     }
 }

@@ -60,13 +60,7 @@ class ReplayLogSettingsTest {
 
     @Test
     void documentIsCurrent() {
-        CheckedInDocument.named("replay-log-settings.md")
-                .assertContentEquals("""
-                # Settings of a replay log
-
-                Generated from `ReplayLogAttributes`; do not edit. Set these at `config/msgVpns/{vpn}/replayLogs` in the
-                [management API](management-api.md). See [Replay](replay.md) for examples.
-
-                """ + SettingsTable.of(ReplayLogAttributes.ALL));
+        CheckedInDocument.named("reference/settings.md")
+                .assertSectionEquals("Replay logs", SettingsTable.of(ReplayLogAttributes.ALL));
     }
 }

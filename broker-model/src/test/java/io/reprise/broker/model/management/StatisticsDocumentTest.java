@@ -17,10 +17,10 @@ class StatisticsDocumentTest {
                     each.text());
         }
 
-        CheckedInDocument.named("statistics.md").assertContentEquals("""
+        CheckedInDocument.named("reference/statistics.md").assertContentEquals("""
                 # Traffic statistics
 
-                Generated from `Statistic`; do not edit. The [monitor API](monitoring.md#vpns-and-endpoints) shows these fields.
+                Generated from `Statistic`; do not edit. The [monitor API](../monitoring.md#vpns-and-endpoints) shows these fields.
                 They restart when a broker begins serving the VPN. Bytes are counted as quotas count them, and rates are whole
                 numbers. A VPN's traffic includes direct messages and live subscribers. Replayed messages count as delivered,
                 but not as received.

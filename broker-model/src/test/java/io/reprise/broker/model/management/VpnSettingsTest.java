@@ -32,12 +32,7 @@ class VpnSettingsTest {
 
     @Test
     void documentIsCurrent() {
-        CheckedInDocument.named("vpn-settings.md").assertContentEquals("""
-                # Settings of a VPN
-
-                Generated from `VpnAttributes`; do not edit. Set these at `config/msgVpns/{vpn}` in the [management
-                API](management-api.md#vpns).
-
-                """ + SettingsTable.of(VpnAttributes.ALL));
+        CheckedInDocument.named("reference/settings.md")
+                .assertSectionEquals("VPNs", SettingsTable.of(VpnAttributes.ALL));
     }
 }

@@ -67,7 +67,7 @@ final class LocalTransaction {
     void commit(Runnable committed, Consumer<ErrorCondition> rolledBack) {
         connection.commits().track(submit(), reservedBytes, outcome -> {
             if (outcome instanceof CommitOutcome.Rejected rejected) {
-                // Qpid JMS would report the condition amqp:transaction:rollback as "in doubt" (docs/adr/0050).
+                // Qpid JMS would report the condition amqp:transaction:rollback as "in doubt".
                 rollback(() -> rolledBack.accept(AmqpErrors.of(rejected.code(), "Rolled back: " + rejected.text())));
             } else {
                 complete(true);

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Validates activation properties and applies their defaults; see docs/activation-properties.md. */
+/** Validates activation properties and applies their defaults; see docs/reference/activation-properties.md. */
 final class ActivationParser {
     private static final int MAX_SESSIONS = 10_000;
     private static final int MAX_BATCH_MESSAGES = 1_000;

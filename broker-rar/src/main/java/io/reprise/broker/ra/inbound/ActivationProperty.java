@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * Declares each activation property: its name, allowed values, default, aliases and description. {@code
- * docs/activation-properties.md} is generated from this enum.
+ * docs/reference/activation-properties.md} is generated from this enum.
  */
 public enum ActivationProperty {
     DESTINATION(
@@ -125,7 +125,7 @@ public enum ActivationProperty {
             "maxMessagesPerTransaction",
             "1–1000",
             "1",
-            "How many waiting messages may [share a transaction](jakarta-messaging.md#several-messages-per-transaction). More than 1 requires a container-managed transaction."),
+            "How many waiting messages may [share a transaction](../jakarta-messaging.md#several-messages-per-transaction). More than 1 requires a container-managed transaction."),
     STOP_TIMEOUT(
             "stopTimeout", "milliseconds, or ISO 8601", "30000", "How long undeploying waits for running deliveries."),
     DESERIALIZATION_ALLOW_LIST(

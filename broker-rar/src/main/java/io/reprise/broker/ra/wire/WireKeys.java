@@ -6,7 +6,7 @@ import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.spi.wire.Protocol;
 import java.util.List;
 
-/** Declares the listeners' system properties; {@code docs/listener-settings.md} is generated from here. */
+/** Declares the listeners' system properties; {@code docs/reference/system-properties.md} is generated from here. */
 final class WireKeys {
     static final String PREFIX = "reprise.wire.";
     static final AttributeList ALL = new AttributeList("listener configuration");

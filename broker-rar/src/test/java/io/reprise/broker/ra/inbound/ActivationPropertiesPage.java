@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
-/** Generates docs/activation-properties.md from {@link ActivationProperty}. */
+/** Generates docs/reference/activation-properties.md from {@link ActivationProperty}. */
 final class ActivationPropertiesPage {
     private ActivationPropertiesPage() {}
 

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
@@ -12,9 +13,6 @@ import io.reprise.broker.ra.jms.options.ReplayOptions;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.beans.Introspector;
 import java.beans.PropertyDescriptor;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -320,15 +318,9 @@ class ActivationPropertiesTest {
     }
 
     @Test
-    void documentIsCurrent() throws IOException {
-        Path file = Path.of("..", "docs", "activation-properties.md");
-        String page = ActivationPropertiesPage.text();
-        if ("write".equals(System.getProperty("reprise.docs"))) {
-            Files.writeString(file, page);
-        }
-        assertThat(Files.exists(file) ? Files.readString(file) : "")
-                .as("stale; produce it with: mvn test -Dreprise.docs=write")
-                .isEqualTo(page);
+    void documentIsCurrent() {
+        CheckedInDocument.named("reference/activation-properties.md")
+                .assertContentEquals(ActivationPropertiesPage.text());
     }
 
     private static ActivationSettings parse(Map<String, String> properties) throws InvalidPropertyException {

@@ -58,13 +58,6 @@ final class WireSettingsTest {
                         key.defaultValue().equals("") ? "empty" : "`" + key.defaultValue() + "`",
                         key.text()));
 
-        CheckedInDocument.named("listener-settings.md").assertContentEquals("""
-                # Listener settings
-
-                Generated from `WireKeys`; do not edit. These system properties configure the
-                [AMQP and MQTT listeners](listeners.md). They are read when the broker is deployed. An unknown name or
-                invalid value fails the deployment.
-
-                """ + table);
+        CheckedInDocument.named("reference/system-properties.md").assertSectionEquals("Listeners", table);
     }
 }

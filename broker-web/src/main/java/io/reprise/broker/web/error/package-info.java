@@ -1,4 +1,4 @@
-/** Converts exceptions to SEMP envelopes or problem documents. See docs/errors.md. */
+/** Converts exceptions to SEMP envelopes or problem documents. See docs/reference/errors.md. */
 @NullMarked
 package io.reprise.broker.web.error;
 

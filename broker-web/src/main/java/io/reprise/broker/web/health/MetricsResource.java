@@ -9,7 +9,7 @@ import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
-/** Serves all of the broker's metrics in the Prometheus text format. See docs/metrics.md. */
+/** Serves all of the broker's metrics in the Prometheus text format. See docs/reference/metrics.md. */
 @Path("metrics")
 public final class MetricsResource extends EngineResource {
     /** Prometheus text format 0.0.4. */

@@ -8,15 +8,8 @@ import io.reprise.broker.model.settings.AttributeValues;
 import java.util.Map;
 
 /**
- * The settings of the web module, read once at start-up from system properties; see docs/live-http.md and
- * docs/http-messaging.md.
- *
- * @param maxConnections the limit on live streams, counting both server-sent events and WebSockets
- * @param maxConsumers the limit on HTTP consumers in this server
- * @param maxConsumersPerUser the limit on HTTP consumers of one user in one VPN
- * @param maxUnsettledMessages the limit on unsettled messages of one HTTP consumer
- * @param maxUnsettledMegabytes the limit on their total size, in units of 10^6 bytes; a single message may exceed it
- * @param allowedTargets the targets to which REST delivery points may post
+ * The settings of the web module, read once at start-up from system properties.
+ * {@code docs/reference/system-properties.md} is generated from the declarations below, which describe each component.
  */
 public record WebSettings(
         int maxConnections,
@@ -26,23 +19,26 @@ public record WebSettings(
         int maxUnsettledMegabytes,
         AllowedTargets allowedTargets) {
     static final AttributeList ALL = new AttributeList("web module");
+    private static final AttributeType.Text ANY_TEXT = new AttributeType.Text(Integer.MAX_VALUE);
 
-    public static final Attribute<Long> MAX_CONNECTIONS = number("reprise.web.maxConnections", 1, 1_000_000, 10_000);
-    public static final Attribute<Long> MAX_CONSUMERS = number("reprise.web.maxConsumers", 1, 100_000, 1_000);
+    public static final Attribute<Long> MAX_CONNECTIONS =
+            number("reprise.web.maxConnections", 1, 1_000_000, 10_000, "Event streams and WebSockets on this server.");
+    public static final Attribute<Long> MAX_CONSUMERS =
+            number("reprise.web.maxConsumers", 1, 100_000, 1_000, "HTTP consumers on this server.");
     public static final Attribute<Long> MAX_CONSUMERS_PER_USER =
-            number("reprise.web.maxConsumersPerUser", 1, 100_000, 100);
+            number("reprise.web.maxConsumersPerUser", 1, 100_000, 100, "HTTP consumers per user and VPN.");
     public static final Attribute<Long> MAX_UNSETTLED_MESSAGES =
-            number("reprise.web.maxUnsettledMessages", 1, 100_000, 1_000);
+            number("reprise.web.maxUnsettledMessages", 1, 100_000, 1_000, "Unsettled messages per consumer.");
     public static final Attribute<Long> MAX_UNSETTLED_MEGABYTES =
-            number("reprise.web.maxUnsettledMegabytes", 1, 1_000, 50);
+            number("reprise.web.maxUnsettledMegabytes", 1, 1_000, 50, "Their size in MB. The last one may exceed it.");
 
     private static final Attribute<String> ALLOWED_TARGETS =
-            ALL.declare(AllowedTargets.NAME, new AttributeType.Text(Integer.MAX_VALUE), "", "", "");
+            ALL.declare(AllowedTargets.NAME, ANY_TEXT, "", "", "Hosts and address ranges that webhooks may post to.");
     private static final Attribute<String> ALLOWED_ORIGINS =
-            ALL.declare(AllowedOrigins.NAME, new AttributeType.Text(Integer.MAX_VALUE), "", "", "");
+            ALL.declare(AllowedOrigins.NAME, ANY_TEXT, "", "", "Other origins whose pages may call the API.");
 
-    private static final Attribute<Boolean> SEMP_AT_ROOT =
-            ALL.declare("reprise.web.sempAtRoot", new AttributeType.Flag(), "", true, "");
+    private static final Attribute<Boolean> SEMP_AT_ROOT = ALL.declare(
+            "reprise.web.sempAtRoot", new AttributeType.Flag(), "", true, "Also serves `/SEMP/v2` at the root.");
 
     public static final WebSettings DEFAULTS = read(Map.of());
 
@@ -72,8 +68,8 @@ public record WebSettings(
         return ALL.readProperties(PREFIX, properties).get(SEMP_AT_ROOT);
     }
 
-    private static Attribute<Long> number(String name, long min, long max, long defaultValue) {
-        return ALL.declare(name, new AttributeType.Whole(min, max), "", defaultValue, "");
+    private static Attribute<Long> number(String name, long min, long max, long defaultValue, String text) {
+        return ALL.declare(name, new AttributeType.Whole(min, max), "", defaultValue, text);
     }
 
     public WebSettings withMaxConnections(int connections) {

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Calls every operation with every role and without credentials, and compares the result with {@code docs/access.md}.
+ * Calls every operation with every role and without credentials, and compares the result with {@code
+ * roles-by-operation.md}.
  */
 class AccessTableTest {
     private static final List<String> ROLES = List.of("browse", "client", "monitor", "operator", "admin");
@@ -39,7 +40,7 @@ class AccessTableTest {
     @Test
     void tableListsExactlyTheDocumentedOperations() {
         assertThat(table.keySet())
-                .as("docs/access.md is the table of who may do what: add or take away a row")
+                .as("roles-by-operation.md needs exactly one row per operation")
                 .containsExactlyInAnyOrderElementsOf(
                         ExampleRequest.all().stream().map(ExampleRequest::id).toList());
     }
@@ -133,7 +134,8 @@ class AccessTableTest {
     }
 
     private static Map<String, String> readTable() {
-        try (Stream<String> lines = Files.lines(Path.of("..", "docs", "access.md"))) {
+        try (Stream<String> lines =
+                Files.lines(Path.of("src/test/resources/io/reprise/broker/web/openapi/roles-by-operation.md"))) {
             Map<String, String> table = new HashMap<>();
             lines.map(ROW::matcher).filter(Matcher::matches).forEach(row -> table.put(row.group(1), row.group(4)));
             return table;

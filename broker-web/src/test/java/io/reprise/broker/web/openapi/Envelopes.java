@@ -104,7 +104,7 @@ final class Envelopes {
                 .text("title", "The error in one sentence.")
                 .number("status", "The HTTP status.")
                 .text("detail", "A description of the error.")
-                .text("code", "The error code; see docs/errors.md.")
+                .text("code", "The error code; see docs/reference/errors.md.")
                 .flag("retryable", "Whether the same request can safely be retried.")
                 .schema();
     }

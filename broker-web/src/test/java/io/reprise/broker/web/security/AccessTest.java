@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the access rules that are not specific to one operation. {@code docs/access.md} lists the roles of each
+ * Tests the access rules that are not specific to one operation. {@code AccessTableTest} checks the roles of each
  * operation.
  */
 class AccessTest {

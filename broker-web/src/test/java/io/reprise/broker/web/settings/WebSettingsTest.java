@@ -3,17 +3,14 @@ package io.reprise.broker.web.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.documentation.CheckedInDocument;
+import io.reprise.broker.model.documentation.MarkdownTable;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeType;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WebSettingsTest {
@@ -40,18 +37,18 @@ class WebSettingsTest {
                 .hasMessageContaining("reprise.web.maxConections");
     }
 
-    @ParameterizedTest
-    @MethodSource("settings")
-    void everyNumericSettingIsDocumented(Attribute<?> setting) throws IOException {
-        String documents = Files.readString(Path.of("../docs/live-http.md"))
-                + Files.readString(Path.of("../docs/http-messaging.md"));
+    @Test
+    void documentIsCurrent() {
+        MarkdownTable table = new MarkdownTable("Property", "Allowed", "Default", "Meaning");
+        for (Attribute<?> setting : WebSettings.ALL.all()) {
+            boolean list = setting.type() instanceof AttributeType.Text;
+            table.row(
+                    "`" + setting.name() + "`",
+                    list ? "a comma-separated list" : setting.allowed(),
+                    list ? "empty" : "`" + setting.defaultValue() + "`",
+                    setting.text());
+        }
 
-        assertThat(documents)
-                .contains(
-                        "| `" + setting.name() + "` | " + setting.allowed() + " | `" + setting.defaultValue() + "` |");
-    }
-
-    static Stream<Attribute<?>> settings() {
-        return WebSettings.ALL.all().stream().filter(setting -> setting.type() instanceof AttributeType.Whole);
+        CheckedInDocument.named("reference/system-properties.md").assertSectionEquals("HTTP", table);
     }
 }

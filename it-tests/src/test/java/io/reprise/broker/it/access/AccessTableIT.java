@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Sends the example request of every OpenAPI operation to a real server, as each role and anonymously, and checks the
- * results against docs/access.md. Also checks that each example works for an administrator.
+ * results against roles-by-operation.md. Also checks that each example works for an administrator.
  */
 @RunAsClient
 class AccessTableIT extends ManagementSuite {
@@ -41,7 +41,8 @@ class AccessTableIT extends ManagementSuite {
     private static boolean exampleObjectsUnchanged;
 
     static Stream<ApiOperation> operations() throws IOException {
-        try (Stream<String> lines = Files.lines(Path.of("..", "docs", "access.md"))) {
+        try (Stream<String> lines = Files.lines(
+                Path.of("../broker-web/src/test/resources/io/reprise/broker/web/openapi/roles-by-operation.md"))) {
             lines.map(ROW::matcher).filter(Matcher::matches).forEach(row -> TABLE.put(row.group(1), row.group(2)));
         }
         return ApiDocument.operations().stream();

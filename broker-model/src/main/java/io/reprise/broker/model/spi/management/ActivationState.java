@@ -3,7 +3,7 @@ package io.reprise.broker.model.spi.management;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The state of a message-driven bean's activation; see docs/state-machine.md. */
+/** The state of a message-driven bean's activation; see docs/reference/state-machine.md. */
 public enum ActivationState {
     /** Retrying to bind. A resumed activation also stays here until its earlier deliveries have finished. */
     WAITING,

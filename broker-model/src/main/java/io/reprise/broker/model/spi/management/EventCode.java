@@ -2,7 +2,7 @@ package io.reprise.broker.model.spi.management;
 
 import java.util.Locale;
 
-/** The events that are logged and counted. Their names never change. The source of {@code docs/events.md}. */
+/** The events that are logged and counted. Their names never change. The source of {@code docs/reference/events.md}. */
 public enum EventCode {
     MESSAGE_DEAD_LETTERED("Messages were moved to a dead message queue. Logged once per commit."),
     MESSAGE_RETRIED("Dead messages were returned to their source endpoints. Logged once per commit."),

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Dumps and restores a database with MariaDB's tools, as in docs/operations.md. Not thread-safe. */
+/** Dumps and restores a database with MariaDB's tools, as in docs/backup.md. Not thread-safe. */
 public final class DatabaseDump {
 
     /**

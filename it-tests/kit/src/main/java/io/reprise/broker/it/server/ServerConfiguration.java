@@ -67,7 +67,7 @@ public record ServerConfiguration(
         return new ServerConfiguration(prepared, true, microProfileHealth, datasources, replace);
     }
 
-    /** Returns a copy with MicroProfile Health, as described in {@code docs/operations.md}. */
+    /** Returns a copy with MicroProfile Health, as described in {@code docs/monitoring.md}. */
     public ServerConfiguration withMicroProfileHealth() {
         return new ServerConfiguration(prepared, artemis, true, datasources, replace);
     }
