@@ -9,11 +9,11 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pushes the messages of a {@link Flow} to a {@link DeliveryHandler}, one per credit. It starts without credit and holds
- * no thread while it waits. Thread-safe; only presenting and {@link #requestOne} can block.
+ * Pushes the messages of a {@link Flow} to a {@link DeliveryHandler}, one per credit. It starts without credit and
+ * holds no thread while it waits. Thread-safe; only {@link #present} and {@link #requestOne} can block.
  *
- * <p>Deliveries are settled by {@link Delivery#token}. To accept several atomically, or together with publishes, use a {@link
- * io.reprise.broker.model.publish.WorkUnit}.
+ * <p>Deliveries are settled by {@link Delivery#token}. To accept several atomically, or together with publishes, use a
+ * {@link io.reprise.broker.model.publish.WorkUnit}.
  *
  * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
  */
@@ -64,14 +64,15 @@ public interface Receiver extends AutoCloseable {
     }
 
     /**
-     * Settles a delivery. Failing or rejecting one that was neither presented nor sent only releases it.
+     * Settles a delivery. Failing or rejecting one that has reached neither application code nor a remote client only
+     * releases it.
      *
-     * @return for {@code ACCEPT}, the outcome of the commit; after a rejection the delivery is still unsettled. Otherwise as {@link
-     *     io.reprise.broker.model.vpn.MessageVpn#fail}
+     * @return for {@code ACCEPT}, the outcome of the commit; after a rejection the delivery is still unsettled.
+     *     Otherwise as {@link io.reprise.broker.model.vpn.MessageVpn#fail}
      */
     PendingOutcome settle(long token, Outcome outcome);
 
-    /** Stops delivery and returns the unsettled messages, counting those that were presented. The flow stays bound. Idempotent. */
+    /** Stops delivery and returns the unsettled messages, counting those seen. The flow stays bound. Idempotent. */
     @Override
     void close();
 }

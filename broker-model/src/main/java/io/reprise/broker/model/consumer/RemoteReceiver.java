@@ -29,6 +29,6 @@ public interface RemoteReceiver extends Receiver {
     /** Returns the message uncounted, and does not send it to this receiver again. It expires if it is due. */
     void withhold(long token);
 
-    /** Excludes a delivery whose protocol resumes it (MQTT QoS 2): it is no longer open, and a lost connection returns it unchanged. */
+    /** Marks a delivery that its protocol resumes (MQTT QoS 2), so that a lost connection returns it unchanged. */
     void exempt(long token);
 }

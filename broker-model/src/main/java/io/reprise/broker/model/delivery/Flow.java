@@ -42,7 +42,7 @@ public interface Flow extends AutoCloseable {
 
     /**
      * Stops delivery. Blocked receives return null, and prefetched messages are requeued without counting an attempt.
-     * Deliveries that were already presented can still be settled. Idempotent.
+     * Deliveries that the application already has can still be settled. Idempotent.
      */
     @Override
     void close();

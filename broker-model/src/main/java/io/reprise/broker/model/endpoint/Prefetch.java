@@ -1,7 +1,7 @@
 package io.reprise.broker.model.endpoint;
 
 /**
- * The maximum number of messages reserved for a session but not yet presented.
+ * The maximum number of messages reserved for a session but not yet passed to the application.
  *
  * @param count the number of messages; 0 is {@link #INHERIT}, and a negative value is {@link #NONE}
  */

@@ -4,10 +4,10 @@ package io.reprise.broker.model.live;
 public enum LiveMessageType {
     /** A newly published message. */
     UPDATE,
-    /** The subject's newest retained message at the time of subscribing. */
+    /** The topic's newest retained message at the time of subscribing. */
     SNAPSHOT,
     /** A message that the subscriber missed while it was disconnected. */
     RECOVERED,
-    /** A message from the subject's history, which the subscriber requested. */
+    /** One of the topic's recent messages, which the subscriber requested. */
     HISTORICAL
 }

@@ -2,16 +2,16 @@ package io.reprise.broker.model.live;
 
 /** Selects the initial messages, which a live subscriber receives before the live ones. See docs/snapshots.md. */
 public sealed interface LiveStart {
-    /** The newest retained message of each matching subject, if it has one. */
+    /** The newest retained message of each matching topic, if it has one. */
     record Snapshot() implements LiveStart {}
 
     /** No initial messages. */
     record Nothing() implements LiveStart {}
 
     /**
-     * The recent history of each matching subject, oldest first, or its snapshot if it has no history.
+     * The recent messages of each matching topic, oldest first, or its retained message if it has none.
      *
-     * @param newest the maximum number of messages per subject; at least 1
+     * @param newest the maximum number of messages per topic; at least 1
      */
     record History(int newest) implements LiveStart {
         public History {
@@ -22,14 +22,14 @@ public sealed interface LiveStart {
     }
 
     /**
-     * The messages after a position, for a subscription to a single subject. Falls back to the snapshot if they are
-     * unavailable.
+     * The messages after a position, for a subscription to a single topic. Falls back to the retained message if they
+     * are unavailable.
      */
     record AfterPosition(SubjectPosition position) implements LiveStart {}
 
     /**
-     * The messages of all matching subjects after a message id, in publish order. Falls back to snapshots if they are
-     * unavailable.
+     * The messages of all matching topics after a message id, in publish order. Falls back to the retained messages if
+     * they are unavailable.
      *
      * @param msgId the {@code covers} value of an earlier event
      */

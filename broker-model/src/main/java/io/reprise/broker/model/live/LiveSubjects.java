@@ -4,7 +4,10 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Optional;
 
-/** A VPN's live subscriptions, direct messages and snapshots; see docs/snapshots.md. Thread-safe. */
+/**
+ * A VPN's live subscriptions, which have no endpoint, and its direct messages. A <em>subject</em> is a topic, and its
+ * <em>snapshot</em> is its last retained message; see docs/snapshots.md. Thread-safe.
+ */
 public interface LiveSubjects {
     /**
      * Opens a subscription. It delivers the initial messages that {@link LiveRequest#start} selects, then all later
@@ -18,16 +21,16 @@ public interface LiveSubjects {
      */
     LiveSubscription subscribe(LiveRequest request, Runnable ready);
 
-    /** Opens a tap without filters. {@code ready} is called as for {@link #subscribe}. */
+    /** Opens an at-most-once subscription without filters. {@code ready} is called as for {@link #subscribe}. */
     default LiveTap openTap(String clientName, Runnable ready) {
         throw new UnsupportedOperationException("This implementation has no taps");
     }
 
     /**
      * Publishes a direct message to live subscribers. A retained message becomes its subject's snapshot. The message is
-     * also promoted to the matching endpoints and the replay log, if they have room. The call does not wait for storage
-     * and gives no acknowledgement. With {@code promotionPolicy=backpressure} it waits up to {@code publishTimeout} for
-     * promotion capacity.
+     * also stored for (promoted to) the matching endpoints and the replay log, if they have room. The call does not
+     * wait for storage and gives no acknowledgement. With {@code promotionPolicy=backpressure} it waits up to
+     * {@code publishTimeout} for promotion capacity.
      *
      * @throws io.reprise.broker.model.error.BrokerException if the message is too big or not direct, or the VPN is not
      *     served; nothing has been published

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /** A live subscriber's stream of events. Thread-safe, but only one thread may poll at a time. */
 public interface LiveSubscription extends AutoCloseable {
     /**
-     * Returns the next event, or null if none is available or the subscription has ended. Snapshot, history and
-     * recovery messages that are no longer in memory are read from the database. If a message is no longer available,
+     * Returns the next event, or null if none is available or the subscription has ended. Retained, recent and
+     * recovered messages that are no longer in memory are read from the database. If a message is no longer available,
      * the subscription ends rather than leaving a gap.
      */
     @Nullable

@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LiveTap extends AutoCloseable {
     /**
-     * Replaces the filters and selects snapshots, both at one point in the order of messages.
+     * Replaces the filters and selects snapshots (retained messages), both at one point in the order of messages.
      *
      * @param all filters whose direct and guaranteed messages are wanted
      * @param directOnly filters whose guaranteed messages the caller gets from an endpoint
      * @param snapshots filters whose snapshots are wanted
-     * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED} or {@code VPN_DOWN}; nothing has changed
+     * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED} or {@code VPN_DOWN}; nothing has
+     *     changed
      */
     Snapshots change(List<TopicFilter> all, List<TopicFilter> directOnly, List<TopicFilter> snapshots);
 
@@ -31,14 +32,14 @@ public interface LiveTap extends AutoCloseable {
     @Override
     void close();
 
-    /** The snapshots at the time of a change, in the order of their subjects. */
+    /** The retained messages at the time of a change, in the order of their topics. */
     interface Snapshots {
         /** Guaranteed messages up to this id preceded the change. */
         long throughMsgId();
 
         boolean isFinished();
 
-        /** Reads the next snapshot, or returns null after the last. One that has expired, or was replaced and reclaimed, is skipped. */
+        /** Reads the next retained message, or returns null after the last. Expired and deleted ones are skipped. */
         @Nullable
         LiveMessage next();
 

@@ -7,7 +7,7 @@ package io.reprise.broker.model.live;
  * @param seq the number of a guaranteed message within the epoch, starting at 1; 0 is before the first
  */
 public record SubjectPosition(long epoch, long seq) {
-    /** The position of a subject with no known guaranteed message. */
+    /** The position of a topic with no known guaranteed message. */
     public static final SubjectPosition NONE = new SubjectPosition(0, 0);
 
     public SubjectPosition {

@@ -1,4 +1,4 @@
-/** Live subscriptions: direct and demoted messages, snapshots, history and recovery. See docs/snapshots.md. */
+/** Subscriptions without an endpoint, with retained messages, history and recovery. See docs/snapshots.md. */
 @NullMarked
 package io.reprise.broker.model.live;
 

@@ -4,11 +4,11 @@ package io.reprise.broker.model.management;
 public enum MessageState {
     /** Available for delivery. */
     FREE("free"),
-    /** Prefetched for a session, but not presented. */
+    /** Prefetched for a session, but not yet passed to the application. */
     BUFFERED("buffered"),
-    /** Presented or being read for presentation, and not settled. */
+    /** Being read for a consumer or passed to it, and not settled. */
     IN_FLIGHT("in-flight"),
-    /** Acknowledged in a prepared branch that is undecided. */
+    /** Acknowledged in a prepared XA branch that is not yet committed or rolled back. */
     IN_DOUBT("in-doubt"),
     /** Waiting for a delivery or redelivery delay to end. */
     DELAYED("delayed"),

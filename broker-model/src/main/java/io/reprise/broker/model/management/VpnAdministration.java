@@ -47,14 +47,15 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
     VpnObjects objects();
 
     /**
-     * Returns a page of snapshots, sorted by subject. It may include a snapshot that has just expired.
+     * Returns a page of snapshots (retained messages), sorted by subject (topic). It may include a snapshot that has
+     * just expired.
      *
      * @param afterSubject the exclusive lower bound; empty for the first page
      * @param limit at least 1
      */
     List<SnapshotView> snapshots(String afterSubject, int limit);
 
-    /** Returns the snapshot of one subject. */
+    /** Returns the retained message of one topic. */
     Optional<SnapshotView> snapshot(String subject);
 
     /**

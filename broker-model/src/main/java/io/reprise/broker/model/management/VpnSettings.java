@@ -52,17 +52,17 @@ public record VpnSettings(AttributeValues values) {
         return values.get(VpnAttributes.PROMOTION_POLICY);
     }
 
-    /** Returns the lifetime of a snapshot; zero means no limit. */
+    /** Returns the lifetime of a retained message; zero means no limit. */
     public Duration snapshotExpireTime() {
         return Duration.ofSeconds(values.get(VpnAttributes.SNAPSHOT_EXPIRE_TIME));
     }
 
-    /** Returns the maximum number of snapshots whose content is cached in memory. */
+    /** Returns the maximum number of retained messages whose content is cached in memory. */
     public long maxSnapshots() {
         return values.get(VpnAttributes.MAX_SNAPSHOTS);
     }
 
-    /** Returns the maximum total size of the snapshots cached in memory. */
+    /** Returns the maximum total size of the retained messages cached in memory. */
     public long maxSnapshotBytes() {
         return values.get(VpnAttributes.MAX_SNAPSHOT_BYTES);
     }
@@ -72,12 +72,12 @@ public record VpnSettings(AttributeValues values) {
         return Duration.ofSeconds(values.get(VpnAttributes.CACHE_EXPIRE_TIME));
     }
 
-    /** Returns the maximum number of history messages per subject. */
+    /** Returns how many recent messages are kept per topic for live subscribers. */
     public int maxCachedMessagesPerSubject() {
         return Math.toIntExact(values.get(VpnAttributes.MAX_CACHED_MESSAGES));
     }
 
-    /** Returns the maximum total size of the history of all subjects. */
+    /** Returns the maximum total size of the recent messages kept for live subscribers. */
     public long maxCacheBytes() {
         return values.get(VpnAttributes.MAX_CACHE_BYTES);
     }

@@ -2,9 +2,9 @@ package io.reprise.broker.model.message;
 
 /** The delivery guarantee of a message. The ordinals are stored, so add new constants only at the end. */
 public enum DeliveryMode {
-    /** Best effort. The send is not acknowledged, and the message is stored only if it is promoted. */
+    /** Best effort. The send is not acknowledged, and storing the message for endpoints is not guaranteed. */
     DIRECT("Direct"),
-    /** Guaranteed. A send returns once the message is admitted, and the next commit stores it. */
+    /** Guaranteed. A send returns once the message has passed all checks, and the next commit stores it. */
     NON_PERSISTENT("Non-Persistent"),
     /** Guaranteed; a send returns when it is stored durably. */
     PERSISTENT("Persistent");
@@ -24,12 +24,12 @@ public enum DeliveryMode {
         return this != DIRECT;
     }
 
-    /** Returns the mode in which an endpoint stores the message. A direct message is promoted to non-persistent. */
+    /** Returns the mode in which an endpoint stores the message. A direct message becomes non-persistent. */
     public DeliveryMode onEndpoint() {
         return this == DIRECT ? NON_PERSISTENT : this;
     }
 
-    /** Returns the mode that an endpoint's consumer sees. Promotion makes a direct message non-persistent. */
+    /** Returns the mode that an endpoint's consumer sees. A stored direct message is non-persistent. */
     public DeliveryMode promoted() {
         return this == DIRECT ? NON_PERSISTENT : this;
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param deliveryTimeMillis {@code JMSDeliveryTime}, the earliest delivery time in Unix milliseconds; 0 for no delay
  *     [JMS 3.1 §3.4.13]
  * @param dmqEligible whether it may be moved to a dead message queue
- * @param retained whether it becomes its subject's snapshot
+ * @param retained whether it becomes its topic's snapshot, which new live subscribers receive first
  * @param messageId {@code JMSMessageID}, assigned by the sender
  * @param senderTimestampMillis {@code JMSTimestamp}; 0 if absent
  * @param correlationId {@code JMSCorrelationID}; a binary id is held in the provider's text form
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param properties user properties in insertion order: Boolean, Byte, Short, Integer, Long, Float, Double or String
  * @param bodyKind how to decode {@code body}
  * @param body the body's bytes; empty if there is no body
- * @param qos the highest MQTT quality of service at which it is delivered: that of an MQTT publisher, otherwise {@link
- *     #MAX_QOS}
+ * @param qos the highest MQTT quality of service at which it is delivered: that of an MQTT publisher, otherwise
+ *     {@link #MAX_QOS}
  * @param origin identifies the publishing client, so that its no-local subscriptions can skip the message
  * @param envelope protocol-specific data that has no field here
  */
@@ -133,12 +133,12 @@ public record Message(
         return new MessageBuilder(topic);
     }
 
-    /** Returns whether this is an empty retained MQTT message, which deletes its subject's snapshot [MQTT-3.3.1-6]. */
+    /** Returns whether this is an empty retained MQTT message, which deletes the retained one [MQTT-3.3.1-6]. */
     public boolean deletesSnapshot() {
         return retained && body.length == 0 && envelope != null && envelope.protocol() == Envelope.Protocol.MQTT;
     }
 
-    /** Returns whether it is retained on a topic that can have a snapshot. Queues and temporary topics have none. */
+    /** Returns whether it becomes its topic's retained message. Queues and temporary topics have none. */
     public boolean becomesSnapshot() {
         return retained && !topic.isQueueTopic() && !topic.isTemporaryDestination();
     }
@@ -180,8 +180,8 @@ public record Message(
     }
 
     /**
-     * Returns the size charged to quotas: the body, properties, topic, origin and envelope. Property names, string
-     * values and the origin count as one byte per character.
+     * Returns the size that counts towards quotas: the body, properties, topic, origin and envelope. Property names,
+     * string values and the origin count as one byte per character.
      */
     public int sizeBytes() {
         int size = body.length + topic.utf8Length();

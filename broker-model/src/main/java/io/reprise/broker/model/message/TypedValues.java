@@ -47,7 +47,7 @@ public final class TypedValues {
         return result;
     }
 
-    /** Returns the size that a value is charged in quotas. */
+    /** Returns the size with which a value counts towards quotas. */
     public static int widthBytes(@Nullable Object value) {
         if (value instanceof String text) {
             return text.length();

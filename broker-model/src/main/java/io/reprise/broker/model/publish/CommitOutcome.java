@@ -7,7 +7,7 @@ import io.reprise.broker.model.error.ErrorCode;
 public sealed interface CommitOutcome {
 
     /**
-     * The unit is stored durably.
+     * The work unit is stored durably.
      *
      * @param firstMsgId the id of its first message, which the other ids follow consecutively; 0 if it published none
      * @param messages the number of ids assigned; a dropped duplicate gets no id
@@ -15,22 +15,22 @@ public sealed interface CommitOutcome {
     record Stored(long firstMsgId, int messages) implements CommitOutcome {}
 
     /**
-     * The unit was admitted, and the next commit will store it. This is the result of a non-persistent send that does
-     * not wait for storage. If that commit fails, the message is lost and counted as lost.
+     * The work unit has passed all checks, and the next commit will store it. This is the result of a non-persistent
+     * send that does not wait for storage. If that commit fails, the message is lost and counted as lost.
      *
      * @param messages the number of messages, excluding dropped duplicates
      */
     record Admitted(int messages) implements CommitOutcome {}
 
     /**
-     * The unit was rejected (a NACK), and no part of it took effect.
+     * The work unit was rejected (a NACK), and no part of it took effect.
      *
      * @param code the reason
      * @param text names the failed operation, the object, and the actual and allowed values
      */
     record Rejected(ErrorCode code, String text) implements CommitOutcome {}
 
-    /** The unit may or may not have been stored. Resend it with the same publisher sequence. */
+    /** The work unit may or may not have been stored. Resend it with the same publisher sequence. */
     record Unknown(String text) implements CommitOutcome {}
 
     /**

@@ -90,7 +90,7 @@ public final class WorkUnit {
         return acknowledgements;
     }
 
-    /** Returns whether the unit may be answered when it is admitted, before it is stored. */
+    /** Returns whether the unit may be answered once it has passed all checks, before it is stored. */
     public boolean isAnsweredAtAdmission() {
         return answeredAtAdmission;
     }

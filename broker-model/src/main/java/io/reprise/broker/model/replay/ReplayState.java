@@ -10,9 +10,9 @@ public enum ReplayState implements SempName {
     NONE("n/a"),
     /** The start is stored, but no replayed message is on the endpoint yet. */
     INITIALIZING("initializing"),
-    /** Logged messages are being added to the endpoint, and live messages are held back. */
+    /** Logged messages are being added to the endpoint, and newly published ones are held back. */
     ACTIVE("active"),
-    /** All replayed messages have been added and live delivery has resumed, but some are still unacknowledged. */
+    /** All replayed messages have been added and new ones follow them, but some are still unacknowledged. */
     PENDING_COMPLETE("pending-complete"),
     /** All replayed messages were acknowledged. */
     COMPLETE("complete"),
@@ -35,7 +35,7 @@ public enum ReplayState implements SempName {
         return this == INITIALIZING || this == ACTIVE || this == PENDING_COMPLETE;
     }
 
-    /** Returns whether live messages are held back in this state. */
+    /** Returns whether newly published messages are held back in this state. */
     public boolean holdsBack() {
         return this == INITIALIZING || this == ACTIVE;
     }

@@ -19,7 +19,6 @@ public final class AttributeValues {
         this.values = values;
     }
 
-    /** Returns the attributes to which these values belong. */
     public AttributeList declaration() {
         return list;
     }
@@ -75,7 +74,7 @@ public final class AttributeValues {
     }
 
     /** Returns the value of an attribute, which must belong to this object's list. */
-    @SuppressWarnings("unchecked") // each slot is filled with a value of its attribute's own type
+    @SuppressWarnings("unchecked") // each element is filled with a value of its attribute's own type
     public <T> T get(Attribute<T> attribute) {
         return (T) values[attribute.index()];
     }

@@ -17,7 +17,6 @@ public final class InvalidSettingsException extends BrokerException {
         this.problems = List.copyOf(problems);
     }
 
-    /** Returns one problem for each rejected attribute. */
     public List<AttributeProblem> problems() {
         return problems;
     }

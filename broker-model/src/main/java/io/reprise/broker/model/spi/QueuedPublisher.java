@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a client's publishes in order on an executor, where encoding, uploads and a full intake may block. */
+/** Runs a client's publishes in order on an executor, where encoding, uploads and a full commit queue may block. */
 public final class QueuedPublisher implements Publisher {
     private static final long MAX_QUEUED_BYTES = 256 * 1024;
     private static final int REQUEST_OVERHEAD_BYTES = 256;

@@ -6,7 +6,10 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** A chunk of one lane of an endpoint's backlog, stored as a compressed set of message ids [LOG.md L14]. */
+/**
+ * Part of an endpoint's backlog, stored as a compressed set of message ids [LOG.md L14]. Its messages belong to one
+ * <em>lane</em>: they have the same priority, partition and range of time to live.
+ */
 @Entity
 @Table(name = "backlog")
 @IdClass(BacklogRow.Key.class)
@@ -61,12 +64,12 @@ public class BacklogRow extends CheckpointRow {
         return endpointId;
     }
 
-    /** Returns the replay generation of the backlog [LOG.md L22]. */
+    /** Returns the number of the endpoint's backlog; each replay starts new ones [LOG.md L22]. */
     public long generation() {
         return generation;
     }
 
-    /** Returns the encoded lane key. */
+    /** Returns the lane's encoded priority, range of time to live and partition. */
     public int lane() {
         return lane;
     }

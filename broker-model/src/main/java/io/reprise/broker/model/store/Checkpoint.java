@@ -7,7 +7,7 @@ import jakarta.persistence.Table;
 @Entity
 @Table(name = "checkpoint")
 public class Checkpoint extends CheckpointRow {
-    /** The history floor of a checkpoint that was written without one. */
+    /** The {@link #historyFloor} of a checkpoint that was written without one. */
     public static final long NO_HISTORY_FLOOR = -1;
 
     private long tailFrom;
@@ -61,7 +61,7 @@ public class Checkpoint extends CheckpointRow {
         this.newestLoggedMsgId = newestLoggedMsgId;
     }
 
-    /** Returns the oldest commit that some checkpoint row lacks. Only earlier entries may be reclaimed. */
+    /** Returns the oldest commit that some checkpoint row lacks. Only earlier entries may be deleted. */
     public long tailFrom() {
         return tailFrom;
     }
@@ -71,7 +71,7 @@ public class Checkpoint extends CheckpointRow {
         return lastMsgId;
     }
 
-    /** Returns the last spooled time, in Unix milliseconds. */
+    /** Returns when the last message was accepted, in Unix milliseconds. */
     public long lastTime() {
         return lastTime;
     }
@@ -111,7 +111,7 @@ public class Checkpoint extends CheckpointRow {
         return newestLoggedMsgId;
     }
 
-    /** If a subject's newest message has an id above this floor, it is still in the log [LOG.md L28]. */
+    /** If a topic's newest message has an id above this one, that message is still in the log [LOG.md L28]. */
     public long historyFloor() {
         return historyFloor;
     }

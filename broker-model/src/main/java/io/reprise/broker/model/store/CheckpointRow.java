@@ -2,7 +2,7 @@ package io.reprise.broker.model.store;
 
 import jakarta.persistence.MappedSuperclass;
 
-/** A row that contains the effects of the log up to a commit [LOG.md L15]. */
+/** A row that contains the state that the log had produced up to a commit [LOG.md L15]. */
 @MappedSuperclass
 public abstract class CheckpointRow extends VpnRow {
     private long asOf;

@@ -30,7 +30,6 @@ public class ClientSessionRow extends VpnRow {
         return sessionId;
     }
 
-    /** Returns the encoded records. */
     public byte[] content() {
         return content;
     }

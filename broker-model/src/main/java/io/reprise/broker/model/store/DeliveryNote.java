@@ -62,7 +62,7 @@ public class DeliveryNote extends CheckpointRow {
         return endpointId;
     }
 
-    /** Returns the generation of the backlog that holds the message [LOG.md L22]. */
+    /** Returns the number of the endpoint's backlog that holds the message [LOG.md L22]. */
     public long generation() {
         return generation;
     }

@@ -50,7 +50,7 @@ public class EndpointTotal extends CheckpointRow {
         return endpointId;
     }
 
-    /** Returns the generation of the backlog that holds the last replay's copies; 0 if never replayed. */
+    /** Returns the number of the backlog that holds the last replay's messages; 0 if never replayed. */
     public long generation() {
         return generation;
     }
@@ -60,7 +60,7 @@ public class EndpointTotal extends CheckpointRow {
         return sizeBytes;
     }
 
-    /** Returns the encoded ids up to which messages may have been presented [LOG.md L24]; empty if none. */
+    /** Returns the encoded ids up to which messages may have been delivered [LOG.md L24]; empty if none. */
     public byte[] horizons() {
         return horizons;
     }

@@ -30,7 +30,6 @@ public class EntryBlock extends VpnRow {
         return firstCommitNo;
     }
 
-    /** Returns the encoded index. */
     public byte[] content() {
         return content;
     }

@@ -105,12 +105,12 @@ public class LogEntry extends VpnRow {
         return lastMsgId;
     }
 
-    /** Returns the entry's first spooled time, in Unix milliseconds. */
+    /** Returns when the entry's first message was accepted, in Unix milliseconds. */
     public long firstTime() {
         return firstTime;
     }
 
-    /** Returns the entry's last spooled time, in Unix milliseconds. */
+    /** Returns when the entry's last message was accepted, in Unix milliseconds. */
     public long lastTime() {
         return lastTime;
     }
@@ -120,12 +120,12 @@ public class LogEntry extends VpnRow {
         return bodyBytes;
     }
 
-    /** Returns the encoded metadata: the effects, the message directory and the running totals. */
+    /** Returns the encoded metadata: the state changes, the list of messages and the running totals. */
     public byte[] head() {
         return head;
     }
 
-    /** Returns the encoded payloads; null if only the head was read. */
+    /** Returns the encoded payloads; null if only the metadata was read. */
     public byte @Nullable [] body() {
         return body;
     }

@@ -60,7 +60,6 @@ public class PreparedBranch extends CheckpointRow {
         return prepareCommitNo;
     }
 
-    /** Returns the encoded branch. */
     public byte[] content() {
         return content;
     }

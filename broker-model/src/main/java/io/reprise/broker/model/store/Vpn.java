@@ -52,7 +52,7 @@ public class Vpn {
         return created;
     }
 
-    /** Returns the commit at which the current origin began, as after a restore; 0 if it has never changed. */
+    /** Returns the commit at which {@link #origin} last changed, as after a restore; 0 if it has never changed. */
     public long originCommitNo() {
         return originCommitNo;
     }

@@ -35,7 +35,7 @@ public class VpnOwner extends VpnRow {
         return epoch;
     }
 
-    /** Every fenced transaction increments this counter, so a decrease reveals lost commits [LOG.md L9]. */
+    /** Every write transaction but a log append increments this, so a decrease reveals lost commits [LOG.md L9]. */
     public long touch() {
         return touch;
     }

@@ -40,7 +40,7 @@ public class VpnTakeover extends VpnRow {
         return epoch;
     }
 
-    /** Returns the commit number of the opening entry. */
+    /** Returns the commit number of the log entry that the takeover wrote. */
     public long commitNo() {
         return commitNo;
     }

@@ -61,7 +61,7 @@ public record TopicName(String text) implements Comparable<TopicName> {
         return text.substring(QUEUE_PREFIX.length());
     }
 
-    /** Returns the length in UTF-8 bytes, as charged to quotas. */
+    /** Returns the length in UTF-8 bytes, which counts towards quotas. */
     public int utf8Length() {
         return TopicText.utf8Length("topic", text, 0);
     }

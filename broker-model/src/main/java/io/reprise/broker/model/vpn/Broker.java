@@ -128,7 +128,7 @@ public interface Broker {
     void writeMetrics(OutputStream out) throws IOException;
 
     /**
-     * Stops the broker. It stops presenting messages, waits up to {@code drain} for settlements in progress, and then
+     * Stops the broker. It stops delivering messages, waits up to {@code drain} for settlements in progress, and then
      * stops the committers and closes the connections. The last adapter to stop calls it [LOG.md L29]. Idempotent.
      */
     void close(Duration drain);

@@ -68,11 +68,11 @@ public interface MessageVpn extends Settler {
      * Records a failed attempt like {@link io.reprise.broker.model.delivery.DeliverySession#release}, and reports when
      * it is stored. Does not block; any thread may call it.
      *
-     * @param delivery a presented delivery from one of this VPN's endpoints
+     * @param delivery a delivery to application code from one of this VPN's endpoints
      * @return {@code Stored} once the count is on disk, with one message if this was the last attempt and the message
      *     was dead-lettered. {@code Rejected} if the count could not be stored; the message is redelivered anyway.
-     *     {@code Stored} immediately if the delivery is no longer valid, was never presented, or is acknowledged by a
-     *     unit whose outcome is pending
+     *     {@code Stored} immediately if the delivery is no longer valid, never reached the application, or is
+     *     acknowledged by a unit whose outcome is pending
      */
     @Override
     PendingOutcome fail(Delivery delivery);
@@ -191,6 +191,6 @@ public interface MessageVpn extends Settler {
     @Deprecated
     EndpointAdministration endpoints();
 
-    /** Returns the operations on direct messages, live subscriptions, snapshots and history. */
+    /** Returns the operations on direct messages, live subscriptions, and retained and recent messages. */
     LiveSubjects live();
 }

@@ -13,6 +13,6 @@ public interface ConsumerConnection {
      */
     ConsumerSession openSession(ConsumerFlow flow);
 
-    /** Fails the enlisted deliveries and closes the remote sessions. Only the first call has an effect. */
+    /** Fails the deliveries in open transactions, and closes the remote sessions. Only the first call has an effect. */
     void end(ConnectionEnd how);
 }

@@ -27,7 +27,10 @@ public interface ConsumerFlow extends AutoCloseable {
      */
     Optional<ReplayRange> startReplay(String replayId, ReplayRequest request);
 
-    /** Stops delivery, wakes waiting sessions and releases prefetched messages. Presented deliveries can still be settled. Idempotent. */
+    /**
+     * Stops delivery, wakes waiting sessions and releases prefetched messages. Deliveries that the application already
+     * has can still be settled. Idempotent.
+     */
     @Override
     void close();
 }

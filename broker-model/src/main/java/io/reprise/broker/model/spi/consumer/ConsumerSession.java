@@ -6,9 +6,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ordered sequence of deliveries from a flow. One thread at a time may take messages, and any thread may settle them. A taken message
- * counts as an attempt only after it is presented. To accept a delivery, acknowledge it in a {@link
- * io.reprise.broker.model.publish.WorkUnit}.
+ * An ordered sequence of deliveries from a flow. One thread at a time may take messages, and any thread may settle
+ * them. A taken message counts as an attempt only after it is <em>presented</em>, that is, passed to application code.
+ * To accept a delivery, acknowledge it in a {@link io.reprise.broker.model.publish.WorkUnit}.
  */
 public interface ConsumerSession extends AutoCloseable {
 
@@ -78,7 +78,7 @@ public interface ConsumerSession extends AutoCloseable {
     /** Runs the callback when the flow or session closes, possibly more than once. The callback must not block. */
     void whenClosed(Runnable callback);
 
-    /** Fails the presented deliveries that are unsettled, and releases the others. Idempotent. */
+    /** Fails the unsettled deliveries that the application has seen, and releases the others. Idempotent. */
     @Override
     void close();
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Pushes the messages of a session to a {@link ConsumerHandler}, one per credit. It starts without credit and holds no
- * thread while it waits. Thread-safe; only presenting and {@link #requestOne} can block.
+ * thread while it waits. Thread-safe; only {@link #present} and {@link #requestOne} can block.
  *
  * <p>Deliveries are settled by {@link Delivery#token}. To accept several atomically, or together with publishes, use a
  * {@link WorkUnit}.
@@ -143,10 +143,11 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     }
 
     /**
-     * Settles a delivery. Failing or rejecting one that was neither presented nor sent only releases it.
+     * Settles a delivery. Failing or rejecting one that has reached neither application code nor a remote client only
+     * releases it.
      *
-     * @return for {@code ACCEPT}, the outcome of the commit; after a rejection the delivery is still unsettled. Otherwise as {@link
-     *     DeliverySettler#fail}
+     * @return for {@code ACCEPT}, the outcome of the commit; after a rejection the delivery is still unsettled.
+     *     Otherwise as {@link DeliverySettler#fail}
      */
     public PendingOutcome settle(long token, Outcome outcome) {
         Delivery delivery = session.find(token);

@@ -5,8 +5,9 @@ public enum DeliveryAction {
     /** Returns the message to its endpoint without counting an attempt. */
     RELEASE(true),
     /**
-     * Counts an attempt, and offers the message again once that is stored. A delivery that was neither presented nor sent is only released.
-     * This has no effect if a work unit that acknowledged the delivery turns out to be committed.
+     * Counts an attempt, and offers the message again once that is stored. A delivery that has reached neither
+     * application code nor a remote client is only released. This has no effect if a work unit that acknowledged the
+     * delivery turns out to be committed.
      */
     FAIL(true),
     /** As {@link #RELEASE}, but from its third release by this session the message returns only after a second. */

@@ -81,8 +81,8 @@ public final class NetworkReceiver extends CreditReceiver {
     }
 
     /**
-     * Applies an action to a delivery. An enlisted delivery is committed by acknowledging it in a work unit, and rolled back by settling it
-     * with {@link Outcome#FAIL}. Both work after this receiver has closed.
+     * Applies an action to a delivery. A delivery in a transaction is committed by acknowledging it in a work unit, and
+     * rolled back by settling it with {@link Outcome#FAIL}. Both work after this receiver has closed.
      *
      * @return the delivery without its content; null if it needs no settlement
      */

@@ -1,10 +1,10 @@
 package io.reprise.broker.model.spi.consumer;
 
 /**
- * A session of a {@link ConsumerConnection}. The broker cannot know when a consumer in another process presents a message. A delivery is
- * therefore <em>sent</em> when it is taken, and <em>open</em> until it is settled, enlisted, exempted or acknowledged in a submitted work
- * unit. The broker does not retain the content of a sent delivery. Closing the session releases the open deliveries, and leaves enlisted
- * ones with their transaction.
+ * A session of a {@link ConsumerConnection}. The broker cannot know when a consumer in another process passes a message
+ * to its application. A delivery is therefore <em>sent</em> when it is taken, and <em>open</em> until it is settled,
+ * enlisted, exempted or acknowledged in a submitted work unit. The broker does not retain the content of a sent
+ * delivery. Closing the session releases the open deliveries, and leaves enlisted ones with their transaction.
  */
 public interface RemoteSession extends ConsumerSession {
 

@@ -4,7 +4,10 @@ import io.reprise.broker.model.delivery.Delivery;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Takes and presents messages on the caller's thread. A message that cannot be presented is released, and the next one is tried. */
+/**
+ * Takes messages for application code on the caller's thread. If {@link ConsumerSession#present} refuses one, it is
+ * released, and the next one is tried.
+ */
 public record SynchronousReceiver(ConsumerSession session) {
 
     /** Returns the next message, or null as {@link ConsumerSession#take} does. */

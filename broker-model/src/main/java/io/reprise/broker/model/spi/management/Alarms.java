@@ -50,7 +50,7 @@ public final class Alarms {
         LOG.log(System.Logger.Level.INFO, "[alarm {0}] VPN ''{1}'' {2}: cleared", code.slug(), vpn, subject);
     }
 
-    /** Raises an alarm for each subject in {@code details}, and clears the VPN's other alarms of this code. */
+    /** Raises an alarm for each object in {@code details}, and clears the VPN's other alarms of this code. */
     public synchronized void set(AlarmCode code, String vpn, Map<String, String> details, Instant now) {
         for (Key key : List.copyOf(active.keySet())) {
             if (key.code() == code && key.vpn().equals(vpn) && !details.containsKey(key.subject())) {

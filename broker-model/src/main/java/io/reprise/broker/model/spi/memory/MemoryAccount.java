@@ -29,7 +29,7 @@ public final class MemoryAccount implements AutoCloseable {
         this.holder = holder;
     }
 
-    /** Charges bytes. The caller should {@link #relieve} once it holds no lock. */
+    /** Counts bytes against the budget. The caller should {@link #relieve} once it holds no lock. */
     public synchronized void add(long bytes) {
         if (!closed && bytes > 0) {
             fallBehind();
@@ -38,13 +38,13 @@ public final class MemoryAccount implements AutoCloseable {
         }
     }
 
-    /** Releases bytes that the client has consumed, up to the amount charged to this account. */
+    /** Releases bytes that the client has consumed, up to the amount that this account holds. */
     public synchronized void release(long bytes) {
         set(Math.max(0, ownBytes - bytes));
         progressed(bytes);
     }
 
-    /** Sets the charge, excluding shared objects. Lowering it does not count as progress. */
+    /** Sets the bytes held, excluding shared objects. Lowering them does not count as progress. */
     public synchronized void set(long bytes) {
         if (bytes > ownBytes) {
             add(bytes - ownBytes);
@@ -76,7 +76,7 @@ public final class MemoryAccount implements AutoCloseable {
         }
     }
 
-    /** Records that the client has consumed bytes, whether or not they are still charged. */
+    /** Records that the client has consumed bytes, whether or not this account still holds them. */
     public synchronized void progressed(long bytes) {
         takenBytes += bytes;
         if (takenBytes >= PROGRESS_BYTES || heldBytes() == 0) {
@@ -95,7 +95,7 @@ public final class MemoryAccount implements AutoCloseable {
         }
     }
 
-    /** Returns the bytes charged, counting shared objects in full. */
+    /** Returns the bytes held, counting shared objects in full. */
     public synchronized long heldBytes() {
         return ownBytes + sharedBytes;
     }
@@ -168,7 +168,7 @@ public final class MemoryAccount implements AutoCloseable {
         return closed;
     }
 
-    /** Releases all charges except shared objects. Later charges are ignored. */
+    /** Releases all bytes except shared objects. Later additions are ignored. */
     @Override
     public void close() {
         markClosed();

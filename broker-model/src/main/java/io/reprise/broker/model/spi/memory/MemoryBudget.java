@@ -21,8 +21,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * The memory that the buffers of all protocols and VPNs of one broker may hold together. When it is exceeded, caches shrink first. Then
- * the slowest client loses its direct messages and, if that is not enough, its subscription or connection. Thread-safe.
+ * The memory that the buffers of all protocols and VPNs of one broker may hold together. When it is exceeded, caches
+ * shrink first. Then the slowest client loses its direct messages and, if that is not enough, its subscription or
+ * connection; it is then <em>shed</em>. Thread-safe.
  */
 public final class MemoryBudget {
     public static final String SETTING = "reprise.engine.memoryBudget";
@@ -171,7 +172,7 @@ public final class MemoryBudget {
         return limitBytes() / 8 * 7;
     }
 
-    /** Caches over their share never cause shedding, and queued work leaves clients five eighths of the budget. */
+    /** Caches over their share never disconnect a client, and queued work leaves clients five eighths of the budget. */
     private void shedClients() {
         long otherBytes = Math.min(usedBytes(MemoryUse.CACHE), cacheShareBytes()) + usedBytes(MemoryUse.QUEUED);
         long allowedBytes = Math.max(limitBytes() - otherBytes, limitBytes() / 8 * 5);

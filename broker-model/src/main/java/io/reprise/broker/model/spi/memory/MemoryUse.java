@@ -15,7 +15,7 @@ public enum MemoryUse {
     INBOUND(Duration.ofSeconds(5)),
     /** Copies of stored data. */
     CACHE(Duration.ZERO),
-    /** Work that waits inside the broker or for another node. It has bounds of its own, and is never shed. */
+    /** Work that waits inside the broker or for another node. It has bounds of its own, and is never dropped. */
     QUEUED(Duration.ZERO);
 
     private final long stallNanos;

@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 
 /**
  * Applies back pressure to the readers of one {@link MemoryUse} while together they hold half of the budget. Waiting is
- * enough as long as they make progress. Otherwise the stalled ones are shed, so that the others can continue.
- * Thread-safe.
+ * enough as long as they make progress. Otherwise the stalled ones are disconnected (shed), so that the others can
+ * continue. Thread-safe.
  */
 final class ReaderGate {
     private static final System.Logger LOG = SafeLogger.of(ReaderGate.class);

@@ -3,7 +3,7 @@ package io.reprise.broker.model.spi.memory;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * An object that several accounts of one {@link MemoryUse} may hold. The budget is charged for it once, for as long as
+ * An object that several accounts of one {@link MemoryUse} may hold. It counts against the budget once, for as long as
  * any account holds it. Thread-safe.
  */
 public final class SharedBytes {

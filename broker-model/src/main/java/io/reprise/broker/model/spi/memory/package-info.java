@@ -1,4 +1,4 @@
-/** The broker's memory budget, and the accounts through which buffers are charged to it. */
+/** The broker's memory budget, and the accounts that track each buffer's share of it. */
 @NullMarked
 package io.reprise.broker.model.spi.memory;
 
