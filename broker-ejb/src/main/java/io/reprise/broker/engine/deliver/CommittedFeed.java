@@ -18,7 +18,6 @@ import java.util.function.LongPredicate;
 final class CommittedFeed {
     private final DispatchMonitor monitor;
     private final OfferTimer timer;
-    private final VoidedDeliveries voided = new VoidedDeliveries();
 
     CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         this.monitor = monitor;
@@ -153,12 +152,12 @@ final class CommittedFeed {
      */
     void restart(EndpointState state, Set<AckRef> inDoubtAcks) {
         monitor.changeAndWakeAll(() -> {
-            voided.add(monitor.messages().claims().presented());
+            monitor.voided().add(monitor.messages().claims().presented());
             monitor.messages().claims().voidAll();
             monitor.resetMessages();
             monitor.backlogs(state);
             fill(state, inDoubtAcks);
-            voided.restore(state, monitor.messages()::raiseAttempts);
+            monitor.voided().restore(state, monitor.messages()::raiseAttempts);
         });
         timer.schedule();
     }
@@ -195,7 +194,7 @@ final class CommittedFeed {
     void replayCompleted(EndpointState state) {
         synchronized (monitor) {
             monitor.backlogs(state);
-            voided.clear();
+            monitor.voided().clear();
         }
     }
 

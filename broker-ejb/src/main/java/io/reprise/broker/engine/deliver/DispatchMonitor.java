@@ -22,6 +22,7 @@ final class DispatchMonitor {
     private final Traffic traffic = new Traffic();
     private final BoundFlows flows = new BoundFlows(traffic);
     private final WaitingSessions waiting = new WaitingSessions();
+    private final VoidedDeliveries voided = new VoidedDeliveries();
     private final DispatchCounters counters = new DispatchCounters();
     private volatile MessageStateTable messages;
     private volatile EndpointConfig config;
@@ -82,6 +83,10 @@ final class DispatchMonitor {
 
     WaitingSessions waiting() {
         return waiting;
+    }
+
+    VoidedDeliveries voided() {
+        return voided;
     }
 
     DispatchCounters counters() {

@@ -339,12 +339,11 @@ public final class EngineDelivery implements Delivery {
         return session.isSuperseded(this);
     }
 
-    /** Whether a replay took its message away, and that was restored and delivered again. Locks only after a replay. */
-    public boolean isOvertakenAfterReplay() {
-        return voided && isSuperseded();
+    /** Whether the start or end of a replay took its message away. */
+    public boolean isVoided() {
+        return voided;
     }
 
-    /** Records that the start or end of a replay took its message away. */
     void markVoided() {
         voided = true;
     }

@@ -145,6 +145,15 @@ final class MessageStateTable {
         }
     }
 
+    /** Lowers a message's attempt count by one, if the given attempt is its latest. */
+    void withdrawAttempt(long msgId, int attempt) {
+        if (attempts(msgId) == attempt) {
+            attempts.remove(msgId);
+            oftenFailed.remove(msgId);
+            raiseAttempts(msgId, attempt - 1);
+        }
+    }
+
     /** Returns the oldest message that has failed as often as a standard queue would allow. */
     Optional<Long> oldestOftenFailed() {
         return oftenFailed.firstKey();

@@ -276,6 +276,13 @@ final class SessionDispatcher {
 
     /** Returns a delivery to the endpoint without counting it. A record of it in the log is withdrawn first. */
     void release(EngineDelivery delivery) {
+        if (delivery.isVoided()) {
+            synchronized (monitor) {
+                if (monitor.voided().remove(delivery) && monitor.isCurrent(delivery)) {
+                    monitor.messages().withdrawAttempt(delivery.msgId(), delivery.deliveryCount());
+                }
+            }
+        }
         if (delivery.isMarked()) {
             beginReturn(delivery, DeliveryState.RETURNING);
             monitor.context().sink().release(delivery);

@@ -9,8 +9,8 @@ import java.util.function.BiConsumer;
 
 /**
  * Deliveries whose messages a replay's start or end removed while an application was processing them. If such a message
- * is restored, its attempt counts, even if it was too short to be recorded in the log. Guarded by the
- * {@link DispatchMonitor}.
+ * is restored, its attempt counts unless it is released, even if it was too short to be recorded in the log. Guarded by
+ * the {@link DispatchMonitor}.
  */
 final class VoidedDeliveries {
     private final Map<AckRef, Integer> deliveries = new HashMap<>(0);
@@ -19,7 +19,7 @@ final class VoidedDeliveries {
         presented.forEach(delivery -> deliveries.merge(delivery.ref(), delivery.deliveryCount(), Math::max));
     }
 
-    /** Reports each restored message's id and delivery count, and keeps only those that a replay still suspends. */
+    /** Reports each restored message's id and delivery count, and forgets the messages that are gone. */
     void restore(EndpointState state, BiConsumer<Long, Integer> action) {
         deliveries.entrySet().removeIf(entry -> {
             AckRef ref = entry.getKey();
@@ -27,8 +27,13 @@ final class VoidedDeliveries {
             if (isRestored) {
                 action.accept(ref.msgId(), entry.getValue());
             }
-            return isRestored || !state.isSetAside(ref.generation(), ref.msgId());
+            return !isRestored && !state.isSetAside(ref.generation(), ref.msgId());
         });
+    }
+
+    /** Forgets a delivery, and returns whether its attempt would have counted. */
+    boolean remove(EngineDelivery delivery) {
+        return delivery.wasPresented() && deliveries.remove(delivery.ref(), delivery.deliveryCount());
     }
 
     void clear() {

@@ -43,9 +43,13 @@ class ReplayLateSettlementTest {
         Objects.requireNonNull(started).close();
     }
 
-    private static void replayAndCancel(TestVpn broker) {
+    private static void startReplay(TestVpn broker) {
         broker.awaitCommitter();
         broker.administration.replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+    }
+
+    private static void replayAndCancel(TestVpn broker) {
+        startReplay(broker);
         broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
     }
 
@@ -99,6 +103,35 @@ class ReplayLateSettlementTest {
         Delivery newDelivery = next(session);
         assertThat(newDelivery.deliveryCount()).isEqualTo(2);
         assertThat(newDelivery.redelivered()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void returningTheOldDeliveryBeforeRedeliveryCountsNoAttempt(boolean marking) {
+        TestVpn broker = broker(marking);
+        DeliverySession session = broker.consume("q");
+        Delivery oldDelivery = next(session);
+        replayAndCancel(broker);
+
+        session.giveBack(oldDelivery);
+        broker.awaitCommitter();
+
+        assertThat(next(session).deliveryCount()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void returningTheOldDeliveryDuringTheReplayCountsNoAttempt(boolean marking) {
+        TestVpn broker = broker(marking);
+        DeliverySession session = broker.consume("q");
+        Delivery oldDelivery = next(session);
+        startReplay(broker);
+
+        session.giveBack(oldDelivery);
+        broker.awaitCommitter();
+        broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
+
+        assertThat(next(session).deliveryCount()).isEqualTo(1);
     }
 
     @ParameterizedTest
