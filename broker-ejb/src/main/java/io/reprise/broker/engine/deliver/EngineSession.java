@@ -184,6 +184,7 @@ final class EngineSession implements ConsumerSession {
     }
 
     private long claim(BooleanSupplier timedOut) {
+        dispatch.offerDue(); // a later message must not overtake one whose timer is late
         SelectorScan scan = flow.scan();
         return scan == null ? dispatcher.claim(this) : new SelectiveClaim(dispatch, this, scan).claim(timedOut);
     }

@@ -30,6 +30,9 @@ final class OfferTimer {
 
     /** Offers the delayed messages that are due, including those that became due through a clock jump. */
     void offerDue() {
+        if (monitor.messages().delays().size() == 0) {
+            return; // read without the monitor: a message that is being delayed right now gets a timer
+        }
         boolean due;
         synchronized (monitor) {
             due = monitor.messages().delays().isDue(nowMillis());

@@ -15,8 +15,10 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,22 @@ class ExclusiveOrderTest {
     void close() {
         running.close();
         broker.close();
+    }
+
+    @Test
+    void aMessageThatIsDueKeepsItsPositionEvenIfItsTimerIsLate() {
+        Duration delay = Duration.ofHours(1);
+        broker.drain(running);
+        broker.publish(Message.to(TopicName.of("q"))
+                        .text("delayed")
+                        .deliveryTimeMillis(broker.clock.millis() + delay.toMillis())
+                        .build())
+                .orThrow();
+        broker.publish("q", "later");
+
+        broker.clock.jump(delay);
+
+        assertThat(broker.drain(running)).containsExactly("delayed", "later");
     }
 
     @ParameterizedTest
