@@ -70,12 +70,19 @@ final class Conservation {
         }
         EndpointLedger queue = copy.endpoint.deadMessageQueue().orElseThrow();
         ExpectedCopy letter = copy.deadLetteredTo(queue);
+        // A retried copy of the same message has another id, and can be dead-lettered once the failure restores it.
+        List<Long> remaining =
+                list(copy.endpoint).stream().map(MessageView::msgId).toList();
+        Stream<ExpectedCopy> retried = Stream.concat(
+                        copy.endpoint.replay.setAside.stream(), copy.endpoint.copies.stream())
+                .filter(other -> !other.replayed && other.msgId != copy.msgId && !remaining.contains(other.msgId))
+                .map(other -> other.deadLetteredTo(queue));
         // Only new arrivals are compared, because an older copy may have left the queue in the same step.
         return list(queue).stream()
                         .filter(view -> queue.copies.stream().noneMatch(known -> known.msgId == view.msgId()))
                         .filter(view -> isListedBy(letter, view))
                         .count()
-                > queue.copies.stream()
+                > Stream.concat(queue.copies.stream(), retried)
                         .filter(known -> known.msgId == 0
                                 && known.sent == copy.sent
                                 && known.firstOrigin.equals(letter.firstOrigin))

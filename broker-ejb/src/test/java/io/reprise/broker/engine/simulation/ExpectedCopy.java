@@ -49,6 +49,10 @@ final class ExpectedCopy {
 
     int minAttempts;
     int maxAttempts;
+
+    /** The attempts that are certainly in the log. */
+    int storedAttempts;
+
     int strikes;
 
     /** The clients that have acknowledged it in a prepared transaction. */
@@ -137,6 +141,13 @@ final class ExpectedCopy {
         }
         voided |= isTaken();
         holder = null;
+    }
+
+    /** Records a crash, after which only the attempts in the log are certain if a delivery was voided. */
+    void loseCountsInMemory() {
+        if (voided) {
+            minAttempts = Math.min(minAttempts, storedAttempts);
+        }
     }
 
     private long now() {

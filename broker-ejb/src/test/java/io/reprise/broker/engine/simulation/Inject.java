@@ -29,7 +29,13 @@ record Inject(Deployment.Fault fault, int node) implements Step {
                 .filter(held -> !held.isVoid() && !held.client.isRemote())
                 .toList();
         lost.forEach(held -> recordLoss(world, held));
-        world.ledger.endpoints().forEach(endpoint -> endpoint.mayHaveSuspectMessages = true);
+        for (EndpointLedger endpoint : world.ledger.endpoints()) {
+            endpoint.mayHaveSuspectMessages = true;
+            endpoint.copies.forEach(ExpectedCopy::loseCountsInMemory);
+            if (endpoint.replay != null) {
+                endpoint.replay.setAside.forEach(ExpectedCopy::loseCountsInMemory);
+            }
+        }
 
         world.deployment.inject(fault, node);
         InMemoryCluster.soon()

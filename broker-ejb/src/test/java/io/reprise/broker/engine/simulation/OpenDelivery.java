@@ -136,6 +136,7 @@ final class OpenDelivery {
     }
 
     private void count() {
+        copy.storedAttempts = delivery.deliveryCount();
         copy.minAttempts = delivery.deliveryCount();
         copy.maxAttempts = delivery.deliveryCount();
     }
