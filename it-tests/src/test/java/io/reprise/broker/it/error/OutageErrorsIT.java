@@ -116,7 +116,7 @@ class OutageErrorsIT {
                 dedicated.database().password())) {
             assertThat(other.administration().vpn()).isNotNull();
             dedicated.server().resume();
-            responses = sendAllChanges(consumer);
+            responses = sendAll(changesToDefaultVpn(consumer));
             // Until it stands by, the server may report only that it no longer serves the VPN.
             await("it to stand by").atMost(DedicatedServer.TIMEOUT).until(() -> reportsSteppedDown(bind()));
             assertThat(api().get("health/ready").status()).isEqualTo(503);
@@ -126,7 +126,6 @@ class OutageErrorsIT {
         }
 
         dedicated.awaitReady();
-        responses.remove("create VPN"); // No other broker owns a new VPN.
         assertRefused(responses, Set.of("receive", "settle"));
         assertNothingHappened(responses, "");
     }
@@ -154,8 +153,14 @@ class OutageErrorsIT {
         return consumer;
     }
 
-    /** Sends one state-changing request of each kind concurrently, and returns the responses by name. */
     private static Map<String, ApiResponse> sendAllChanges(String consumer) {
+        Map<String, Supplier<ApiResponse>> requests = changesToDefaultVpn(consumer);
+        requests.put("create VPN", () -> api().json("PUT", "SEMP/v2/config/msgVpns/impossible", "{}"));
+        return sendAll(requests);
+    }
+
+    /** Creating a VPN is left out: a fenced server may still do that, and is then ready because it serves the new VPN. */
+    private static Map<String, Supplier<ApiResponse>> changesToDefaultVpn(String consumer) {
         Map<String, Supplier<ApiResponse>> requests = new LinkedHashMap<>();
         requests.put("send", () -> api().post(REST + "QUEUE/sent", "during"));
         requests.put("send large", () -> api().post(REST + "QUEUE/chunked", "x".repeat(400_000)));
@@ -164,10 +169,14 @@ class OutageErrorsIT {
         requests.put("create queue", () -> api().json("POST", VPN + "/queues", "{'queueName':'impossible'}"));
         requests.put("change queue", () -> api().json("PATCH", VPN + "/queues/kept", "{'maxBindCount':7}"));
         requests.put("delete queue", () -> api().delete(VPN + "/queues/kept"));
-        requests.put("create VPN", () -> api().json("PUT", "SEMP/v2/config/msgVpns/impossible", "{}"));
         requests.put(
                 "delete messages",
                 () -> api().json("PUT", "SEMP/v2/action/msgVpns/default/queues/kept/deleteMsgs", "{}"));
+        return requests;
+    }
+
+    /** Sends the requests concurrently, and returns the responses by name. */
+    private static Map<String, ApiResponse> sendAll(Map<String, Supplier<ApiResponse>> requests) {
         Map<String, CompletableFuture<ApiResponse>> pending = new LinkedHashMap<>();
         requests.forEach((name, request) -> pending.put(name, CompletableFuture.supplyAsync(request, THREAD_PER_TASK)));
         Map<String, ApiResponse> responses = new LinkedHashMap<>();
