@@ -3,7 +3,7 @@ package io.reprise.broker.engine.commit;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The state of an operation [LOG.md L5]; see docs/state-machine.md. */
+/** The state of an operation [LOG.md L5]; see docs/reference/state-machine.md. */
 public enum OperationState {
     /** The operation waits for the committer, and its caller may still withdraw it. */
     QUEUED,

@@ -4,8 +4,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The delivery state of a message on an endpoint; see docs/state-machine.md. A delivery is <em>presented</em> when it
- * is passed to application code. Only then can it fail and count as an attempt.
+ * The delivery state of a message on an endpoint; see docs/reference/state-machine.md. A delivery is
+ * <em>presented</em> when it is passed to application code. Only then can it fail and count as an attempt.
  */
 public enum DeliveryState {
     /** Available to any session. */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * that wins the transition out of {@code PRESENTED} settles it. Thread-safe.
  */
 public final class EngineDelivery implements Delivery {
-    /** The state of the settlement; see docs/state-machine.md. */
+    /** The state of the settlement; see docs/reference/state-machine.md. */
     public enum Settlement {
         /** The application holds the delivery, and has not settled it. */
         PRESENTED,

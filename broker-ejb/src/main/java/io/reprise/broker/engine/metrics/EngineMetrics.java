@@ -33,8 +33,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * The engine's Prometheus metrics, in one registry per broker; see docs/metrics.md. They use base units, and are
- * labelled by VPN but never by topic. The committer records values, and the scraping thread reads them.
+ * The engine's Prometheus metrics, in one registry per broker; see docs/reference/metrics.md. They use base units, and
+ * are labelled by VPN but never by topic. The committer records values, and the scraping thread reads them.
  */
 public final class EngineMetrics {
     private final PrometheusRegistry registry = new PrometheusRegistry();
@@ -60,7 +60,8 @@ public final class EngineMetrics {
     public void registerRejections(Source<Map<ErrorCode, Long>> source) {
         CounterWithCallback.builder()
                 .name("reprise_messages_rejected_by_reason_total")
-                .help("Rejected sends by error code; see docs/errors.md. A code appears once it has occurred.")
+                .help(
+                        "Rejected sends by error code; see docs/reference/errors.md. A code appears once it has occurred.")
                 .labelNames("vpn", "reason")
                 .callback(callback -> source.forEach((vpn, rejections) ->
                         rejections.forEach((reason, count) -> callback.call(count, vpn, reason.slug()))))
@@ -116,7 +117,7 @@ public final class EngineMetrics {
     public void registerAlarmsAndEvents(Supplier<? extends Collection<String>> vpns, Alarms alarms, Events events) {
         GaugeWithCallback.builder()
                 .name("reprise_alarms")
-                .help("Active alarms by name; see docs/events.md.")
+                .help("Active alarms by name; see docs/reference/events.md.")
                 .labelNames("vpn", "alarm")
                 .callback(callback -> {
                     for (String vpn : vpns.get()) {
@@ -128,7 +129,7 @@ public final class EngineMetrics {
                 .register(registry);
         CounterWithCallback.builder()
                 .name("reprise_events_total")
-                .help("Events by name; see docs/events.md.")
+                .help("Events by name; see docs/reference/events.md.")
                 .labelNames("vpn", "event")
                 .callback(callback -> {
                     for (String vpn : vpns.get()) {

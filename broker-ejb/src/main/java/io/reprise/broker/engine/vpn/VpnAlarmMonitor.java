@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Periodically raises and clears the alarms of one VPN, whether or not this server serves it (see docs/events.md). It
- * reads only values that are immediately available, and never waits for the committer or the database. Used by one
- * thread at a time.
+ * Periodically raises and clears the alarms of one VPN, whether or not this server serves it (see
+ * docs/reference/events.md). It reads only values that are immediately available, and never waits for the committer or
+ * the database. Used by one thread at a time.
  */
 final class VpnAlarmMonitor implements BackgroundTask {
     /** The committer counts as stalled when one entry takes longer than this. */

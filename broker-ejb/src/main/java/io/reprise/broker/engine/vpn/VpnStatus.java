@@ -3,7 +3,7 @@ package io.reprise.broker.engine.vpn;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The state of a VPN on this server; see docs/state-machine.md. */
+/** The state of a VPN on this server; see docs/reference/state-machine.md. */
 enum VpnStatus {
     /** Taking over and recovering. */
     STARTING,

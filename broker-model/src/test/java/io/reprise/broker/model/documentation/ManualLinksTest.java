@@ -69,6 +69,9 @@ class ManualLinksTest {
     @Test
     void theSourceCitesNoDocumentThatTheRepositoryLacks() throws IOException {
         assertThat(cited(Pattern.compile("\\b((?:[Ss]pec|STYLE) \\d)"))).isEmpty();
+        assertThat(cited(Pattern.compile("\\b(docs/[\\w/-]+\\.md)")))
+                .isNotEmpty()
+                .allSatisfy(page -> assertThat(ROOT.resolve(page)).exists());
     }
 
     @Test
