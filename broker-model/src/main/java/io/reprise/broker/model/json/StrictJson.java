@@ -2,6 +2,7 @@ package io.reprise.broker.model.json;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.Utf8Text;
 import jakarta.json.Json;
 import jakarta.json.JsonConfig;
 import jakarta.json.JsonNumber;
@@ -15,13 +16,11 @@ import jakarta.json.stream.JsonParserFactory;
 import jakarta.json.stream.JsonParsingException;
 import java.io.StringReader;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -67,14 +66,23 @@ public final class StrictJson {
     }
 
     /** @throws BrokerException PARSE_ERROR if the bytes are not UTF-8 */
-    public static String decode(byte[] utf8, String source) {
+    private static String decode(byte[] utf8, String source) {
+        return Utf8Text.tryDecode(utf8).orElseThrow(() -> unreadable(source, "it is not UTF-8"));
+    }
+
+    /** Parses one JSON object from UTF-8 to plain values, as {@link #toMap} does. Blank input is an empty object. */
+    public static Map<String, @Nullable Object> parseOrEmpty(byte[] utf8, String source) {
+        String text = decode(utf8, source);
+        return text.isBlank() ? new LinkedHashMap<>() : toMap(parse(text, source));
+    }
+
+    /** Parses one JSON value of any type. Returns empty if the bytes are not valid JSON or are nested too deeply. */
+    public static Optional<JsonValue> parseValue(byte[] utf8) {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(utf8))
-                    .toString();
-        } catch (CharacterCodingException notUtf8) {
-            throw unreadable(source, "it is not UTF-8");
+            JsonObject read = parse("{\"value\":" + decode(utf8, "") + "}", "");
+            return Optional.ofNullable(read.get("value")).filter(value -> read.size() == 1);
+        } catch (BrokerException invalid) {
+            return Optional.empty();
         }
     }
 

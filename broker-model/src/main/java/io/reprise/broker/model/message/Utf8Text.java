@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** Strict UTF-8 coding, which rejects input for which the JDK would substitute a replacement character. */
 public final class Utf8Text {
@@ -44,5 +45,14 @@ public final class Utf8Text {
             }
         }
         return text;
+    }
+
+    /** Returns the text, or empty if the bytes are not valid UTF-8. */
+    public static Optional<String> tryDecode(byte[] bytes) {
+        try {
+            return Optional.of(decode(bytes, 0, bytes.length));
+        } catch (MalformedWireException notUtf8) {
+            return Optional.empty();
+        }
     }
 }

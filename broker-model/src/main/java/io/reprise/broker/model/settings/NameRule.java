@@ -8,8 +8,13 @@ import io.reprise.broker.model.error.ErrorCode;
  *
  * @param label names the value in error messages, e.g. {@code endpoint name}
  */
-public record NameRule(String label, int maxCharacters) {
-    private static final String FORBIDDEN = "*?'<>&;\0";
+public record NameRule(String label, int maxCharacters, String forbidden) {
+    /** The characters that no name may contain, besides NUL. */
+    public static final String FORBIDDEN = "*?'<>&;";
+
+    public NameRule(String label, int maxCharacters) {
+        this(label, maxCharacters, FORBIDDEN);
+    }
 
     /** @throws BrokerException {@code INVALID_PARAMETER} */
     public void check(String text) {
@@ -21,9 +26,10 @@ public record NameRule(String label, int maxCharacters) {
     }
 
     private void requireAllowed(String text, int c) {
-        if (FORBIDDEN.indexOf(c) >= 0) {
+        if (c == 0 || forbidden.indexOf(c) >= 0) {
             String displayed = c == 0 ? "NUL" : Character.toString(c);
-            throw invalidName(text, "contains " + displayed, "none of * ? ' < > & ; and NUL");
+            throw invalidName(
+                    text, "contains " + displayed, "none of " + String.join(" ", forbidden.split("")) + " and NUL");
         }
         if (Character.MIN_SURROGATE <= c && c <= Character.MAX_SURROGATE) {
             throw invalidName(text, "unpaired surrogate", "text that UTF-8 can encode");
