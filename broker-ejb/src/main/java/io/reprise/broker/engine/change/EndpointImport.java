@@ -10,7 +10,6 @@ import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.HashSet;
 import java.util.List;
@@ -68,13 +67,7 @@ final class EndpointImport {
     private void delete(EndpointConfig removed) {
         EndpointState endpointState = draft.endpointState(removed);
         long messages = endpointState == null ? 0 : endpointState.messages() + endpointState.reservedMessages();
-        planBuilder.addChange(changeTarget(removed.kind(), removed.name()), PlannedAction.DELETE, List.of(), messages);
-        if (messages > 0 && !options.pruneMessages()) {
-            planBuilder.addProblem(
-                    ErrorCode.NOT_ALLOWED,
-                    "deleting " + removed.label() + ": " + messages
-                            + " messages on it; allowed: none, or pruneMessages");
-        }
+        planBuilder.addDeletion(changeTarget(removed.kind(), removed.name()), messages, "on it");
         planBuilder.tryStep(() -> steps.delete(removed.kind(), removed.name(), -1));
     }
 
@@ -86,7 +79,7 @@ final class EndpointImport {
             planBuilder.addChange(target, PlannedAction.CREATE);
             planBuilder.tryStep(
                     () -> steps.create(kind, endpoint.name(), endpoint.settings(), endpoint.subscriptions()));
-            planSubscriptions(endpoint, new TreeSet<>(), false);
+            planSubscriptions(endpoint, Set.of());
             return;
         }
         boolean hasInitialSettings =
@@ -126,7 +119,7 @@ final class EndpointImport {
 
     private void importSubscriptions(EndpointDefinition endpoint, EndpointConfig existing) {
         TreeSet<TopicFilter> before = new TreeSet<>(existing.subscriptions());
-        TreeSet<TopicFilter> after = planSubscriptions(endpoint, before, options.prune());
+        TreeSet<TopicFilter> after = planSubscriptions(endpoint, before);
         if (!after.equals(before)) {
             planBuilder.tryStep(() -> resubscribe(endpoint, after));
         }
@@ -137,15 +130,11 @@ final class EndpointImport {
         steps.replaceSubscriptions(current, filters);
     }
 
-    private TreeSet<TopicFilter> planSubscriptions(
-            EndpointDefinition endpoint, TreeSet<TopicFilter> before, boolean prune) {
-        return FilterImport.merge(
+    private TreeSet<TopicFilter> planSubscriptions(EndpointDefinition endpoint, Set<TopicFilter> before) {
+        return planBuilder.mergeFilters(
+                changeTarget(endpoint.kind(), endpoint.name()),
                 DefinitionNames.SUBSCRIPTIONS,
-                EndpointConfig.label(endpoint.kind(), endpoint.name()),
-                endpoint.name(),
                 before,
-                endpoint.subscriptions(),
-                prune,
-                planBuilder);
+                endpoint.subscriptions());
     }
 }

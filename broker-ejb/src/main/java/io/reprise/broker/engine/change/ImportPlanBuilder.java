@@ -2,15 +2,19 @@ package io.reprise.broker.engine.change;
 
 import io.reprise.broker.model.definition.AttributeChange;
 import io.reprise.broker.model.definition.DefinitionProblem;
+import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -18,13 +22,13 @@ import java.util.stream.Collectors;
  */
 final class ImportPlanBuilder {
     private final String vpn;
-    private final OnConflict onConflict;
+    private final ImportOptions options;
     private final List<PlannedChange> changes = new ArrayList<>();
     private final List<DefinitionProblem> problems = new ArrayList<>();
 
-    ImportPlanBuilder(String vpn, OnConflict onConflict) {
+    ImportPlanBuilder(String vpn, ImportOptions options) {
         this.vpn = vpn;
-        this.onConflict = onConflict;
+        this.options = options;
     }
 
     /**
@@ -33,7 +37,11 @@ final class ImportPlanBuilder {
      * @param owner the name of the parent object; empty if the parent is the VPN
      * @param label names the object in error messages
      */
-    record ChangeTarget(String collection, String owner, String name, String label) {}
+    record ChangeTarget(String collection, String owner, String name, String label) {
+        ChangeTarget child(String childCollection, TopicFilter filter) {
+            return new ChangeTarget(childCollection, name, filter.text(), "'" + filter.text() + "' of " + label);
+        }
+    }
 
     void addChange(ChangeTarget target, PlannedAction action, List<AttributeChange> attributes, long messages) {
         changes.add(new PlannedChange(
@@ -42,6 +50,35 @@ final class ImportPlanBuilder {
 
     void addChange(ChangeTarget target, PlannedAction action) {
         addChange(target, action, List.of(), 0);
+    }
+
+    /** Plans a deletion, which is a problem if it loses messages and the options do not allow that. */
+    void addDeletion(ChangeTarget target, long messages, String where) {
+        addChange(target, PlannedAction.DELETE, List.of(), messages);
+        if (messages > 0 && !options.pruneMessages()) {
+            addProblem(
+                    ErrorCode.NOT_ALLOWED,
+                    "deleting " + target.label() + ": " + messages + " messages " + where
+                            + "; allowed: none, or pruneMessages");
+        }
+    }
+
+    /** Plans the action on each filter of an endpoint or a replay log, and returns its filters after the import. */
+    TreeSet<TopicFilter> mergeFilters(
+            ChangeTarget owner, String collection, Set<TopicFilter> before, List<TopicFilter> imported) {
+        TreeSet<TopicFilter> after = new TreeSet<>(before);
+        for (TopicFilter filter : imported) {
+            addChange(
+                    owner.child(collection, filter),
+                    after.add(filter) ? PlannedAction.CREATE : PlannedAction.UNCHANGED);
+        }
+        if (options.prune()) {
+            TreeSet<TopicFilter> removed = new TreeSet<>(before);
+            imported.forEach(removed::remove);
+            removed.forEach(filter -> addChange(owner.child(collection, filter), PlannedAction.DELETE));
+            after.removeAll(removed);
+        }
+        return after;
     }
 
     void addProblem(ErrorCode code, String text) {
@@ -83,10 +120,10 @@ final class ImportPlanBuilder {
     void reconcile(ChangeTarget target, boolean hasInitialSettings, List<AttributeChange> attributes, Runnable change) {
         if (attributes.isEmpty()) {
             addChange(target, PlannedAction.UNCHANGED);
-        } else if (hasInitialSettings || onConflict == OnConflict.REPLACE) {
+        } else if (hasInitialSettings || options.onConflict() == OnConflict.REPLACE) {
             addChange(target, PlannedAction.CHANGE, attributes, 0);
             tryStep(change);
-        } else if (onConflict == OnConflict.KEEP) {
+        } else if (options.onConflict() == OnConflict.KEEP) {
             addChange(target, PlannedAction.KEEP, attributes, 0);
         } else {
             addChange(target, PlannedAction.CONFLICT, attributes, 0);

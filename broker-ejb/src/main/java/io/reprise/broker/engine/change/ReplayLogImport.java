@@ -7,9 +7,7 @@ import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.definition.ReplayLogDefinition;
 import io.reprise.broker.model.definition.VpnDefinition;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicFilter;
-import java.util.List;
 import java.util.TreeSet;
 
 /** Imports a VPN's replay log. Used only by the committer thread. */
@@ -46,13 +44,7 @@ final class ReplayLogImport {
 
     private void delete(ReplayLogConfig removed) {
         long messages = draft.state().log().messages();
-        planBuilder.addChange(changeTarget(removed.name()), PlannedAction.DELETE, List.of(), messages);
-        if (messages > 0 && !options.pruneMessages()) {
-            planBuilder.addProblem(
-                    ErrorCode.NOT_ALLOWED,
-                    "deleting " + removed.label() + ": " + messages
-                            + " messages in it; allowed: none, or pruneMessages");
-        }
+        planBuilder.addDeletion(changeTarget(removed.name()), messages, "in it");
         planBuilder.tryStep(() -> steps.delete(removed.name(), -1));
     }
 
@@ -81,14 +73,8 @@ final class ReplayLogImport {
             return;
         }
         TreeSet<TopicFilter> before = new TreeSet<>(existing.filters().filters());
-        TreeSet<TopicFilter> after = FilterImport.merge(
-                DefinitionNames.TOPIC_FILTERS,
-                existing.label(),
-                log.name(),
-                before,
-                log.filters(),
-                options.prune(),
-                planBuilder);
+        TreeSet<TopicFilter> after = planBuilder.mergeFilters(
+                changeTarget(log.name()), DefinitionNames.TOPIC_FILTERS, before, log.filters());
         if (!after.equals(before)) {
             steps.replaceFilters(existing, after);
         }

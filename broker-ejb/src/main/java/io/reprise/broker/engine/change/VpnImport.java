@@ -32,7 +32,7 @@ public final class VpnImport {
         this.draft = draft;
         this.definition = definition;
         this.options = options;
-        this.planBuilder = new ImportPlanBuilder(definition.name(), options.onConflict());
+        this.planBuilder = new ImportPlanBuilder(definition.name(), options);
     }
 
     /** Plans the import, and applies its steps to the draft. Discard the draft if the plan has problems. */

@@ -129,11 +129,6 @@ public final class CommitCounters {
         return lost.sum();
     }
 
-    /** Returns the number of direct messages not stored for an endpoint or the replay log for lack of space. */
-    public long promotionDiscards() {
-        return promotionDiscards.sum();
-    }
-
     /** Returns the number of messages rejected by a full replay log ({@code discardReplayLogOverQuota}). */
     public long overQuota() {
         return overQuota.sum();

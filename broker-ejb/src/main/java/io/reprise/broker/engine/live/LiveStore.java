@@ -72,17 +72,11 @@ public interface LiveStore {
      * @param onLost called instead if there is no room to wait, or the VPN stops first
      * @return true if the message was deferred or lost; false if the caller must deliver it
      */
-    default boolean deferBehindGuaranteed(Message direct, Runnable onReady, Runnable onLost) {
-        return false;
-    }
+    boolean deferBehindGuaranteed(Message direct, Runnable onReady, Runnable onLost);
 
     /** Returns the number of direct messages stored for at least one endpoint or the replay log. */
-    default long promotedMsgs() {
-        return 0;
-    }
+    long promotedMsgs();
 
     /** Returns the number of direct messages that matched an endpoint or the replay log but were not stored. */
-    default long promotionDiscards() {
-        return 0;
-    }
+    long promotionDiscards();
 }

@@ -7,7 +7,6 @@ import io.reprise.broker.model.topic.TopicName;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.NavigableSet;
-import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -94,11 +93,6 @@ public final class RoutingTable {
     /** Returns whether the topic addresses a missing queue. A guaranteed message to it is rejected. */
     public boolean addressesMissingQueue(TopicName topic) {
         return topic.isQueueTopic() && queue(routes, topic) == null;
-    }
-
-    public OptionalLong queueId(String queueName) {
-        Queue queue = routes.queues().find(queueName, 0, queueName.length());
-        return queue == null ? OptionalLong.empty() : OptionalLong.of(queue.ids.get(0));
     }
 
     /** Returns a read-only view of an endpoint's subscriptions, sorted by text; empty if it does not exist. */

@@ -29,7 +29,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -53,8 +52,12 @@ public final class EngineMetrics {
         return cached;
     }
 
+    private <T> VpnSeries<T> series(Source<T> source) {
+        return new VpnSeries<>(registry, source);
+    }
+
     public void registerVpnStatistics(Source<VpnStatistics> source) {
-        VpnMetrics.register(this, cachePerScrape(source));
+        VpnMetrics.register(series(cachePerScrape(source)));
     }
 
     public void registerRejections(Source<Map<ErrorCode, Long>> source) {
@@ -71,11 +74,11 @@ public final class EngineMetrics {
     public void registerEndpoints(Source<EndpointSeries> source) {
         Source<EndpointSeries> cached = cachePerScrape(source);
         EndpointSeries.register(registry, cached);
-        gauge(
-                cached,
-                "reprise_endpoints_omitted",
-                "Durable endpoints beyond the limit of per-endpoint series.",
-                EndpointSeries::omitted);
+        series(cached)
+                .gauge(
+                        "reprise_endpoints_omitted",
+                        "Durable endpoints beyond the limit of per-endpoint series.",
+                        EndpointSeries::omitted);
     }
 
     public void registerMemory(MemoryBudget budget, ThreadFailures failures) {
@@ -92,25 +95,23 @@ public final class EngineMetrics {
     }
 
     public void registerReplayLogs(Source<ReplayLogMetrics> source) {
-        ReplayLogMetrics.register(this, cachePerScrape(source));
+        ReplayLogMetrics.register(series(cachePerScrape(source)));
     }
 
     public void registerStorage(Source<StorageUsage> source) {
-        Source<StorageUsage> cached = cachePerScrape(source);
-        gauge(
-                cached,
+        VpnSeries<StorageUsage> storage = series(cachePerScrape(source));
+        storage.gauge(
                 "reprise_storage_stored_bytes",
                 "Log entries and large bodies in the database.",
                 StorageUsage::storedBytes);
-        gauge(
-                cached,
+        storage.gauge(
                 "reprise_storage_needed_bytes",
                 "The part of the stored bytes that is still needed, as last measured.",
                 StorageUsage::neededBytes);
     }
 
     public void registerLive(Source<LiveStatistics> source) {
-        LiveMetrics.register(this, cachePerScrape(source));
+        LiveMetrics.register(series(cachePerScrape(source)));
     }
 
     /** Registers the counts of active alarms and past events. {@code vpns} is read at each scrape. */
@@ -173,11 +174,11 @@ public final class EngineMetrics {
                     callback.call(sum(points, PushStatistics::unreachedMsgs), vpn, "unreached");
                 }))
                 .register(registry);
-        gauge(
-                source,
-                "reprise_pushing_messages",
-                "Messages being posted by REST delivery points now.",
-                points -> sum(points, PushStatistics::inFlightMsgs));
+        series(source)
+                .gauge(
+                        "reprise_pushing_messages",
+                        "Messages being posted by REST delivery points now.",
+                        points -> sum(points, PushStatistics::inFlightMsgs));
     }
 
     private static long sum(List<PushStatistics> points, ToLongFunction<PushStatistics> metric) {
@@ -186,37 +187,19 @@ public final class EngineMetrics {
 
     /** Registers the gauge that shows whether the broker is ignoring a jump of the system clock [LOG.md L20]. */
     public void registerClockRefused(Source<Boolean> refused) {
-        gauge(
-                refused,
-                "reprise_clock_refused",
-                "1 while the broker ignores a clock jump that the database does not confirm.",
-                ignored -> ignored ? 1 : 0);
+        series(refused)
+                .gauge(
+                        "reprise_clock_refused",
+                        "1 while the broker ignores a clock jump that the database does not confirm.",
+                        ignored -> ignored ? 1 : 0);
     }
 
     public void registerWaitingOperations(Source<Integer> operations) {
-        gauge(
-                operations,
-                "reprise_waiting_operations",
-                "Publishes, settlements and changes that wait for the committer.",
-                count -> count);
-    }
-
-    <T> void counter(Source<T> source, String name, String help, ToDoubleFunction<T> value) {
-        CounterWithCallback.builder()
-                .name(name)
-                .help(help)
-                .labelNames("vpn")
-                .callback(callback -> source.forEach((vpn, stats) -> callback.call(value.applyAsDouble(stats), vpn)))
-                .register(registry);
-    }
-
-    <T> void gauge(Source<T> source, String name, String help, ToDoubleFunction<T> value) {
-        GaugeWithCallback.builder()
-                .name(name)
-                .help(help)
-                .labelNames("vpn")
-                .callback(callback -> source.forEach((vpn, stats) -> callback.call(value.applyAsDouble(stats), vpn)))
-                .register(registry);
+        series(operations)
+                .gauge(
+                        "reprise_waiting_operations",
+                        "Publishes, settlements and changes that wait for the committer.",
+                        count -> count);
     }
 
     /** Returns a listener that records one VPN's histograms. */

@@ -4,44 +4,33 @@ import io.reprise.broker.model.replay.ReplayLogStatus;
 
 /** The metrics of a VPN's replay log, if it has one. The quota is its {@code maxSpoolUsage}. */
 public record ReplayLogMetrics(ReplayLogStatus status, long quotaBytes) {
-    static void register(EngineMetrics metrics, EngineMetrics.Source<ReplayLogMetrics> source) {
+    static void register(VpnSeries<ReplayLogMetrics> metrics) {
         metrics.gauge(
-                source,
                 "reprise_replay_log_messages",
                 "Messages in the replay log.",
                 log -> log.status().messages());
         metrics.gauge(
-                source,
                 "reprise_replay_log_bytes",
                 "Quota used by the replay log.",
                 log -> log.status().usageBytes());
-        metrics.gauge(
-                source,
-                "reprise_replay_log_quota_bytes",
-                "The replay log's quota, bytes.",
-                ReplayLogMetrics::quotaBytes);
+        metrics.gauge("reprise_replay_log_quota_bytes", "The replay log's quota, bytes.", ReplayLogMetrics::quotaBytes);
         metrics.counter(
-                source,
                 "reprise_replay_log_logged_messages_total",
                 "Messages put into the replay log.",
                 log -> log.status().loggedMsgs());
         metrics.counter(
-                source,
                 "reprise_replay_log_trimmed_messages_total",
                 "Messages trimmed from the replay log.",
                 log -> log.status().trimmedMsgs());
         metrics.counter(
-                source,
                 "reprise_replay_log_logged_bytes_total",
                 "Bytes put into the replay log, as its quota counts them.",
                 log -> log.status().loggedBytes());
         metrics.counter(
-                source,
                 "reprise_replay_log_trimmed_bytes_total",
                 "Bytes trimmed from the replay log.",
                 log -> log.status().trimmedBytes());
         metrics.counter(
-                source,
                 "reprise_replay_log_over_quota_messages_total",
                 "Messages rejected because the replay log was full.",
                 log -> log.status().overQuotaMsgs());

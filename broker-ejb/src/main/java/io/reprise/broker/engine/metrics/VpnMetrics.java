@@ -8,141 +8,107 @@ final class VpnMetrics {
 
     private VpnMetrics() {}
 
-    static void register(EngineMetrics metrics, EngineMetrics.Source<VpnStatistics> source) {
-        registerPublishing(metrics, source);
-        registerDelivery(metrics, source);
-        registerReplays(metrics, source);
-        registerLog(metrics, source);
+    static void register(VpnSeries<VpnStatistics> metrics) {
+        registerPublishing(metrics);
+        registerDelivery(metrics);
+        registerReplays(metrics);
+        registerLog(metrics);
     }
 
-    private static void registerPublishing(EngineMetrics metrics, EngineMetrics.Source<VpnStatistics> source) {
-        metrics.counter(source, "reprise_messages_published_total", "Messages stored.", VpnStatistics::publishedMsgs);
-        metrics.counter(source, "reprise_messages_rejected_total", "Rejected sends.", VpnStatistics::rejectedMsgs);
+    private static void registerPublishing(VpnSeries<VpnStatistics> metrics) {
+        metrics.counter("reprise_messages_published_total", "Messages stored.", VpnStatistics::publishedMsgs);
+        metrics.counter("reprise_messages_rejected_total", "Rejected sends.", VpnStatistics::rejectedMsgs);
         metrics.counter(
-                source,
                 "reprise_messages_duplicate_total",
                 "Duplicate messages confirmed and dropped.",
                 VpnStatistics::duplicateMsgs);
         metrics.counter(
-                source,
                 "reprise_messages_unrouted_total",
                 "Accepted messages that matched no endpoint.",
                 VpnStatistics::unroutedMsgs);
         metrics.counter(
-                source,
                 "reprise_messages_lost_total",
                 "Accepted non-persistent messages whose commit failed or had an unknown outcome.",
                 VpnStatistics::lostMsgs);
-        metrics.counter(source, "reprise_commits_total", "Log entries written.", VpnStatistics::commits);
+        metrics.counter("reprise_commits_total", "Log entries written.", VpnStatistics::commits);
         metrics.gauge(
-                source,
-                "reprise_spooled_messages",
-                "References to messages on all endpoints.",
-                VpnStatistics::spooledMsgCount);
+                "reprise_spooled_messages", "References to messages on all endpoints.", VpnStatistics::spooledMsgCount);
+        metrics.gauge("reprise_spooled_bytes", "Quota used by messages on all endpoints.", VpnStatistics::spooledBytes);
         metrics.gauge(
-                source,
-                "reprise_spooled_bytes",
-                "Quota used by messages on all endpoints.",
-                VpnStatistics::spooledBytes);
-        metrics.gauge(
-                source,
                 "reprise_spool_quota_bytes",
                 "The VPN's spool quota; 0 means no limit.",
                 VpnStatistics::maxSpooledBytes);
     }
 
-    private static void registerLog(EngineMetrics metrics, EngineMetrics.Source<VpnStatistics> source) {
-        metrics.gauge(source, "reprise_log_entries", "Log entries stored.", VpnStatistics::logEntries);
+    private static void registerLog(VpnSeries<VpnStatistics> metrics) {
+        metrics.gauge("reprise_log_entries", "Log entries stored.", VpnStatistics::logEntries);
         metrics.gauge(
-                source,
                 "reprise_prepared_branches",
                 "Transaction branches prepared and undecided.",
                 VpnStatistics::preparedBranches);
         metrics.gauge(
-                source,
                 "reprise_checkpoint_lag_entries",
                 "Log entries that recovery would have to apply.",
                 VpnStatistics::checkpointLagEntries);
         metrics.gauge(
-                source,
                 "reprise_committer_busy_seconds",
                 "Time spent on the current log entry; 0 when idle.",
                 statistics -> statistics.committerBusyMillis() / MILLIS_PER_SECOND);
         metrics.gauge(
-                source,
                 "reprise_vpn_active",
                 "1 if the VPN is served by this broker.",
                 statistics -> "ACTIVE".equals(statistics.state()) ? 1 : 0);
     }
 
-    private static void registerReplays(EngineMetrics metrics, EngineMetrics.Source<VpnStatistics> source) {
-        metrics.gauge(
-                source,
-                "reprise_replays_running",
-                "Endpoints whose replay is under way.",
-                VpnStatistics::runningReplays);
-        metrics.counter(source, "reprise_replays_started_total", "Replays begun.", VpnStatistics::startedReplays);
+    private static void registerReplays(VpnSeries<VpnStatistics> metrics) {
+        metrics.gauge("reprise_replays_running", "Endpoints whose replay is under way.", VpnStatistics::runningReplays);
+        metrics.counter("reprise_replays_started_total", "Replays begun.", VpnStatistics::startedReplays);
+        metrics.counter("reprise_replays_completed_total", "Replays completed.", VpnStatistics::completedReplays);
         metrics.counter(
-                source, "reprise_replays_completed_total", "Replays completed.", VpnStatistics::completedReplays);
+                "reprise_replays_failed_total", "Replays that failed or were cancelled.", VpnStatistics::failedReplays);
         metrics.counter(
-                source,
-                "reprise_replays_failed_total",
-                "Replays that failed or were cancelled.",
-                VpnStatistics::failedReplays);
-        metrics.counter(
-                source,
                 "reprise_messages_replayed_total",
                 "Messages added to endpoints by replays.",
                 VpnStatistics::replayedMsgs);
         metrics.counter(
-                source,
                 "reprise_acknowledgements_void_total",
                 "Acknowledgements ignored because a replay had removed their messages.",
                 VpnStatistics::voidAcks);
     }
 
-    private static void registerDelivery(EngineMetrics metrics, EngineMetrics.Source<VpnStatistics> source) {
-        metrics.gauge(source, "reprise_buffered_messages", "Prefetched messages.", VpnStatistics::bufferedMsgCount);
+    private static void registerDelivery(VpnSeries<VpnStatistics> metrics) {
+        metrics.gauge("reprise_buffered_messages", "Prefetched messages.", VpnStatistics::bufferedMsgCount);
         metrics.gauge(
-                source,
                 "reprise_unacknowledged_messages",
                 "Messages presented and not settled.",
                 VpnStatistics::inFlightMsgCount);
         metrics.gauge(
-                source,
                 "reprise_in_doubt_messages",
                 "Messages acknowledged in prepared branches.",
                 VpnStatistics::inDoubtMsgCount);
         metrics.gauge(
-                source,
                 "reprise_delayed_messages",
                 "Messages waiting for a delivery or redelivery delay.",
                 VpnStatistics::delayedMsgCount);
         metrics.gauge(
-                source,
                 "reprise_held_messages",
                 "Messages that are corrupt or cannot be dead-lettered.",
                 VpnStatistics::heldMsgCount);
+        metrics.counter("reprise_messages_redelivered_total", "Messages redelivered.", VpnStatistics::redeliveredMsgs);
+        metrics.counter("reprise_messages_expired_total", "Messages that expired.", VpnStatistics::expiredMsgs);
         metrics.counter(
-                source, "reprise_messages_redelivered_total", "Messages redelivered.", VpnStatistics::redeliveredMsgs);
-        metrics.counter(source, "reprise_messages_expired_total", "Messages that expired.", VpnStatistics::expiredMsgs);
-        metrics.counter(
-                source,
                 "reprise_messages_redelivery_exceeded_total",
                 "Messages that reached their delivery limit.",
                 VpnStatistics::maxRedeliveryExceededMsgs);
         metrics.counter(
-                source,
                 "reprise_messages_consumer_rejected_total",
                 "Messages rejected by consumers.",
                 VpnStatistics::consumerRejectedMsgs);
         metrics.counter(
-                source,
                 "reprise_messages_overflowed_total",
                 "Messages evicted from full endpoints.",
                 VpnStatistics::overflowedMsgs);
         metrics.counter(
-                source,
                 "reprise_messages_retried_total",
                 "Dead messages returned to their source endpoints.",
                 VpnStatistics::retriedMsgs);

@@ -126,11 +126,6 @@ final class Backlog {
         return notes;
     }
 
-    /** Drops empty lanes. Must not be called while the lanes are being iterated. */
-    void trimLanes() {
-        lanes.values().removeIf(lane -> lane.size() == 0);
-    }
-
     void loadChunk(int lane, Chunk chunk) {
         lane(lane).load(chunk);
         resized(lane, chunk.cardinality());

@@ -535,11 +535,6 @@ public final class EndpointState {
         return generation == backlogs.roles().replayed();
     }
 
-    /** Drops empty lanes. Must not be called while the lanes are being iterated. */
-    void trimLanes() {
-        backlogs.all().forEach(Backlog::trimLanes);
-    }
-
     @Nullable
     Backlog existing(int number) {
         return backlogs.existing(number);

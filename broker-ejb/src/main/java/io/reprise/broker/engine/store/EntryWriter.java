@@ -2,7 +2,6 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.store.AppendResult.Kind;
 import io.reprise.broker.model.store.LogEntry;
-import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
 import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
@@ -45,11 +44,6 @@ final class EntryWriter {
         }
         writes.appended(EntryIdentity.of(entry));
         return AppendResult.committed();
-    }
-
-    /** Opens the connection before the first entry, so that the size limit is known. */
-    void open() throws SQLException {
-        connection.open();
     }
 
     /** Stops waiting for the database. The writer writes nothing more. May be called from any thread. */

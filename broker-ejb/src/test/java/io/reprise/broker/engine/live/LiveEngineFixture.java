@@ -446,6 +446,16 @@ final class LiveEngineFixture implements LiveStore {
     }
 
     @Override
+    public long promotionDiscards() {
+        return 0;
+    }
+
+    @Override
+    public long promotedMsgs() {
+        return 0;
+    }
+
+    @Override
     public boolean deferBehindGuaranteed(Message direct, Runnable then, Runnable lost) {
         delayedDirectPublish = delaysDirectMessages ? then : null;
         return delaysDirectMessages;

@@ -19,8 +19,9 @@ class RoutingTableTest {
 
         assertThat(matched("#P2P/QUE/orders/new")).containsExactly(1);
         assertThat(matched("#P2P/QUE/orders")).isEmpty();
-        assertThat(table.queueId("orders/new")).hasValue(1);
-        assertThat(table.queueId("orders")).isEmpty();
+        assertThat(table.addressesMissingQueue(TopicName.queueTopic("orders/new")))
+                .isFalse();
+        assertThat(table.addressesMissingQueue(TopicName.queueTopic("orders"))).isTrue();
     }
 
     @Test
@@ -115,7 +116,7 @@ class RoutingTableTest {
         assertThat(table.unsubscribe(99, TopicFilter.of("a"))).isFalse();
         assertThat(table.subscribe(1, TopicFilter.of("a"))).isFalse();
         assertThat(table.unsubscribe(1, TopicFilter.of("b"))).isFalse();
-        assertThat(table.queueId("other")).isEmpty();
+        assertThat(table.addressesMissingQueue(TopicName.queueTopic("other"))).isTrue();
         assertThat(matched("b")).isEmpty();
         assertThat(table.subscriptionCount()).isEqualTo(1);
     }
