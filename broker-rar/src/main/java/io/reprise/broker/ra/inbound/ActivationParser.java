@@ -17,12 +17,12 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.replay.ReplayLocation;
+import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.options.ReplayOptions;
-import io.reprise.broker.ra.jms.options.SelectorSyntax;
 import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.time.Duration;
@@ -176,7 +176,9 @@ final class ActivationParser {
                         .attribute(REDELIVERY_DELAY_MULTIPLIER, EndpointAttributes.REDELIVERY_DELAY_MULTIPLIER)
                         .map(Math::toIntExact));
         return new ActivationSettings.Flow(
-                rawProperties.parse(MESSAGE_SELECTOR, SelectorSyntax::validate).orElse(""),
+                rawProperties
+                        .parse(MESSAGE_SELECTOR, ActivationParser::selector)
+                        .orElse(""),
                 rawProperties.attribute(PREFETCH, EndpointAttributes.PREFETCH).orElse(Prefetch.INHERIT),
                 redelivery,
                 replay(),
@@ -240,6 +242,11 @@ final class ActivationParser {
         } catch (BrokerException malformed) {
             throw new IllegalArgumentException(malformed);
         }
+    }
+
+    private static String selector(String text) {
+        SelectorParser.parse(text);
+        return text;
     }
 
     private static String replayId(String text) {

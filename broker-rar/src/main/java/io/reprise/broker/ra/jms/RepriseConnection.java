@@ -7,7 +7,6 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.message.MessageIds;
 import io.reprise.broker.ra.jms.session.AcknowledgeMode;
-import io.reprise.broker.ra.jms.session.ConnectionBranch;
 import io.reprise.broker.ra.jms.session.ConnectionResources;
 import io.reprise.broker.ra.jms.session.StartGate;
 import io.reprise.broker.ra.jms.session.XaEnlistment;
@@ -114,7 +113,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
     }
 
     /** Returns the hook through which an external transaction manager enlists this connection. */
-    public ConnectionBranch branch() {
+    public XaEnlistment branch() {
         return provider.branch();
     }
 

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.outbound;
 
-import io.reprise.broker.ra.jms.session.ConnectionBranch;
+import io.reprise.broker.ra.jms.session.XaEnlistment;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchParticipant;
 import java.util.function.Supplier;
@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * joined before it exists. The connection then joins that branch when it opens. Thread-safe.
  */
 final class ConnectionParticipant implements BranchParticipant {
-    private @Nullable ConnectionBranch enlistment;
+    private @Nullable XaEnlistment enlistment;
     private @Nullable Branch joined;
 
     /** Attaches the newly opened connection, and joins it to the current branch if there is one. */
-    synchronized void connectionOpened(Supplier<ConnectionBranch> enlistmentSupplier) {
-        ConnectionBranch opened = enlistmentSupplier.get();
+    synchronized void connectionOpened(Supplier<XaEnlistment> enlistmentSupplier) {
+        XaEnlistment opened = enlistmentSupplier.get();
         enlistment = opened;
         if (joined != null) {
             opened.join(joined.unit());
@@ -52,7 +52,7 @@ final class ConnectionParticipant implements BranchParticipant {
 
     @Override
     public void settled(Branch branch) {
-        ConnectionBranch current = enlistment();
+        XaEnlistment current = enlistment();
         if (current != null) {
             current.settled(branch.unit());
         }
@@ -60,13 +60,13 @@ final class ConnectionParticipant implements BranchParticipant {
 
     @Override
     public void failDeliveries(Branch branch) {
-        ConnectionBranch current = enlistment();
+        XaEnlistment current = enlistment();
         if (current != null) {
             current.failDeliveries(branch.unit());
         }
     }
 
-    private synchronized @Nullable ConnectionBranch enlistment() {
+    private synchronized @Nullable XaEnlistment enlistment() {
         return enlistment;
     }
 }

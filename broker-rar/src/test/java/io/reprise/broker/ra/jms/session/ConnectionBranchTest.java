@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests a connection that is enlisted in an externally managed transaction. */
 final class ConnectionBranchTest extends ClientFixture {
     private final WorkUnit unit = new WorkUnit();
-    private ConnectionBranch branch;
+    private XaEnlistment branch;
     private Session session;
     private MessageConsumer consumer;
 
