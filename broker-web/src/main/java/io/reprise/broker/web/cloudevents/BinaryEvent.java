@@ -1,11 +1,10 @@
 package io.reprise.broker.web.cloudevents;
 
+import io.reprise.broker.model.message.Utf8Text;
 import io.reprise.broker.web.request.HeaderText;
 import io.reprise.broker.web.request.Problems;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.net.URLDecoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -72,10 +71,9 @@ public final class BinaryEvent {
         String octets =
                 new String(text.replace("+", "%2B").getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         try {
-            ByteBuffer bytes =
-                    StandardCharsets.ISO_8859_1.encode(URLDecoder.decode(octets, StandardCharsets.ISO_8859_1));
-            return Optional.of(StandardCharsets.UTF_8.newDecoder().decode(bytes).toString());
-        } catch (IllegalArgumentException | CharacterCodingException malformed) {
+            return Utf8Text.tryDecode(
+                    URLDecoder.decode(octets, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1));
+        } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
     }

@@ -1,10 +1,11 @@
 package io.reprise.broker.web.cloudevents;
 
+import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.Utf8Text;
-import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.PayloadType;
 import io.reprise.broker.web.request.Problems;
 import jakarta.json.JsonNumber;
@@ -33,7 +34,7 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
 
     /** Adds validation errors to {@code problems}, and throws PARSE_ERROR if the body is not a JSON object. */
     public static StructuredEvent read(byte[] body, Problems problems) {
-        JsonObject json = JsonText.parseObject(body);
+        JsonObject json = StrictJson.parse(body, JsonFields.BODY);
         CloudEventBuilder event = new CloudEventBuilder(name -> "attribute " + name, problems);
         json.forEach((name, value) -> readMember(name, value, event));
         JsonValue data = json.get(DATA);
@@ -135,7 +136,7 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
     private static Optional<Object> textData(Message message) {
         return PayloadType.of("contentType", message.contentType(), new Problems())
                         .isJson()
-                ? JsonText.valueOf(message.body()).map(Object.class::cast)
+                ? StrictJson.parseValue(message.body()).map(Object.class::cast)
                 : Optional.of(new String(message.body(), StandardCharsets.UTF_8));
     }
 }

@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.request.JsonFields;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -67,7 +68,7 @@ public final class SessionServlet extends HttpServlet {
             throw new BrokerException(
                     ErrorCode.ACCESS_DENIED, "Signing in requires the header " + ConsoleSession.TOKEN_HEADER + ".");
         }
-        Map<String, @Nullable Object> body = JsonText.readObject(request.getInputStream());
+        Map<String, @Nullable Object> body = JsonFields.readObject(request.getInputStream());
         if (body.size() != 2
                 || !(body.get("username") instanceof String username)
                 || !(body.get("password") instanceof String password)) {

@@ -10,7 +10,7 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
-import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempCall;
@@ -163,7 +163,7 @@ public final class DefinitionsResource extends EngineResource {
         Problems problems = new Problems();
         ImportQuery query = ImportQuery.read(call.parameters(), problems);
         DefinitionsDocument document =
-                DefinitionsReader.read(JsonText.readBytes(json, Definitions.MAX_BYTES), "the request's body");
+                DefinitionsReader.read(JsonFields.readBytes(json, Definitions.MAX_BYTES), JsonFields.BODY);
         problems.check(() -> check.accept(document));
         problems.throwIfAny();
         Optional<Definitions> expected = expectedDefinitions(conditions, broker, vpns.apply(broker));

@@ -7,10 +7,9 @@ import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The options of an import, from the query string. Immutable. */
 record ImportQuery(boolean dryRun, boolean prune, boolean pruneMessages, OnConflict onConflict) {
@@ -24,35 +23,23 @@ record ImportQuery(boolean dryRun, boolean prune, boolean pruneMessages, OnConfl
     static ImportQuery read(MultivaluedMap<String, String> queryParameters, Problems problems) {
         QueryParameters parameters = QueryParameters.read(queryParameters, PARAMETER_NAMES, problems);
         ImportQuery query = new ImportQuery(
-                flag(parameters, DRY_RUN, problems),
-                flag(parameters, PRUNE, problems),
-                flag(parameters, PRUNE_MESSAGES, problems),
-                conflict(parameters.get(ON_CONFLICT), problems));
+                parameters.flag(DRY_RUN, problems),
+                parameters.flag(PRUNE, problems),
+                parameters.flag(PRUNE_MESSAGES, problems),
+                conflict(parameters, problems));
         if (query.pruneMessages && !query.prune) {
             problems.addInvalid(PRUNE_MESSAGES, "true without " + PRUNE, "with " + PRUNE + "=true");
         }
         return query;
     }
 
-    private static boolean flag(QueryParameters parameters, String name, Problems problems) {
-        String value = parameters.get(name);
-        if (value != null && !value.equals("true") && !value.equals("false")) {
-            problems.addInvalid("parameter " + name, "'" + value + "'", "true, false");
-        }
-        return "true".equals(value);
-    }
-
-    private static OnConflict conflict(@Nullable String value, Problems problems) {
-        Optional<OnConflict> match = Arrays.stream(OnConflict.values())
-                .filter(each -> each.word().equals(value))
-                .findFirst();
-        if (value != null && match.isEmpty()) {
-            problems.addInvalid(
-                    "parameter " + ON_CONFLICT,
-                    "'" + value + "'",
-                    Arrays.stream(OnConflict.values()).map(OnConflict::word).collect(Collectors.joining(", ")));
-        }
-        return match.orElse(OnConflict.FAIL);
+    private static OnConflict conflict(QueryParameters parameters, Problems problems) {
+        String[] words =
+                Arrays.stream(OnConflict.values()).map(OnConflict::word).toArray(String[]::new);
+        return parameters
+                .oneOf(ON_CONFLICT, problems, words)
+                .map(word -> OnConflict.valueOf(word.toUpperCase(Locale.ROOT)))
+                .orElse(OnConflict.FAIL);
     }
 
     /** {@code expected} holds the definitions that must still be current when the import is applied. */

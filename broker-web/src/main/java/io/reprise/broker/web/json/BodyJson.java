@@ -1,6 +1,5 @@
 package io.reprise.broker.web.json;
 
-import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.TypedValues;
@@ -26,14 +25,19 @@ public final class BodyJson {
 
     /** Adds {@code bodyKind}, {@code body} and, where the body is in Base64, {@code encoding}. */
     public static void put(Map<String, @Nullable Object> json, Message message) {
-        BodyKind kind = message.bodyKind();
-        json.put("bodyKind", kind.name().toLowerCase(Locale.ROOT));
-        switch (kind) {
+
+        json.put("bodyKind", kind(message));
+        switch (message.bodyKind()) {
             case NONE -> {}
             case TEXT -> json.put(BODY, new String(message.body(), StandardCharsets.UTF_8));
             case BYTES, OBJECT -> putBase64(json, message);
             case MAP, STREAM -> putTyped(json, message);
         }
+    }
+
+    /** Returns {@code none}, {@code text}, {@code bytes}, {@code map}, {@code stream} or {@code object}. */
+    public static String kind(Message message) {
+        return message.bodyKind().name().toLowerCase(Locale.ROOT);
     }
 
     private static void putBase64(Map<String, @Nullable Object> json, Message message) {

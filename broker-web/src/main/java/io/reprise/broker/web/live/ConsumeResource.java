@@ -18,8 +18,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
@@ -39,7 +37,7 @@ public final class ConsumeResource extends EngineResource {
         LiveStart start = start(query);
         Optional<TopicFilter> filter = start instanceof LiveStart.Snapshot
                 ? Optional.empty()
-                : subject.flatMap(name -> query.checked(() -> SubjectText.exactFilter(name)));
+                : subject.flatMap(name -> query.problems().parse(() -> SubjectText.exactFilter(name)));
         query.problems().throwIfAny();
         LiveSubjects live = Callers.vpn(routing, query.vpn(), request).live();
         ResponseMemory memory = new ResponseMemory(MemoryBudget.of(broker()));
@@ -48,7 +46,8 @@ public final class ConsumeResource extends EngineResource {
                 ? snapshot(live, subject.orElseThrow(), empty)
                 : new ContentReader(live)
                         .read(LiveRequest.of(List.of(filter.get()), start, "GET /rest/consume"), empty);
-        return response(memory.chargeBody(JsonText.writeObject(content.toJson(query.subjectText()))));
+        byte[] json = JsonText.writeObject(content.toJson(query.subjectText()));
+        return JsonText.uncachedResponse(200, memory.chargeBody(json)).build();
     }
 
     private static LiveStart start(SubjectQuery query) {
@@ -68,11 +67,5 @@ public final class ConsumeResource extends EngineResource {
     private static SubjectContent snapshot(LiveSubjects live, TopicName subject, SubjectContent content) {
         live.snapshot(subject).ifPresent(message -> content.add(LiveMessageType.SNAPSHOT, message));
         return content;
-    }
-
-    private static Response response(byte[] body) {
-        return Response.ok(body, MediaType.APPLICATION_JSON_TYPE)
-                .header(HttpHeaders.CACHE_CONTROL, "no-store")
-                .build();
     }
 }

@@ -28,7 +28,7 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
         SubjectQuery query = SubjectQuery.forMultipleSubjects(parameters(request), PARAMETERS);
         List<String> subjects = query.subjects();
         List<TopicFilter> filters = subjects.stream()
-                .flatMap(text -> query.checked(() -> SubjectText.filter(text)).stream())
+                .flatMap(text -> query.problems().parse(() -> SubjectText.filter(text)).stream())
                 .toList();
         if (subjects.size() > MAX_SUBJECTS) {
             query.problems()
@@ -49,7 +49,7 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
         String text = request.getHeader("Last-Event-ID");
         return text == null || text.isEmpty()
                 ? Optional.empty()
-                : query.checked(() -> ReplicationGroupMsgId.parse(text));
+                : query.problems().parse(() -> ReplicationGroupMsgId.parse(text));
     }
 
     private static MultivaluedMap<String, String> parameters(HttpServletRequest request) {

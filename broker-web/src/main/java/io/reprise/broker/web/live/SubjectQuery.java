@@ -1,6 +1,5 @@
 package io.reprise.broker.web.live;
 
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.topic.TopicName;
@@ -12,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +56,7 @@ final class SubjectQuery {
 
     /** Returns the single subject, or empty if it is missing or invalid. */
     Optional<TopicName> subject() {
-        return subjects().stream().findFirst().flatMap(text -> checked(() -> SubjectText.subject(text)));
+        return subjects().stream().findFirst().flatMap(text -> problems.parse(() -> SubjectText.subject(text)));
     }
 
     /** Returns all subjects as the client wrote them. Records a problem if there is none. */
@@ -70,16 +68,6 @@ final class SubjectQuery {
         return texts;
     }
 
-    /** Returns the supplier's result. If it throws a BrokerException, records that as a problem and returns empty. */
-    <T> Optional<T> checked(Supplier<T> check) {
-        try {
-            return Optional.of(check.get());
-        } catch (BrokerException refusal) {
-            problems.add(refusal);
-            return Optional.empty();
-        }
-    }
-
     @Nullable
     String text(String name) {
         return parameters.get(name);
@@ -87,32 +75,13 @@ final class SubjectQuery {
 
     /** Returns an integer from 0 to {@code max}, or empty if the parameter is absent or invalid. */
     Optional<Long> number(String name, long max) {
-        String text = parameters.get(name);
-        if (text == null) {
-            return Optional.empty();
-        }
-        Optional<Long> number = parsed(text).filter(value -> value >= 0 && value <= max);
-        if (number.isEmpty()) {
-            problems.addInvalid("parameter " + name, "'" + text + "'", "0–" + max);
-        }
-        return number;
-    }
-
-    private static Optional<Long> parsed(String text) {
-        try {
-            return Optional.of(Long.parseLong(text));
-        } catch (NumberFormatException notANumber) {
-            return Optional.empty();
-        }
+        return Optional.ofNullable(parameters.get(name))
+                .flatMap(text -> problems.parseNumber("parameter " + name, text, max));
     }
 
     /** Reads a parameter with two allowed values. Returns true if it is absent or equals {@code first}. */
     boolean isFirstChoice(String name, String first, String second) {
-        String text = parameters.get(name);
-        if (text != null && !text.equals(first) && !text.equals(second)) {
-            problems.addInvalid("parameter " + name, "'" + text + "'", first + ", " + second);
-        }
-        return text == null || text.equals(first);
+        return parameters.oneOf(name, problems, first, second).orElse(first).equals(first);
     }
 
     /** Returns the position given by {@code epoch} and {@code seq}, or empty if neither is present. */

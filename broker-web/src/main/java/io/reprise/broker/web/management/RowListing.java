@@ -1,10 +1,15 @@
 package io.reprise.broker.web.management;
 
 import io.reprise.broker.web.semp.Columns;
+import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.semp.SempCall;
+import jakarta.ws.rs.core.Response;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +34,14 @@ public final class RowListing implements Listing {
         this(columns, () -> rows);
     }
 
+    /** Answers a list request with one row per item. The items are read only after the query has been validated. */
+    public static <T> Response respond(
+            SempCall call, Columns columns, Supplier<Collection<T>> items, Function<T, Row> toRow) {
+        return ListQuery.respond(
+                call,
+                new RowListing(columns, () -> items.get().stream().map(toRow).toList()));
+    }
+
     private List<Row> rows() {
         if (rows == null) {
             rows = source.get().stream().sorted(Comparator.comparing(Row::name)).toList();
@@ -43,11 +56,7 @@ public final class RowListing implements Listing {
 
     @Override
     public Batch readAfter(String afterName, int limit) {
-        List<Row> page = rows().stream()
-                .filter(row -> row.name().compareTo(afterName) > 0)
-                .limit(limit)
-                .toList();
-        return Batch.of(page, limit);
+        return new SortedListing<>(rows(), Row::name, columns, row -> row).readAfter(afterName, limit);
     }
 
     @Override

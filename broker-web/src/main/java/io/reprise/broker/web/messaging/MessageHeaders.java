@@ -176,16 +176,7 @@ final class MessageHeaders {
     }
 
     private @Nullable Long parseLong(String name, String value, long max) {
-        try {
-            long number = Long.parseLong(value);
-            if (number >= 0 && number <= max) {
-                return number;
-            }
-        } catch (NumberFormatException notANumber) {
-            // Reported below, in the same way as a number that is out of range.
-        }
-        problems.addInvalid("header " + name, "'" + value + "'", "0–" + max);
-        return null;
+        return problems.parseNumber("header " + name, value, max).orElse(null);
     }
 
     private @Nullable Boolean parseBoolean(String name, String value) {

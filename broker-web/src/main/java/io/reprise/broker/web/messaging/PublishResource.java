@@ -27,7 +27,9 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Publishes one message to a topic or a queue. Status 200 means that the message is stored durably or, for a direct
@@ -69,7 +71,8 @@ public final class PublishResource extends EngineResource {
         return publish(Callers.vpn(routing, vpn, request), () -> TopicName.queueTopic(queue), uri, headers, body);
     }
 
-    private Response publish(VpnSpi vpn, Destination destination, UriInfo uri, HttpHeaders headers, InputStream body) {
+    private Response publish(
+            VpnSpi vpn, Supplier<TopicName> destination, UriInfo uri, HttpHeaders headers, InputStream body) {
         try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker()))) {
             return publish(vpn, message(destination, uri, headers, charged));
         }
@@ -92,23 +95,17 @@ public final class PublishResource extends EngineResource {
         return Map.of("direct", true);
     }
 
-    /** Supplies the destination's topic, or throws if its name is invalid. */
-    @FunctionalInterface
-    private interface Destination {
-        TopicName topic();
-    }
-
-    private Message message(Destination destination, UriInfo uri, HttpHeaders headers, InputStream body) {
+    private Message message(Supplier<TopicName> destination, UriInfo uri, HttpHeaders headers, InputStream body) {
         Problems problems = new Problems();
         QueryParameters.read(uri.getQueryParameters(), Set.of(), problems);
-        problems.check(destination::topic);
+        Optional<TopicName> topic = problems.parse(destination);
         MessageHeaders messageHeaders = MessageHeaders.read(headers.getRequestHeaders(), problems);
         MessageContent content = MessageContent.read(headers, body, problems);
         if (content.isEvent()) {
             messageHeaders.rejectEventProperties();
         }
         problems.throwIfAny();
-        MessageBuilder builder = Message.to(destination.topic());
+        MessageBuilder builder = Message.to(topic.orElseThrow());
         messageHeaders.applyTo(builder, clock.millis());
         content.applyTo(builder);
         return builder.build();

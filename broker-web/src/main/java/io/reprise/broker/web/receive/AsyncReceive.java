@@ -56,7 +56,7 @@ final class AsyncReceive implements PendingReceive, CompletionCallback {
     public void respond(List<UnsettledMessage> messages) {
         sentMessages = messages;
         byte[] json = responseMemory.chargeBody(JsonText.writeObject(MessageJson.of(messages)));
-        if (!response.resume(ConsumerResource.json(200, json))) {
+        if (!response.resume(ConsumerResource.json(json))) {
             consumer.releaseUndelivered(messages);
         }
     }

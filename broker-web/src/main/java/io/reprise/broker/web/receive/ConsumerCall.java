@@ -1,8 +1,6 @@
 package io.reprise.broker.web.receive;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.web.request.Problems;
-import io.reprise.broker.web.request.QueryParameters;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
@@ -10,7 +8,6 @@ import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.security.Principal;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The path and the authenticated user of a request for HTTP consumers. JAX-RS creates one per request. */
@@ -68,11 +65,5 @@ public final class ConsumerCall {
     /** Returns the key of the consumer in the path. It matches only a consumer that the caller created. */
     ConsumerKey key() {
         return new ConsumerKey(vpn, kind(), endpoint, Objects.requireNonNullElse(id, ""), user());
-    }
-
-    void requireNoParameters() {
-        Problems problems = new Problems();
-        QueryParameters.read(uri().getQueryParameters(), Set.of(), problems);
-        problems.throwIfAny();
     }
 }

@@ -5,6 +5,7 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.request.QueryParameters;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.undertow.ResponseMemory;
@@ -18,8 +19,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.container.AsyncResponse;
 import jakarta.ws.rs.container.Suspended;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 import java.net.URI;
@@ -60,14 +59,16 @@ public final class ConsumerResource extends EngineResource {
         fields.put("active", consumer.isActive());
         fields.put("idleTimeout", options.idleTimeout().toString());
         URI location = URI.create(call.uri().getRequestUri() + "/" + key.id());
-        return Response.fromResponse(json(201, fields)).location(location).build();
+        return JsonText.uncachedResponse(201, JsonText.writeObject(fields))
+                .location(location)
+                .build();
     }
 
     @DELETE
     @Path("{id}")
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response delete(@BeanParam ConsumerCall call) {
-        call.requireNoParameters();
+        QueryParameters.requireNone(call.uri());
         consumer(call).delete();
         return Response.noContent().build();
     }
@@ -89,11 +90,9 @@ public final class ConsumerResource extends EngineResource {
     @Path("{id}/messages")
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response unsettled(@BeanParam ConsumerCall call) {
-        call.requireNoParameters();
-        return json(
-                200,
-                new ResponseMemory(MemoryBudget.of(broker()))
-                        .chargeBody(consumer(call).unsettled()));
+        QueryParameters.requireNone(call.uri());
+        return json(new ResponseMemory(MemoryBudget.of(broker()))
+                .chargeBody(consumer(call).unsettled()));
     }
 
     @POST
@@ -101,7 +100,7 @@ public final class ConsumerResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response settle(@BeanParam ConsumerCall call, InputStream body) {
         SettleRequest request = SettleRequest.read(call.uri(), body);
-        return json(200, consumer(call).settle(request));
+        return json(consumer(call).settle(request));
     }
 
     private ConsumerHandle consumer(ConsumerCall call) {
@@ -117,15 +116,7 @@ public final class ConsumerResource extends EngineResource {
         return new LocalConsumer(call.consumers(), routing, key);
     }
 
-    static Response json(int status, Map<String, Object> fields) {
-        return json(status, JsonText.writeObject(fields));
-    }
-
-    static Response json(int status, byte[] body) {
-        return Response.status(status)
-                .type(MediaType.APPLICATION_JSON_TYPE)
-                .header(HttpHeaders.CACHE_CONTROL, "no-store")
-                .entity(body)
-                .build();
+    static Response json(byte[] body) {
+        return JsonText.uncachedResponse(200, body).build();
     }
 }

@@ -53,7 +53,7 @@ record RelayedConsumer(Cluster.Calls calls, String node, ConsumerKey key, Execut
     private static void respond(WireReader answer, AsyncResponse response, UnsentMessages unsent) {
         byte[] json = answer.readBytes();
         unsent.tokens = ConsumerRelay.readTokens(answer);
-        if (!response.resume(ConsumerResource.json(200, json))) {
+        if (!response.resume(ConsumerResource.json(json))) {
             unsent.withdraw();
         }
     }

@@ -1,7 +1,6 @@
 package io.reprise.broker.web.request;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import io.reprise.broker.model.message.Utf8Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -11,15 +10,10 @@ public final class HeaderText {
 
     /** Returns the decoded text, or empty after adding an error to {@code problems} if it is not valid UTF-8. */
     public static Optional<String> decode(String name, String asLatin1, Problems problems) {
-        byte[] bytes = asLatin1.getBytes(StandardCharsets.ISO_8859_1);
-        try {
-            return Optional.of(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString());
-        } catch (CharacterCodingException otherEncoding) {
+        Optional<String> text = Utf8Text.tryDecode(asLatin1.getBytes(StandardCharsets.ISO_8859_1));
+        if (text.isEmpty()) {
             problems.addInvalid("header " + name, "bytes that are not UTF-8", "UTF-8");
-            return Optional.empty();
         }
+        return text;
     }
 }

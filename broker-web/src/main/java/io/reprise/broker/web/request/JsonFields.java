@@ -3,12 +3,13 @@ package io.reprise.broker.web.request;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
+import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayTime;
 import io.reprise.broker.model.settings.InvalidSettingsException;
-import io.reprise.broker.web.json.JsonText;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -35,6 +36,11 @@ public final class JsonFields {
     /** Describes a valid message id. */
     public static final String MESSAGE_ID = "a message id such as rmid1:00000-00000000000-00000000-00000001";
 
+    /** Names a request's body in error messages. */
+    public static final String BODY = "the request's body";
+
+    private static final int MAX_BYTES = 1 << 20;
+
     private final Map<String, @Nullable Object> fields;
     private final Problems problems;
 
@@ -51,7 +57,7 @@ public final class JsonFields {
     public static JsonFields ofBody(UriInfo uri, InputStream json, Set<String> known) {
         Problems problems = new Problems();
         QueryParameters.read(uri.getQueryParameters(), Set.of(), problems);
-        JsonFields fields = new JsonFields(JsonText.readObject(json), problems, "");
+        JsonFields fields = new JsonFields(readObject(json), problems, "");
         fields.refuseUnknown(
                 known,
                 known.isEmpty()
@@ -68,12 +74,34 @@ public final class JsonFields {
     /** @throws BrokerException {@code PARSE_ERROR} if the frame is not one JSON object */
     public static JsonFields ofFrame(String frame) {
         InputStream json = new ByteArrayInputStream(frame.getBytes(StandardCharsets.UTF_8));
-        return new JsonFields(JsonText.readObject(json), new Problems(), "field ");
+        return new JsonFields(readObject(json), new Problems(), "field ");
     }
 
     /** Reads a configuration object: take its identifying fields first, and then {@link #applyTo apply} the rest as settings. */
     public static JsonFields ofConfig(Map<String, @Nullable Object> json, Problems problems) {
         return new JsonFields(new LinkedHashMap<>(json), problems, "");
+    }
+
+    /** Reads one JSON object of at most 1 MiB, keeping its order, or throws PARSE_ERROR. An empty stream is an empty object. */
+    public static Map<String, @Nullable Object> readObject(InputStream in) {
+        return StrictJson.parseOrEmpty(readBytes(in, MAX_BYTES), BODY);
+    }
+
+    /** Reads the whole stream. Throws PARSE_ERROR if it exceeds {@code maxBytes} or cannot be read to its end. */
+    public static byte[] readBytes(InputStream in, int maxBytes) {
+        try {
+            byte[] bytes = in.readNBytes(maxBytes + 1);
+            if (bytes.length > maxBytes) {
+                throw BrokerException.refused(
+                        ErrorCode.PARSE_ERROR,
+                        BODY,
+                        "too large, more than " + maxBytes + " bytes",
+                        "at most " + maxBytes + " bytes");
+            }
+            return bytes;
+        } catch (IOException truncated) {
+            throw StrictJson.unreadable(BODY, "it is incomplete");
+        }
     }
 
     public Problems problems() {
@@ -170,7 +198,7 @@ public final class JsonFields {
     /** Reads Unix seconds or a time as text. A relative time counts back from the clock's. */
     public Optional<Instant> time(String name, InstantSource clock) {
         return read(name, ReplayTime.ALLOWED, value -> value instanceof String || value instanceof Long ? value : null)
-                .flatMap(value -> parseTime(name, value.toString()))
+                .flatMap(value -> problems.parse(() -> ReplayTime.parse(name, value.toString())))
                 .map(time -> time.resolve(clock));
     }
 
@@ -222,15 +250,6 @@ public final class JsonFields {
 
     private void missing(String name, String allowed) {
         problems.add(ErrorCode.MISSING_PARAMETER, prefix + name + " is missing; allowed: " + allowed);
-    }
-
-    private Optional<ReplayTime> parseTime(String name, String text) {
-        try {
-            return Optional.of(ReplayTime.parse(name, text));
-        } catch (BrokerException malformed) {
-            problems.add(malformed);
-            return Optional.empty();
-        }
     }
 
     private static @Nullable Duration durationOrNull(String text, Duration from, Duration to) {

@@ -5,6 +5,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Collects the validation errors of one request, so that they are reported together. Not thread-safe. */
@@ -43,6 +45,30 @@ public final class Problems {
         } catch (BrokerException error) {
             add(error);
         }
+    }
+
+    /** Returns what the parser reads, or empty after adding its error. */
+    public <T> Optional<T> parse(Supplier<T> parser) {
+        try {
+            return Optional.of(parser.get());
+        } catch (BrokerException error) {
+            add(error);
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the text as a number from 0 to {@code max}, or empty after adding an error. */
+    public Optional<Long> parseNumber(String field, String text, long max) {
+        try {
+            long number = Long.parseLong(text);
+            if (number >= 0 && number <= max) {
+                return Optional.of(number);
+            }
+        } catch (NumberFormatException notANumber) {
+            // Reported below, as a number out of range is.
+        }
+        addInvalid(field, "'" + text + "'", "0–" + max);
+        return Optional.empty();
     }
 
     /** Throws if there are problems, with their common error code or else with INVALID_PARAMETER. */

@@ -1,6 +1,8 @@
 package io.reprise.broker.web.request;
 
+import io.reprise.broker.model.error.BrokerException;
 import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,6 +50,28 @@ public final class QueryParameters {
         }
         problems.addInvalid("parameter " + name, "'" + text + "'", "1–" + max);
         return Optional.empty();
+    }
+
+    /** Returns the parameter's value; empty if it is absent, or after adding an error if it is not one of the choices. */
+    public Optional<String> oneOf(String name, Problems problems, String... choices) {
+        String text = get(name);
+        if (text != null && !List.of(choices).contains(text)) {
+            problems.addInvalid("parameter " + name, "'" + text + "'", String.join(", ", choices));
+            return Optional.empty();
+        }
+        return Optional.ofNullable(text);
+    }
+
+    /** An absent parameter is false. */
+    public boolean flag(String name, Problems problems) {
+        return oneOf(name, problems, "true", "false").orElse("false").equals("true");
+    }
+
+    /** @throws BrokerException {@code INVALID_PARAMETER} if the request has a query parameter */
+    public static void requireNone(UriInfo uri) {
+        Problems problems = new Problems();
+        read(uri.getQueryParameters(), Set.of(), problems);
+        problems.throwIfAny();
     }
 
     /** Returns all values of a parameter in request order, or an empty list if it is absent. */

@@ -2,13 +2,11 @@ package io.reprise.broker.web.request;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.Utf8Text;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.PreMatching;
 import java.net.URI;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,9 +48,7 @@ public final class RequestTarget implements ContainerRequestFilter {
      */
     public static void requireUtf8(String part, @Nullable String raw) {
         for (Matcher escapes = ESCAPES.matcher(raw == null ? "" : raw); escapes.find(); ) {
-            try {
-                StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(ESCAPE.parseHex(escapes.group())));
-            } catch (CharacterCodingException invalid) {
+            if (Utf8Text.tryDecode(ESCAPE.parseHex(escapes.group())).isEmpty()) {
                 throw BrokerException.refused(
                         ErrorCode.INVALID_PARAMETER,
                         "the URL's " + part,

@@ -22,8 +22,12 @@ public record Columns(Map<String, Class<?>> types) {
     }
 
     public Columns and(String name, Class<?> type) {
+        return and(new Columns(Map.of(name, type)));
+    }
+
+    public Columns and(Columns more) {
         Map<String, Class<?>> extended = new LinkedHashMap<>(types);
-        extended.put(name, type);
+        extended.putAll(more.types);
         return new Columns(extended);
     }
 

@@ -1,7 +1,6 @@
 package io.reprise.broker.web.semp;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import io.reprise.broker.model.message.Utf8Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +28,10 @@ final class Cursor {
         }
         try {
             byte[] name = Base64.getUrlDecoder().decode(cursor.substring(VERSION.length()));
-            String decoded = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(name))
-                    .toString();
-            return decoded.isEmpty() ? null : decoded;
-        } catch (IllegalArgumentException | CharacterCodingException damaged) {
+            return Utf8Text.tryDecode(name)
+                    .filter(decoded -> !decoded.isEmpty())
+                    .orElse(null);
+        } catch (IllegalArgumentException damaged) {
             return null;
         }
     }

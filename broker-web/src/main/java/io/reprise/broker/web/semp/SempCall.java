@@ -1,7 +1,6 @@
 package io.reprise.broker.web.semp;
 
 import io.reprise.broker.model.settings.SempDefaults;
-import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.UriInfo;
@@ -11,7 +10,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The HTTP method and URI of a management request, for the response envelope and for building links. */
@@ -39,9 +37,7 @@ public record SempCall(String method, UriInfo uri) {
 
     /** Throws INVALID_PARAMETER if the request has a query parameter. */
     public void requireNoParameters() {
-        Problems problems = new Problems();
-        QueryParameters.read(parameters(), Set.of(), problems);
-        problems.throwIfAny();
+        QueryParameters.requireNone(uri);
     }
 
     /** Returns the URL of an object. Each segment is percent-encoded, including any {@code /} in it. */

@@ -1,8 +1,6 @@
 package io.reprise.broker.web.semp;
 
 import io.reprise.broker.web.json.JsonText;
-import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 
@@ -21,7 +19,6 @@ public final class SempResponses {
     }
 
     static Response.ResponseBuilder ok(Map<String, Object> envelope) {
-        return Response.ok(JsonText.writeObject(envelope), MediaType.APPLICATION_JSON_TYPE)
-                .header(HttpHeaders.CACHE_CONTROL, "no-store");
+        return JsonText.uncachedResponse(200, JsonText.writeObject(envelope));
     }
 }

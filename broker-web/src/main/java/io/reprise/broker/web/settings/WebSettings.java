@@ -71,14 +71,4 @@ public record WebSettings(
     private static Attribute<Long> number(String name, long min, long max, long defaultValue, String text) {
         return ALL.declare(name, new AttributeType.Whole(min, max), "", defaultValue, text);
     }
-
-    public WebSettings withMaxConnections(int connections) {
-        return new WebSettings(
-                connections,
-                maxConsumers,
-                maxConsumersPerUser,
-                maxUnsettledMessages,
-                maxUnsettledMegabytes,
-                allowedTargets);
-    }
 }

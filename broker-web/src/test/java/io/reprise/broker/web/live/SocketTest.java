@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
@@ -275,7 +276,7 @@ class SocketTest {
 
     @Test
     void refusesConnectionsAboveTheLimit() throws Exception {
-        server.redeploy(WebSettings.DEFAULTS.withMaxConnections(2));
+        server.redeploy(WebSettings.read(Map.of("reprise.web.maxConnections", "2")));
         try (SocketClient first = SocketClient.open(server.as("client"), "");
                 SocketClient second = SocketClient.open(server.as("client"), "")) {
             first.send("{'type':'subscribe','subject':'/a'}");

@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -240,7 +241,7 @@ class SubscribeTest {
 
     @Test
     void refusesConnectionsAboveTheLimitUntilOthersClose() throws Exception {
-        server.redeploy(WebSettings.DEFAULTS.withMaxConnections(5));
+        server.redeploy(WebSettings.read(Map.of("reprise.web.maxConnections", "5")));
         List<EventSource> open = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             open.add(EventSource.open(server.as("client"), SUBSCRIBE));
@@ -265,7 +266,7 @@ class SubscribeTest {
 
     @Test
     void unavailableVpnGives503WithoutUsingAConnectionSlot() throws Exception {
-        server.redeploy(WebSettings.DEFAULTS.withMaxConnections(5));
+        server.redeploy(WebSettings.read(Map.of("reprise.web.maxConnections", "5")));
         server.spy().refuse(LiveSubjects.class, "subscribe", ErrorCode.VPN_DOWN);
 
         for (int i = 0; i < 6; i++) {

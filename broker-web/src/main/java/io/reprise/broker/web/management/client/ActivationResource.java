@@ -10,6 +10,7 @@ import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
@@ -25,7 +26,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -34,20 +34,22 @@ import java.util.Map;
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
 public final class ActivationResource extends EngineResource {
+    private static final AttributeTable<ActivationView> ATTRIBUTES = new AttributeTable<ActivationView>(
+                    VpnCall.VPN_NAME)
+            .text("activationName", ActivationView::name)
+            .text("endpointType", view -> view.kind().text())
+            .text("endpointName", ActivationView::endpointName)
+            .text("state", view -> view.state().name())
+            .text("reason", ActivationView::reason)
+            .time("since", ActivationView::since)
+            .number("maxSessions", ActivationView::maxSessions)
+            .number("openSessions", ActivationView::openSessions)
+            .number("deliveredMsgs", ActivationView::deliveredMsgs)
+            .number("failedMsgs", ActivationView::failedMsgs);
+
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/activations";
     private static final String ACTION = "action/msgVpns/{vpn}/activations/{name}/{action}";
-    public static final Columns COLUMNS = Columns.none()
-            .and(VpnCall.VPN_NAME, String.class)
-            .and("activationName", String.class)
-            .and("endpointType", String.class)
-            .and("endpointName", String.class)
-            .and("state", String.class)
-            .and("reason", String.class)
-            .and("since", Long.class)
-            .and("maxSessions", Long.class)
-            .and("openSessions", Long.class)
-            .and("deliveredMsgs", Long.class)
-            .and("failedMsgs", Long.class);
+    public static final Columns COLUMNS = ATTRIBUTES.columns();
 
     @GET
     @Path(COLLECTION)
@@ -109,18 +111,7 @@ public final class ActivationResource extends EngineResource {
     }
 
     private static Row row(VpnCall call, ActivationView view) {
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, view.vpnName());
-        attributes.put("activationName", view.name());
-        attributes.put("endpointType", view.kind().text());
-        attributes.put("endpointName", view.endpointName());
-        attributes.put("state", view.state().name());
-        attributes.put("reason", view.reason());
-        attributes.put("since", view.since().getEpochSecond());
-        attributes.put("maxSessions", (long) view.maxSessions());
-        attributes.put("openSessions", (long) view.openSessions());
-        attributes.put("deliveredMsgs", view.deliveredMsgs());
-        attributes.put("failedMsgs", view.failedMsgs());
+        Map<String, Object> attributes = ATTRIBUTES.read(view, view.vpnName());
         String link = call.link("monitor", "activations", view.name());
         return new Row(view.name(), attributes, Map.of("uri", link));
     }

@@ -6,7 +6,6 @@ import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.settings.SempDefaults;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
@@ -73,7 +72,7 @@ public final class ClientProfiles extends EngineResource {
     public Response change(@BeanParam VpnCall call, @PathParam("name") String name, InputStream json) {
         Response profile = read(call, "config", name);
         Problems problems = new Problems();
-        JsonFields.ofConfig(JsonText.readObject(json), problems)
+        JsonFields.ofConfig(JsonFields.readObject(json), problems)
                 .takeSame(VpnCall.VPN_NAME, call.vpn())
                 .takeSame(NAME, name)
                 .applyTo(ATTRIBUTES.defaults(), AttributeValues::with);

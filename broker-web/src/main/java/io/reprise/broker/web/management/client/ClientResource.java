@@ -6,8 +6,8 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
-import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
 import jakarta.annotation.security.RolesAllowed;
@@ -18,7 +18,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,39 +28,35 @@ public final class ClientResource extends EngineResource {
     static final String CLIENT_NAME = "clientName";
     static final String CLIENT_USERNAME = "clientUsername";
 
+    private static final AttributeTable<ClientView> ATTRIBUTES = new AttributeTable<ClientView>(VpnCall.VPN_NAME)
+            .text(CLIENT_NAME, ClientView::name)
+            .text(CLIENT_USERNAME, ClientView::username)
+            .time("firstSeenTime", ClientView::firstSeen)
+            .time("lastActiveTime", ClientView::lastActive)
+            .number("bindCount", ClientView::flows)
+            .number("subscriptionCount", ClientView::subscriptions)
+            .number("publishedMsgs", ClientView::publishedMsgs)
+            .number("duplicateMsgs", ClientView::duplicateMsgs)
+            .number(RejectionResource.REJECTED, ClientView::rejectedMsgs)
+            .number("directMsgs", ClientView::directMsgs)
+            .number("promotedMsgs", ClientView::promotedMsgs)
+            .number("promotionDiscards", ClientView::promotionDiscards)
+            .number("presentedMsgs", ClientView::presentedMsgs)
+            .number("redeliveredMsgs", ClientView::redeliveredMsgs)
+            .number("acknowledgedMsgs", ClientView::acknowledgedMsgs)
+            .number("liveMsgs", ClientView::liveMsgs)
+            .number("demotedMsgs", ClientView::demotedMsgs)
+            .number("directDiscards", ClientView::directDiscards);
+
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/clients";
-    public static final Columns COLUMNS = Columns.none()
-            .and(VpnCall.VPN_NAME, String.class)
-            .and(CLIENT_NAME, String.class)
-            .and(CLIENT_USERNAME, String.class)
-            .and("firstSeenTime", Long.class)
-            .and("lastActiveTime", Long.class)
-            .and("bindCount", Long.class)
-            .and("subscriptionCount", Long.class)
-            .and("publishedMsgs", Long.class)
-            .and("duplicateMsgs", Long.class)
-            .and(RejectionResource.REJECTED, Long.class)
-            .and("directMsgs", Long.class)
-            .and("promotedMsgs", Long.class)
-            .and("promotionDiscards", Long.class)
-            .and("presentedMsgs", Long.class)
-            .and("redeliveredMsgs", Long.class)
-            .and("acknowledgedMsgs", Long.class)
-            .and("liveMsgs", Long.class)
-            .and("demotedMsgs", Long.class)
-            .and("directDiscards", Long.class);
+    public static final Columns COLUMNS = ATTRIBUTES.columns();
 
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        return ListQuery.respond(
-                call.semp(),
-                new RowListing(
-                        COLUMNS,
-                        () -> administration(call).clients().stream()
-                                .map(client -> row(call, client))
-                                .toList()));
+        return RowListing.respond(
+                call.semp(), COLUMNS, () -> administration(call).clients(), client -> row(call, client));
     }
 
     @GET
@@ -77,26 +72,7 @@ public final class ClientResource extends EngineResource {
     }
 
     private static Row row(VpnCall call, ClientView client) {
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, call.vpn());
-        attributes.put(CLIENT_NAME, client.name());
-        attributes.put(CLIENT_USERNAME, client.username());
-        attributes.put("firstSeenTime", client.firstSeen().getEpochSecond());
-        attributes.put("lastActiveTime", client.lastActive().getEpochSecond());
-        attributes.put("bindCount", (long) client.flows());
-        attributes.put("subscriptionCount", (long) client.subscriptions());
-        attributes.put("publishedMsgs", client.publishedMsgs());
-        attributes.put("duplicateMsgs", client.duplicateMsgs());
-        attributes.put(RejectionResource.REJECTED, client.rejectedMsgs());
-        attributes.put("directMsgs", client.directMsgs());
-        attributes.put("promotedMsgs", client.promotedMsgs());
-        attributes.put("promotionDiscards", client.promotionDiscards());
-        attributes.put("presentedMsgs", client.presentedMsgs());
-        attributes.put("redeliveredMsgs", client.redeliveredMsgs());
-        attributes.put("acknowledgedMsgs", client.acknowledgedMsgs());
-        attributes.put("liveMsgs", client.liveMsgs());
-        attributes.put("demotedMsgs", client.demotedMsgs());
-        attributes.put("directDiscards", client.directDiscards());
+        Map<String, Object> attributes = ATTRIBUTES.read(client, call.vpn());
         return new Row(
                 client.name(), attributes, call.links(List.of("rejections"), "monitor", "clients", client.name()));
     }

@@ -11,6 +11,7 @@ import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
@@ -27,7 +28,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -36,24 +36,36 @@ import java.util.stream.Stream;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class ConnectionResource extends EngineResource {
-    public static final Columns LISTENER_COLUMNS = Columns.none()
-            .and("protocol", String.class)
-            .and("tlsEnabled", Boolean.class)
-            .and("address", String.class)
-            .and("port", Long.class);
-    public static final Columns COLUMNS = Columns.none()
-            .and(VpnCall.VPN_NAME, String.class)
-            .and("connectionId", Long.class)
-            .and("protocol", String.class)
-            .and("tlsEnabled", Boolean.class)
-            .and(ClientResource.CLIENT_NAME, String.class)
-            .and(ClientResource.CLIENT_USERNAME, String.class)
-            .and("clientAddress", String.class)
-            .and("connectTime", Long.class)
-            .and("receivedMsgs", Long.class)
-            .and("sentMsgs", Long.class)
-            .and("receivedBytes", Long.class)
-            .and("sentBytes", Long.class);
+    private static final AttributeTable<ListenerView> LISTENER_ATTRIBUTES = new AttributeTable<ListenerView>()
+            .text("protocol", listener -> listener.protocol().slug())
+            .flag("tlsEnabled", ListenerView::tls)
+            .text("address", ListenerView::address)
+            .number("port", ListenerView::port);
+
+    private static final AttributeTable<ConnectionView> ATTRIBUTES = new AttributeTable<ConnectionView>(
+                    VpnCall.VPN_NAME)
+            .number("connectionId", ConnectionView::id)
+            .text("protocol", connection -> connection.listener().protocol().slug())
+            .flag("tlsEnabled", connection -> connection.listener().tls())
+            .text(ClientResource.CLIENT_NAME, ConnectionView::clientName)
+            .text(
+                    ClientResource.CLIENT_USERNAME,
+                    connection -> connection.identity().username())
+            .text("clientAddress", connection -> connection.identity().address())
+            .time("connectTime", ConnectionView::connectedAt)
+            .number(
+                    "receivedMsgs",
+                    connection -> connection.traffic().receivedMessages().sum())
+            .number(
+                    "sentMsgs",
+                    connection -> connection.traffic().sentMessages().sum())
+            .number(
+                    "receivedBytes",
+                    connection -> connection.traffic().receivedBytes().sum())
+            .number("sentBytes", connection -> connection.traffic().sentBytes().sum());
+
+    public static final Columns LISTENER_COLUMNS = LISTENER_ATTRIBUTES.columns();
+    public static final Columns COLUMNS = ATTRIBUTES.columns();
 
     @GET
     @Path("monitor/msgVpns/{vpn}/listeners")
@@ -120,28 +132,12 @@ public final class ConnectionResource extends EngineResource {
     }
 
     private static Row row(VpnCall call, ListenerView listener) {
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put("protocol", listener.protocol().slug());
-        attributes.put("tlsEnabled", listener.tls());
-        attributes.put("address", listener.address());
-        attributes.put("port", (long) listener.port());
+        Map<String, Object> attributes = LISTENER_ATTRIBUTES.read(listener);
         return new Row(listener.scheme(), attributes, Map.of("uri", call.link("monitor", "listeners")));
     }
 
     private static Row row(VpnCall call, ConnectionView connection) {
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, connection.vpnName());
-        attributes.put("connectionId", connection.id());
-        attributes.put("protocol", connection.listener().protocol().slug());
-        attributes.put("tlsEnabled", connection.listener().tls());
-        attributes.put(ClientResource.CLIENT_NAME, connection.clientName());
-        attributes.put(ClientResource.CLIENT_USERNAME, connection.identity().username());
-        attributes.put("clientAddress", connection.identity().address());
-        attributes.put("connectTime", connection.connectedAt().getEpochSecond());
-        attributes.put("receivedMsgs", connection.traffic().receivedMessages().sum());
-        attributes.put("sentMsgs", connection.traffic().sentMessages().sum());
-        attributes.put("receivedBytes", connection.traffic().receivedBytes().sum());
-        attributes.put("sentBytes", connection.traffic().sentBytes().sum());
+        Map<String, Object> attributes = ATTRIBUTES.read(connection, connection.vpnName());
         String sortKey = HexFormat.of().toHexDigits(connection.id());
         return new Row(
                 sortKey,

@@ -9,8 +9,8 @@ import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.management.endpoint.EndpointCollection;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
-import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
 import jakarta.annotation.security.RolesAllowed;
@@ -21,7 +21,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -37,11 +36,7 @@ public final class FlowResource extends EngineResource {
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
-        return ListQuery.respond(
-                call.semp(),
-                new RowListing(
-                        columns(call.collection()),
-                        () -> flows(call).stream().map(flow -> row(call, flow)).toList()));
+        return RowListing.respond(call.semp(), columns(call.collection()), () -> flows(call), flow -> row(call, flow));
     }
 
     @GET
@@ -61,45 +56,32 @@ public final class FlowResource extends EngineResource {
         return broker().administration(call.vpn()).flows(call.kind(), call.name());
     }
 
+    private static AttributeTable<FlowView> attributes(EndpointCollection collection) {
+        return new AttributeTable<FlowView>(VpnCall.VPN_NAME, collection.nameAttribute())
+                .number("flowId", FlowView::id)
+                .text(ClientResource.CLIENT_NAME, FlowView::clientName)
+                .text(ClientResource.CLIENT_USERNAME, FlowView::clientUsername)
+                .text("activityState", flow -> flow.active() ? "active-consumer" : "inactive")
+                .time("bindTime", FlowView::bound)
+                .text("selector", FlowView::selector)
+                .number("sessionCount", FlowView::sessions)
+                .number("windowSize", FlowView::prefetch)
+                .number("usedWindowSize", FlowView::bufferedMsgCount)
+                .number("unackedMsgCount", FlowView::unackedMsgCount)
+                .number("maxUnackedMsgCount", FlowView::maxUnacked)
+                .number("presentedMsgCount", FlowView::presentedMsgs)
+                .number("redeliveredMsgCount", FlowView::redeliveredMsgs)
+                .number("ackedMsgCount", FlowView::acknowledgedMsgs);
+    }
+
     public static Columns columns(EndpointCollection collection) {
-        return Columns.none()
-                .and(VpnCall.VPN_NAME, String.class)
-                .and(collection.nameAttribute(), String.class)
-                .and("flowId", Long.class)
-                .and(ClientResource.CLIENT_NAME, String.class)
-                .and(ClientResource.CLIENT_USERNAME, String.class)
-                .and("activityState", String.class)
-                .and("bindTime", Long.class)
-                .and("selector", String.class)
-                .and("sessionCount", Long.class)
-                .and("windowSize", Long.class)
-                .and("usedWindowSize", Long.class)
-                .and("unackedMsgCount", Long.class)
-                .and("maxUnackedMsgCount", Long.class)
-                .and("presentedMsgCount", Long.class)
-                .and("redeliveredMsgCount", Long.class)
-                .and("ackedMsgCount", Long.class);
+        return attributes(collection).columns();
     }
 
     private static Row row(EndpointCall call, FlowView flow) {
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, call.vpn());
-        attributes.put(call.collection().nameAttribute(), call.name());
-        attributes.put("flowId", flow.id());
-        attributes.put(ClientResource.CLIENT_NAME, flow.clientName());
-        attributes.put(ClientResource.CLIENT_USERNAME, flow.clientUsername());
-        attributes.put("activityState", flow.active() ? "active-consumer" : "inactive");
-        attributes.put("bindTime", flow.bound().getEpochSecond());
-        attributes.put("selector", flow.selector());
-        attributes.put("sessionCount", (long) flow.sessions());
-        attributes.put("windowSize", (long) flow.prefetch());
-        attributes.put("usedWindowSize", (long) flow.bufferedMsgCount());
-        attributes.put("unackedMsgCount", (long) flow.unackedMsgCount());
-        attributes.put("maxUnackedMsgCount", flow.maxUnacked());
-        attributes.put("presentedMsgCount", flow.presentedMsgs());
-        attributes.put("redeliveredMsgCount", flow.redeliveredMsgs());
-        attributes.put("ackedMsgCount", flow.acknowledgedMsgs());
+        Map<String, Object> attributes = attributes(call.collection()).read(flow, call.vpn(), call.name());
         String id = Long.toString(flow.id());
+
         String uri = call.semp()
                 .link("monitor", "msgVpns", call.vpn(), call.collection().segment(), call.name(), SEGMENT, id);
         return new Row(zeroPadded(flow.id()), attributes, Map.of("uri", uri));

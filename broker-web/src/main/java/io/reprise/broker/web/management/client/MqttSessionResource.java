@@ -9,8 +9,8 @@ import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
-import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
 import io.reprise.broker.web.semp.SempResponses;
@@ -26,7 +26,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -34,24 +33,28 @@ import java.util.Map;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class MqttSessionResource extends EngineResource {
-    public static final Columns COLUMNS = Columns.none()
-            .and(VpnCall.VPN_NAME, String.class)
-            .and("mqttSessionClientId", String.class)
-            .and("owner", String.class)
-            .and("protocolVersion", String.class)
-            .and("connected", Boolean.class)
-            .and("durable", Boolean.class)
-            .and("expiryInterval", Long.class)
-            .and("disconnectTime", Long.class)
-            .and("expiryTime", Long.class)
-            .and("queueName", String.class)
-            .and("willTopic", String.class)
-            .and("subscriptionCount", Long.class);
-    public static final Columns SUBSCRIPTION_COLUMNS = Columns.none()
-            .and(VpnCall.VPN_NAME, String.class)
-            .and("subscriptionTopic", String.class)
-            .and("subscriptionQos", Long.class)
-            .and("queueName", String.class);
+    private static final AttributeTable<MqttSessionView> ATTRIBUTES = new AttributeTable<MqttSessionView>(
+                    VpnCall.VPN_NAME)
+            .text("mqttSessionClientId", MqttSessionView::clientId)
+            .text("owner", MqttSessionView::owner)
+            .text("protocolVersion", MqttSessionView::protocolVersion)
+            .flag("connected", session -> session.disconnected() == null)
+            .flag("durable", session -> session.expirySeconds() > 0)
+            .number("expiryInterval", MqttSessionView::expirySeconds)
+            .number("disconnectTime", session -> afterDisconnect(session, 0))
+            .number("expiryTime", session -> afterDisconnect(session, session.expirySeconds()))
+            .text("queueName", MqttSessionView::queueName)
+            .text("willTopic", MqttSessionView::willTopic)
+            .number("subscriptionCount", session -> session.subscriptions().size());
+
+    private static final AttributeTable<MqttSessionView.Filter> SUBSCRIPTION_ATTRIBUTES = new AttributeTable<
+                    MqttSessionView.Filter>(VpnCall.VPN_NAME)
+            .text("subscriptionTopic", MqttSessionView.Filter::text)
+            .number("subscriptionQos", MqttSessionView.Filter::qos)
+            .text("queueName", MqttSessionView.Filter::queueName);
+
+    public static final Columns COLUMNS = ATTRIBUTES.columns();
+    public static final Columns SUBSCRIPTION_COLUMNS = SUBSCRIPTION_ATTRIBUTES.columns();
 
     private static final String COLLECTION = "msgVpns/{vpn}/mqttSessions";
 
@@ -59,13 +62,8 @@ public final class MqttSessionResource extends EngineResource {
     @Path("monitor/" + COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        return ListQuery.respond(
-                call.semp(),
-                new RowListing(
-                        COLUMNS,
-                        () -> sessions().list(call.vpn()).stream()
-                                .map(session -> row(call, session))
-                                .toList()));
+        return RowListing.respond(
+                call.semp(), COLUMNS, () -> sessions().list(call.vpn()), session -> row(call, session));
     }
 
     @GET
@@ -81,13 +79,11 @@ public final class MqttSessionResource extends EngineResource {
     @Path("monitor/" + COLLECTION + "/{clientId}/subscriptions")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response subscriptions(@BeanParam VpnCall call, @PathParam("clientId") String clientId) {
-        return ListQuery.respond(
+        return RowListing.respond(
                 call.semp(),
-                new RowListing(
-                        SUBSCRIPTION_COLUMNS,
-                        () -> find(call, clientId).subscriptions().stream()
-                                .map(filter -> row(call, filter))
-                                .toList()));
+                SUBSCRIPTION_COLUMNS,
+                () -> find(call, clientId).subscriptions(),
+                filter -> row(call, filter));
     }
 
     @PUT
@@ -116,21 +112,8 @@ public final class MqttSessionResource extends EngineResource {
     }
 
     private static Row row(VpnCall call, MqttSessionView session) {
-        Instant disconnected = session.disconnected();
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, call.vpn());
-        attributes.put("mqttSessionClientId", session.clientId());
-        attributes.put("owner", session.owner());
-        attributes.put("protocolVersion", session.protocolVersion());
-        attributes.put("connected", disconnected == null);
-        attributes.put("durable", session.expirySeconds() > 0);
-        attributes.put("expiryInterval", session.expirySeconds());
-        attributes.put("disconnectTime", disconnected == null ? 0 : disconnected.getEpochSecond());
-        attributes.put(
-                "expiryTime", disconnected == null ? 0 : disconnected.getEpochSecond() + session.expirySeconds());
-        attributes.put("queueName", session.queueName());
-        attributes.put("willTopic", session.willTopic());
-        attributes.put("subscriptionCount", (long) session.subscriptions().size());
+
+        Map<String, Object> attributes = ATTRIBUTES.read(session, call.vpn());
         return new Row(
                 session.clientId(),
                 attributes,
@@ -138,11 +121,13 @@ public final class MqttSessionResource extends EngineResource {
     }
 
     private static Row row(VpnCall call, MqttSessionView.Filter filter) {
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, call.vpn());
-        attributes.put("subscriptionTopic", filter.text());
-        attributes.put("subscriptionQos", (long) filter.qos());
-        attributes.put("queueName", filter.queueName());
+        Map<String, Object> attributes = SUBSCRIPTION_ATTRIBUTES.read(filter, call.vpn());
         return new Row(filter.text(), attributes, Map.of());
+    }
+
+    /** Returns the Unix time that lies this long after the session's disconnection, or 0 while it is connected. */
+    private static long afterDisconnect(MqttSessionView session, long seconds) {
+        Instant disconnected = session.disconnected();
+        return disconnected == null ? 0 : disconnected.getEpochSecond() + seconds;
     }
 }

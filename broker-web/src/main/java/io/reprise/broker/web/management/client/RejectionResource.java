@@ -5,8 +5,8 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
-import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.Row;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
@@ -16,7 +16,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -26,10 +25,12 @@ import java.util.function.Supplier;
 public final class RejectionResource extends EngineResource {
     static final String REJECTED = "rejectedMsgs";
 
-    public static final Columns COLUMNS = Columns.none()
-            .and(VpnCall.VPN_NAME, String.class)
-            .and("reason", String.class)
-            .and(REJECTED, Long.class);
+    private static final AttributeTable<Map.Entry<ErrorCode, Long>> ATTRIBUTES = new AttributeTable<
+                    Map.Entry<ErrorCode, Long>>(VpnCall.VPN_NAME)
+            .text("reason", count -> count.getKey().slug())
+            .number(REJECTED, Map.Entry::getValue);
+
+    public static final Columns COLUMNS = ATTRIBUTES.columns();
 
     @GET
     @Path("monitor/msgVpns/{vpn}/rejections")
@@ -49,20 +50,11 @@ public final class RejectionResource extends EngineResource {
     }
 
     private static Response list(VpnCall call, Supplier<Map<ErrorCode, Long>> rejections, String link) {
-        return ListQuery.respond(
-                call.semp(),
-                new RowListing(
-                        COLUMNS,
-                        () -> rejections.get().entrySet().stream()
-                                .map(entry -> row(call.vpn(), entry.getKey(), entry.getValue(), link))
-                                .toList()));
+        return RowListing.respond(
+                call.semp(), COLUMNS, () -> rejections.get().entrySet(), entry -> row(call, entry, link));
     }
 
-    private static Row row(String vpn, ErrorCode reason, long messages, String link) {
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, vpn);
-        attributes.put("reason", reason.slug());
-        attributes.put(REJECTED, messages);
-        return new Row(reason.slug(), attributes, Map.of("uri", link));
+    private static Row row(VpnCall call, Map.Entry<ErrorCode, Long> count, String link) {
+        return new Row(count.getKey().slug(), ATTRIBUTES.read(count, call.vpn()), Map.of("uri", link));
     }
 }

@@ -1,42 +1,71 @@
 package io.reprise.broker.web.management.message;
 
+import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.web.json.BodyJson;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
+import io.reprise.broker.web.semp.Row;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The attributes that require reading a message: headers, properties and, if allowed, a payload preview. */
 public final class MessageContentFields {
+    private static final int PREVIEW_BYTES = 256;
+
     private MessageContentFields() {}
 
     public static Columns addTo(Columns columns, boolean showsPayloads) {
-        Columns withContent = columns.and("messageId", String.class)
-                .and("correlationId", String.class)
-                .and("type", String.class)
-                .and("contentType", String.class)
-                .and("replyTo", String.class)
-                .and("properties", Map.class)
-                .and("bodyKind", String.class)
-                .and("payloadSize", Long.class);
-        return showsPayloads ? withContent.and("payloadPreview", String.class) : withContent;
+        return columns.and(attributes(showsPayloads).columns());
     }
 
-    public static void addTo(Map<String, Object> attributes, Message message, boolean showsPayloads) {
-        attributes.put("messageId", text(message.messageId()));
-        attributes.put("correlationId", text(message.correlationId()));
-        attributes.put("type", text(message.type()));
-        attributes.put("contentType", text(message.contentType()));
-        attributes.put(
-                "replyTo", message.replyTo() == null ? "" : message.replyTo().text());
-        attributes.put("properties", MessagePreview.properties(message));
-        attributes.put("bodyKind", MessagePreview.bodyKind(message));
-        attributes.put("payloadSize", (long) message.body().length);
-        if (showsPayloads) {
-            attributes.put("payloadPreview", MessagePreview.payload(message));
-        }
+    /** Returns a copy of the row with the message's content attributes. */
+    public static Row addTo(Row row, Message message, boolean showsPayloads) {
+        Map<String, Object> attributes = new LinkedHashMap<>(row.attributes());
+        attributes.putAll(attributes(showsPayloads).read(message));
+        return new Row(row.name(), attributes, row.links());
     }
 
-    private static String text(@Nullable String value) {
-        return value == null ? "" : value;
+    private static AttributeTable<Message> attributes(boolean showsPayloads) {
+        AttributeTable<Message> table = new AttributeTable<Message>()
+                .text("messageId", message -> text(message.messageId()))
+                .text("correlationId", message -> text(message.correlationId()))
+                .text("type", message -> text(message.type()))
+                .text("contentType", message -> text(message.contentType()))
+                .text("replyTo", message -> text(message.replyTo()))
+                .add("properties", Map.class, message -> BodyJson.map(message.properties()))
+                .text("bodyKind", BodyJson::kind)
+                .number("payloadSize", message -> message.body().length);
+        return showsPayloads ? table.text("payloadPreview", MessageContentFields::preview) : table;
+    }
+
+    private static String text(@Nullable Object value) {
+        return Objects.toString(value, "");
+    }
+
+    /** Returns the first 256 bytes of the body: text cut at a character boundary, or other bodies in Base64. */
+    private static String preview(Message message) {
+        int length = Math.min(message.body().length, PREVIEW_BYTES);
+        ByteBuffer prefix = ByteBuffer.wrap(message.body(), 0, length);
+        return message.bodyKind() == BodyKind.TEXT
+                ? decodeCompleteCharacters(prefix)
+                : new String(Base64.getEncoder().encode(prefix).array(), StandardCharsets.ISO_8859_1);
+    }
+
+    private static String decodeCompleteCharacters(ByteBuffer utf8) {
+        CharBuffer characters = CharBuffer.allocate(utf8.remaining());
+        StandardCharsets.UTF_8
+                .newDecoder()
+                .onMalformedInput(CodingErrorAction.REPLACE)
+                .onUnmappableCharacter(CodingErrorAction.REPLACE)
+                .decode(utf8, characters, false);
+        return characters.flip().toString();
     }
 }

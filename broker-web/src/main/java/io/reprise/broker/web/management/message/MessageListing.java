@@ -8,9 +8,7 @@ import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The messages of an endpoint in id order. A row's name is its message id. */
 public record MessageListing(EndpointMessages messages, EndpointCall call, boolean withContent) implements Listing {
@@ -27,16 +25,17 @@ public record MessageListing(EndpointMessages messages, EndpointCall call, boole
     /** A damaged message is shown without its content, so that it can still be inspected. */
     @Override
     public Row loadDetails(Row row) {
-        Map<String, Object> attributes = new LinkedHashMap<>(row.attributes());
+
         try {
-            messages.content(parseMsgId(row.name()))
-                    .ifPresent(message -> MessageContentFields.addTo(attributes, message, true));
+            return messages.content(parseMsgId(row.name()))
+                    .map(message -> MessageContentFields.addTo(row, message, true))
+                    .orElse(row);
         } catch (BrokerException unreadable) {
             if (unreadable.code() != ErrorCode.CORRUPT_BODY) {
                 throw unreadable;
             }
+            return row;
         }
-        return new Row(row.name(), attributes, row.links());
     }
 
     @Override

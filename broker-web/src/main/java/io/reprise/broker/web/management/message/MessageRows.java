@@ -6,79 +6,58 @@ import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.management.endpoint.EndpointCollection;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Row;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Converts messages to API rows. Times are Unix seconds. Exception details need permission to see payloads. */
 public final class MessageRows {
     private MessageRows() {}
 
     public static Columns columns(EndpointCollection collection, boolean showsPayloads) {
-        Columns columns = Columns.none()
-                .and(VpnCall.VPN_NAME, String.class)
-                .and(collection.nameAttribute(), String.class)
-                .and("msgId", Long.class)
-                .and("replicationGroupMsgId", String.class)
-                .and("topic", String.class)
-                .and("size", Long.class)
-                .and("priority", Long.class)
-                .and("spooledTime", Long.class)
-                .and("expiryTime", Long.class)
-                .and("deliveryCount", Long.class)
-                .and("redelivered", Boolean.class)
-                .and("state", String.class)
-                .and("delayedUntil", Long.class)
-                .and("heldReason", String.class)
-                .and("deathReason", String.class)
-                .and("deathEndpointName", String.class)
-                .and("deathTime", Long.class)
-                .and("deathCount", Long.class);
+        return attributes(collection, showsPayloads).columns();
+    }
+
+    private static AttributeTable<MessageView> attributes(EndpointCollection collection, boolean showsPayloads) {
+        AttributeTable<MessageView> table = new AttributeTable<MessageView>(
+                        VpnCall.VPN_NAME, collection.nameAttribute())
+                .number("msgId", MessageView::msgId)
+                .text(
+                        "replicationGroupMsgId",
+                        message -> message.replicationGroupMsgId().format())
+                .text("topic", MessageView::topic)
+                .number("size", MessageView::sizeBytes)
+                .number("priority", MessageView::priority)
+                .number("spooledTime", message -> message.spooledTimeMillis() / 1_000)
+                .number("expiryTime", message -> toSecondsRoundedUp(message.expirationMillis()))
+                .number("deliveryCount", MessageView::deliveryCount)
+                .flag("redelivered", message -> message.deliveryCount() > 0)
+                .text("state", message -> message.state().text())
+                .number("delayedUntil", message -> toSecondsRoundedUp(message.delayedUntilMillis()))
+                .text("heldReason", MessageView::heldReason)
+                .text("deathReason", ofDeadLetter(death -> death.reason().text(), ""))
+                .text("deathEndpointName", ofDeadLetter(DeadLetter::endpointName, ""))
+                .add("deathTime", Long.class, ofDeadLetter(death -> death.timeMillis() / 1_000, 0L))
+                .add("deathCount", Long.class, ofDeadLetter(death -> (long) death.deliveryCount(), 0L));
         return showsPayloads
-                ? columns.and("lastExceptionClass", String.class).and("lastExceptionMessage", String.class)
-                : columns;
+                ? table.text("lastExceptionClass", ofLastFailure(DeliveryFailure::exceptionClass))
+                        .text("lastExceptionMessage", ofLastFailure(DeliveryFailure::message))
+                : table;
+    }
+
+    private static <V> Function<MessageView, V> ofDeadLetter(Function<DeadLetter, V> reader, V ifNotDead) {
+        return message -> message.deadLetter().map(reader).orElse(ifNotDead);
+    }
+
+    private static Function<MessageView, String> ofLastFailure(Function<DeliveryFailure, String> reader) {
+        return message -> message.lastFailure().map(reader).orElse("");
     }
 
     static Row row(EndpointCall call, MessageView message) {
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, call.vpn());
-        attributes.put(call.collection().nameAttribute(), call.name());
-        attributes.put("msgId", message.msgId());
-        attributes.put("replicationGroupMsgId", message.replicationGroupMsgId().format());
-        attributes.put("topic", message.topic());
-        attributes.put("size", (long) message.sizeBytes());
-        attributes.put("priority", (long) message.priority());
-        attributes.put("spooledTime", message.spooledTimeMillis() / 1_000);
-        attributes.put("expiryTime", toSecondsRoundedUp(message.expirationMillis()));
-        attributes.put("deliveryCount", (long) message.deliveryCount());
-        attributes.put("redelivered", message.deliveryCount() > 0);
-        attributes.put("state", message.state().text());
-        attributes.put("delayedUntil", toSecondsRoundedUp(message.delayedUntilMillis()));
-        attributes.put("heldReason", message.heldReason());
-        attributes.put(
-                "deathReason",
-                message.deadLetter()
-                        .map(deadLetter -> deadLetter.reason().text())
-                        .orElse(""));
-        attributes.put(
-                "deathEndpointName",
-                message.deadLetter().map(DeadLetter::endpointName).orElse(""));
-        attributes.put(
-                "deathTime", message.deadLetter().map(DeadLetter::timeMillis).orElse(0L) / 1_000);
-        attributes.put(
-                "deathCount",
-                message.deadLetter()
-                        .map(deadLetter -> (long) deadLetter.deliveryCount())
-                        .orElse(0L));
-        if (call.maySeePayloads()) {
-            attributes.put(
-                    "lastExceptionClass",
-                    message.lastFailure().map(DeliveryFailure::exceptionClass).orElse(""));
-            attributes.put(
-                    "lastExceptionMessage",
-                    message.lastFailure().map(DeliveryFailure::message).orElse(""));
-        }
+        Map<String, Object> attributes =
+                attributes(call.collection(), call.maySeePayloads()).read(message, call.vpn(), call.name());
         String name = Long.toString(message.msgId());
         String uri = call.semp()
                 .link("monitor", "msgVpns", call.vpn(), call.collection().segment(), call.name(), "msgs", name);

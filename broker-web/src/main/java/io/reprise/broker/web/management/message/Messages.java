@@ -22,7 +22,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
-import java.util.Objects;
 import java.util.Set;
 
 /** Lists the messages of an endpoint, and retries, deletes or releases a single message. */
@@ -39,13 +38,11 @@ public final class Messages extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
         return ListQuery.respond(call.semp(), Set.of("content"), (parameters, problems) -> {
-            String content = Objects.requireNonNullElse(parameters.get("content"), "false");
-            if (content.equals("true")) {
+            boolean content = parameters.flag("content", problems);
+            if (content) {
                 Payloads.requireAccess(call);
-            } else if (!content.equals("false")) {
-                problems.addInvalid("parameter content", "'" + content + "'", "true, false");
             }
-            return new MessageListing(call.messages(routing, redelivery), call, content.equals("true"));
+            return new MessageListing(call.messages(routing, redelivery), call, content);
         });
     }
 

@@ -5,10 +5,10 @@ import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -18,17 +18,14 @@ public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi admini
     static final String SEGMENT = "snapshots";
     static final String SUBJECT = "subject";
 
-    private static Columns metadataColumns() {
-        return Columns.none()
-                .and(VpnCall.VPN_NAME, String.class)
-                .and(SUBJECT, String.class)
-                .and("msgId", Long.class)
-                .and("spooledTime", Long.class)
-                .and("inMemory", Boolean.class);
-    }
+    private static final AttributeTable<SnapshotView> METADATA = new AttributeTable<SnapshotView>(VpnCall.VPN_NAME)
+            .text(SUBJECT, SnapshotView::subject)
+            .number("msgId", SnapshotView::msgId)
+            .number("spooledTime", view -> view.takenInMillis() / 1_000)
+            .flag("inMemory", SnapshotView::inMemory);
 
     public static Columns columns(boolean showsPayloads) {
-        return MessageContentFields.addTo(metadataColumns(), showsPayloads);
+        return MessageContentFields.addTo(METADATA.columns(), showsPayloads);
     }
 
     @Override
@@ -38,7 +35,7 @@ public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi admini
 
     @Override
     public Columns searchableColumns() {
-        return metadataColumns();
+        return METADATA.columns();
     }
 
     @Override
@@ -59,12 +56,7 @@ public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi admini
     }
 
     Row row(SnapshotView view) {
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, vpn.name());
-        attributes.put(SUBJECT, view.subject());
-        attributes.put("msgId", view.msgId());
-        attributes.put("spooledTime", view.takenInMillis() / 1_000);
-        attributes.put("inMemory", view.inMemory());
+        Map<String, Object> attributes = METADATA.read(view, vpn.name());
         String uri = call.link("monitor", SEGMENT, view.subject());
         return new Row(view.subject(), attributes, Payloads.links(uri));
     }
@@ -72,10 +64,9 @@ public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi admini
     /** Adds the content attributes, unless the snapshot has been deleted in the meantime. */
     @Override
     public Row loadDetails(Row row) {
-        Map<String, Object> attributes = new LinkedHashMap<>(row.attributes());
-        vpn.live()
+        return vpn.live()
                 .snapshot(TopicName.of(row.name()))
-                .ifPresent(message -> MessageContentFields.addTo(attributes, message.message(), showsPayloads));
-        return new Row(row.name(), attributes, row.links());
+                .map(snapshot -> MessageContentFields.addTo(row, snapshot.message(), showsPayloads))
+                .orElse(row);
     }
 }

@@ -9,7 +9,6 @@ import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
-import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.management.OptimisticRetry;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
@@ -101,7 +100,7 @@ public final class ConfigObjects extends EngineResource {
         VpnObjects objects = objects(call);
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(CONFIG), problems);
-        JsonFields body = bodyWithFixedNames(call, JsonText.readObject(json), problems);
+        JsonFields body = bodyWithFixedNames(call, JsonFields.readObject(json), problems);
         String name = body.takeName(
                 call.kind().nameAttribute(),
                 "the name of the new " + call.kind().text(),
@@ -124,7 +123,7 @@ public final class ConfigObjects extends EngineResource {
     @RolesAllowed(Roles.ADMIN)
     public Response replace(@BeanParam ObjectCall call, InputStream json) {
         VpnObjects objects = objects(call);
-        Map<String, @Nullable Object> body = JsonText.readObject(json);
+        Map<String, @Nullable Object> body = JsonFields.readObject(json);
         return OptimisticRetry.run(() -> {
             Optional<ObjectView> existing = objects.find(call.name());
             AttributeValues base = existing.map(view -> view.values().withoutSettings())
@@ -153,7 +152,7 @@ public final class ConfigObjects extends EngineResource {
     @RolesAllowed(Roles.ADMIN)
     public Response change(@BeanParam ObjectCall call, InputStream json) {
         VpnObjects objects = objects(call);
-        Map<String, @Nullable Object> body = JsonText.readObject(json);
+        Map<String, @Nullable Object> body = JsonFields.readObject(json);
         return OptimisticRetry.run(() -> {
             ObjectView view = call.requireObject(objects);
             Problems problems = new Problems();

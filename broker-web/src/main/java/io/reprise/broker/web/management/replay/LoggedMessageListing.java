@@ -37,10 +37,7 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
     record SortOrder(boolean descending, Optional<Instant> time, Optional<Long> msgId) {
         /** Parses the parameters, and adds any errors to {@code problems}. A message id must have the given origin. */
         static SortOrder read(QueryParameters parameters, long origin, InstantSource clock, Problems problems) {
-            String order = parameters.get(ORDER);
-            if (order != null && !order.equals("asc") && !order.equals("desc")) {
-                problems.addInvalid("parameter " + ORDER, "'" + order + "'", "asc, desc");
-            }
+            String order = parameters.oneOf(ORDER, problems, "asc", "desc").orElse("asc");
             String time = parameters.get(FROM_TIME);
             String message = parameters.get(FROM_MSG);
             if (time != null && message != null) {
@@ -48,18 +45,10 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
             }
             return new SortOrder(
                     "desc".equals(order),
-                    Optional.ofNullable(time).flatMap(text -> time(text, clock, problems)),
+                    Optional.ofNullable(time)
+                            .flatMap(text -> problems.parse(() -> ReplayTime.parse("parameter " + FROM_TIME, text)
+                                    .resolve(clock))),
                     Optional.ofNullable(message).flatMap(text -> msgId(text, origin, problems)));
-        }
-
-        private static Optional<Instant> time(String text, InstantSource clock, Problems problems) {
-            try {
-                return Optional.of(
-                        ReplayTime.parse("parameter " + FROM_TIME, text).resolve(clock));
-            } catch (BrokerException malformed) {
-                problems.add(malformed);
-                return Optional.empty();
-            }
         }
 
         private static Optional<Long> msgId(String text, long origin, Problems problems) {

@@ -7,6 +7,7 @@ import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.CollectionCounts;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
@@ -27,27 +28,8 @@ import java.util.Map;
 @Produces(MediaType.APPLICATION_JSON)
 public final class MonitorReplayLogs extends EngineResource {
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/" + ReplayLogCall.SEGMENT;
-    public static final Columns COLUMNS = ReplayLogCall.columns()
-            .and("createdTime", Long.class)
-            .and("spoolUsageBytes", Long.class)
-            .and("msgSpoolUsage", Long.class)
-            .and(CollectionCounts.MSGS, Long.class)
-            .and("spooledMsgCount", Long.class)
-            .and("oldestMsgId", Long.class)
-            .and("oldestReplicationGroupMsgId", String.class)
-            .and("oldestSpooledTime", Long.class)
-            .and("newestMsgId", Long.class)
-            .and("newestReplicationGroupMsgId", String.class)
-            .and("newestSpooledTime", Long.class)
-            .and("loggedMsgs", Long.class)
-            .and("trimmedMsgs", Long.class)
-            .and("discardReplayLogOverQuota", Long.class)
-            .and("loggedMsgsLastMinute", Long.class)
-            .and("trimmedMsgsLastMinute", Long.class)
-            .and("loggedBytes", Long.class)
-            .and("trimmedBytes", Long.class)
-            .and("loggedBytesLastMinute", Long.class)
-            .and("trimmedBytesLastMinute", Long.class);
+    public static final Columns COLUMNS =
+            ReplayLogCall.columns().and(statistics(0).columns());
 
     @GET
     @Path(COLLECTION)
@@ -72,30 +54,36 @@ public final class MonitorReplayLogs extends EngineResource {
         return query.respond(row(call, vpn, call.requireLog(vpn))).build();
     }
 
+    /** @param origin the VPN's origin, which is part of a replication group message id */
+    private static AttributeTable<ReplayLogStatus> statistics(long origin) {
+        return new AttributeTable<ReplayLogStatus>()
+                .number("createdTime", status -> status.createdMillis() / 1_000)
+                .number("spoolUsageBytes", ReplayLogStatus::usageBytes)
+                .number("msgSpoolUsage", ReplayLogStatus::usageBytes)
+                .number(CollectionCounts.MSGS, ReplayLogStatus::messages)
+                .number("spooledMsgCount", ReplayLogStatus::messages)
+                .number("oldestMsgId", ReplayLogStatus::oldestMsgId)
+                .text("oldestReplicationGroupMsgId", status -> formatId(origin, status.oldestMsgId()))
+                .number("oldestSpooledTime", status -> status.oldestTimeMillis() / 1_000)
+                .number("newestMsgId", ReplayLogStatus::newestMsgId)
+                .text("newestReplicationGroupMsgId", status -> formatId(origin, status.newestMsgId()))
+                .number("newestSpooledTime", status -> status.newestTimeMillis() / 1_000)
+                .number("loggedMsgs", ReplayLogStatus::loggedMsgs)
+                .number("trimmedMsgs", ReplayLogStatus::trimmedMsgs)
+                .number("discardReplayLogOverQuota", ReplayLogStatus::overQuotaMsgs)
+                .number("loggedMsgsLastMinute", ReplayLogStatus::loggedMsgsLastMinute)
+                .number("trimmedMsgsLastMinute", ReplayLogStatus::trimmedMsgsLastMinute)
+                .number("loggedBytes", ReplayLogStatus::loggedBytes)
+                .number("trimmedBytes", ReplayLogStatus::trimmedBytes)
+                .number("loggedBytesLastMinute", ReplayLogStatus::loggedBytesLastMinute)
+                .number("trimmedBytesLastMinute", ReplayLogStatus::trimmedBytesLastMinute);
+    }
+
     private Row row(ReplayLogCall call, ReplayLogAdministration vpn, ReplayLogView view) {
         ReplayLogStatus status = vpn.replayLog().status();
         long origin = broker().administration(call.vpn()).vpn().origin();
         Map<String, Object> attributes = call.attributes(view);
-        attributes.put("createdTime", status.createdMillis() / 1_000);
-        attributes.put("spoolUsageBytes", status.usageBytes());
-        attributes.put("msgSpoolUsage", status.usageBytes());
-        attributes.put(CollectionCounts.MSGS, status.messages());
-        attributes.put("spooledMsgCount", status.messages());
-        attributes.put("oldestMsgId", status.oldestMsgId());
-        attributes.put("oldestReplicationGroupMsgId", formatId(origin, status.oldestMsgId()));
-        attributes.put("oldestSpooledTime", status.oldestTimeMillis() / 1_000);
-        attributes.put("newestMsgId", status.newestMsgId());
-        attributes.put("newestReplicationGroupMsgId", formatId(origin, status.newestMsgId()));
-        attributes.put("newestSpooledTime", status.newestTimeMillis() / 1_000);
-        attributes.put("loggedMsgs", status.loggedMsgs());
-        attributes.put("trimmedMsgs", status.trimmedMsgs());
-        attributes.put("discardReplayLogOverQuota", status.overQuotaMsgs());
-        attributes.put("loggedMsgsLastMinute", status.loggedMsgsLastMinute());
-        attributes.put("trimmedMsgsLastMinute", status.trimmedMsgsLastMinute());
-        attributes.put("loggedBytes", status.loggedBytes());
-        attributes.put("trimmedBytes", status.trimmedBytes());
-        attributes.put("loggedBytesLastMinute", status.loggedBytesLastMinute());
-        attributes.put("trimmedBytesLastMinute", status.trimmedBytesLastMinute());
+        attributes.putAll(statistics(origin).read(status));
         return new Row(
                 view.name(),
                 attributes,

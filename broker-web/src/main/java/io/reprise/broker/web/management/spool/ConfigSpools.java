@@ -3,7 +3,6 @@ package io.reprise.broker.web.management.spool;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
-import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.management.OptimisticRetry;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
@@ -63,7 +62,7 @@ public final class ConfigSpools extends EngineResource {
     @Path(COLLECTION)
     @RolesAllowed(Roles.ADMIN)
     public Response create(@BeanParam SpoolCall call, InputStream json) {
-        return create(call, call.spool(routing, replay), JsonText.readObject(json));
+        return create(call, call.spool(routing, replay), JsonFields.readObject(json));
     }
 
     private static <S> Response create(SpoolCall call, Spool<S> spool, Map<String, @Nullable Object> json) {
@@ -81,7 +80,7 @@ public final class ConfigSpools extends EngineResource {
     @Conditional
     @RolesAllowed(Roles.ADMIN)
     public Response replace(@BeanParam SpoolCall call, InputStream json) {
-        return write(call, call.spool(routing, replay), JsonText.readObject(json), false);
+        return write(call, call.spool(routing, replay), JsonFields.readObject(json), false);
     }
 
     @PATCH
@@ -90,7 +89,7 @@ public final class ConfigSpools extends EngineResource {
     @Consumes({MediaType.APPLICATION_JSON, "application/merge-patch+json"})
     @RolesAllowed(Roles.ADMIN)
     public Response change(@BeanParam SpoolCall call, InputStream json) {
-        return write(call, call.spool(routing, replay), JsonText.readObject(json), true);
+        return write(call, call.spool(routing, replay), JsonFields.readObject(json), true);
     }
 
     private static <S> Response write(

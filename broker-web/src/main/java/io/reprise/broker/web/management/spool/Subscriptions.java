@@ -5,8 +5,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
-import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.management.OptimisticRetry;
+import io.reprise.broker.web.management.SortedListing;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
@@ -48,7 +48,8 @@ public final class Subscriptions extends EngineResource {
         List<TopicFilter> filters =
                 call.requireStored(call.spool(routing, replay)).filters();
         return ListQuery.respond(
-                call.semp(), new FilterListing(filters, call.columns(), filter -> call.row(api, filter)));
+                call.semp(),
+                new SortedListing<>(filters, TopicFilter::text, call.columns(), filter -> call.row(api, filter)));
     }
 
     @GET
@@ -69,7 +70,7 @@ public final class Subscriptions extends EngineResource {
         Spool<?> spool = call.spool(routing, replay);
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(), problems);
-        JsonFields body = call.body(JsonText.readObject(json), problems);
+        JsonFields body = call.body(JsonFields.readObject(json), problems);
         String text = body.takeName(call.filterAttribute(), "a topic filter", TopicFilter::of);
         body.refuseUnknown(Set.of(), "only attributes of a " + call.filterKind());
         problems.throwIfAny();
@@ -86,7 +87,7 @@ public final class Subscriptions extends EngineResource {
         Spool<?> spool = call.spool(routing, replay);
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(), problems);
-        call.body(JsonText.readObject(json), problems)
+        call.body(JsonFields.readObject(json), problems)
                 .takeSame(call.filterAttribute(), call.filter)
                 .refuseUnknown(Set.of(), "only attributes of a " + call.filterKind());
         problems.check(() -> TopicFilter.of(call.filter));

@@ -7,6 +7,7 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.Row;
@@ -20,7 +21,6 @@ import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -28,16 +28,19 @@ import java.util.Map;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class AlarmResource extends EngineResource {
-    public static final Columns COLUMNS = Columns.none()
-            .and(VpnCall.VPN_NAME, String.class)
-            .and("alarmName", String.class)
-            .and("nodeName", String.class)
-            .and("subject", String.class)
-            .and("detail", String.class)
-            .and("whatToDo", String.class)
-            .and("active", Boolean.class)
-            .and("since", Long.class)
-            .and("cleared", Long.class);
+    private static final AttributeTable<NodeAlarm> ATTRIBUTES = new AttributeTable<NodeAlarm>(VpnCall.VPN_NAME)
+            .text("alarmName", row -> row.alarm().code().slug())
+            .text("nodeName", NodeAlarm::node)
+            .text("subject", row -> row.alarm().subject())
+            .text("detail", row -> row.alarm().detail())
+            .text("whatToDo", row -> row.alarm().code().whatToDo())
+            .flag("active", row -> row.alarm().cleared().isEmpty())
+            .time("since", row -> row.alarm().since())
+            .time("cleared", row -> row.alarm().cleared().orElse(Instant.EPOCH));
+
+    public static final Columns COLUMNS = ATTRIBUTES.columns();
+
+    private record NodeAlarm(String node, AlarmView alarm) {}
 
     @GET
     @Path("monitor/msgVpns/{vpn}/alarms")
@@ -56,16 +59,7 @@ public final class AlarmResource extends EngineResource {
 
     /** The row's name combines the alarm's code, subject, start time and node, which together are unique. */
     private static Row row(String link, String node, AlarmView alarm) {
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, alarm.vpnName());
-        attributes.put("alarmName", alarm.code().slug());
-        attributes.put("nodeName", node);
-        attributes.put("subject", alarm.subject());
-        attributes.put("detail", alarm.detail());
-        attributes.put("whatToDo", alarm.code().whatToDo());
-        attributes.put("active", alarm.cleared().isEmpty());
-        attributes.put("since", alarm.since().getEpochSecond());
-        attributes.put("cleared", alarm.cleared().map(Instant::getEpochSecond).orElse(0L));
+        Map<String, Object> attributes = ATTRIBUTES.read(new NodeAlarm(node, alarm), alarm.vpnName());
         String name = alarm.code().slug() + " " + alarm.subject() + " " + alarm.since() + " " + node;
         return new Row(name, attributes, Map.of("uri", link));
     }

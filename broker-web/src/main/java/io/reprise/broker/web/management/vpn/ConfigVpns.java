@@ -9,8 +9,8 @@ import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
-import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.management.OptimisticRetry;
+import io.reprise.broker.web.management.SortedListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
@@ -69,8 +69,9 @@ public final class ConfigVpns extends EngineResource {
         BrokerSpi broker = broker();
         return ListQuery.respond(
                 call,
-                new VpnListing(
+                new SortedListing<>(
                         broker.vpnNames(),
+                        name -> name,
                         columns(call),
                         name -> row(call, broker.administration(name).vpn())));
     }
@@ -93,7 +94,7 @@ public final class ConfigVpns extends EngineResource {
         SempCall call = vpns.semp();
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call, columns(call), problems);
-        JsonFields body = JsonFields.ofConfig(JsonText.readObject(json), problems);
+        JsonFields body = JsonFields.ofConfig(JsonFields.readObject(json), problems);
         String name = body.takeName(VpnCall.VPN_NAME, "the name of the new VPN", VpnName::of);
         VpnSettings settings = body.applyTo(VpnSettings.DEFAULTS, VpnSettings::with);
         problems.throwIfAny();
@@ -107,7 +108,7 @@ public final class ConfigVpns extends EngineResource {
     public Response replace(@BeanParam VpnCall call, InputStream json) {
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.semp()), problems);
-        VpnSettings settings = JsonFields.ofConfig(JsonText.readObject(json), problems)
+        VpnSettings settings = JsonFields.ofConfig(JsonFields.readObject(json), problems)
                 .takeSame(VpnCall.VPN_NAME, call.vpn())
                 .applyTo(VpnSettings.DEFAULTS, VpnSettings::with);
         problems.throwIfAny();
@@ -136,7 +137,7 @@ public final class ConfigVpns extends EngineResource {
     @RolesAllowed(Roles.ADMIN)
     public Response change(@BeanParam VpnCall call, InputStream json) {
         AdministrationSpi vpn = broker().administration(call.vpn());
-        Map<String, @Nullable Object> body = JsonText.readObject(json);
+        Map<String, @Nullable Object> body = JsonFields.readObject(json);
         return OptimisticRetry.run(() -> {
             VpnView view = vpn.vpn();
             Problems problems = new Problems();

@@ -8,6 +8,7 @@ import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.management.SortedListing;
 import io.reprise.broker.web.management.StatisticsAttributes;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
@@ -67,7 +68,8 @@ public final class MonitorVpns extends EngineResource {
     public Response list(@Context UriInfo uri, @Context Request request) {
         SempCall call = new SempCall(request.getMethod(), uri);
         BrokerSpi broker = broker();
-        return ListQuery.respond(call, new VpnListing(broker.vpnNames(), COLUMNS, name -> row(call, broker, name)));
+        return ListQuery.respond(
+                call, new SortedListing<>(broker.vpnNames(), name -> name, COLUMNS, name -> row(call, broker, name)));
     }
 
     @GET

@@ -6,6 +6,7 @@ import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.Row;
@@ -20,7 +21,6 @@ import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -28,14 +28,18 @@ import java.util.Map;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class NodeResource extends EngineResource {
-    public static final Columns COLUMNS = Columns.none()
-            .and("nodeName", String.class)
-            .and("local", Boolean.class)
-            .and("state", String.class)
-            .and("detail", String.class)
-            .and("address", String.class)
-            .and("transactionNodeId", String.class)
-            .and("ownedMsgVpnCount", Long.class);
+    private static final AttributeTable<Node> ATTRIBUTES = new AttributeTable<Node>()
+            .text("nodeName", node -> node.view().name())
+            .flag("local", Node::local)
+            .text("state", node -> node.view().state().slug())
+            .text("detail", node -> node.view().detail())
+            .text("address", node -> node.view().address())
+            .text("transactionNodeId", node -> node.view().transactionNodeId())
+            .number("ownedMsgVpnCount", Node::ownedVpns);
+
+    public static final Columns COLUMNS = ATTRIBUTES.columns();
+
+    private record Node(NodeView view, boolean local, int ownedVpns) {}
 
     @GET
     @Path("monitor/nodes")
@@ -54,14 +58,8 @@ public final class NodeResource extends EngineResource {
     }
 
     private static Row row(SempCall call, NodeView node, String localNode, List<String> owners) {
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put("nodeName", node.name());
-        attributes.put("local", node.name().equals(localNode));
-        attributes.put("state", node.state().slug());
-        attributes.put("detail", node.detail());
-        attributes.put("address", node.address());
-        attributes.put("transactionNodeId", node.transactionNodeId());
-        attributes.put("ownedMsgVpnCount", (long) Collections.frequency(owners, node.name()));
+        Map<String, Object> attributes = ATTRIBUTES.read(
+                new Node(node, node.name().equals(localNode), Collections.frequency(owners, node.name())));
         return new Row(node.name() + " " + node.address(), attributes, Map.of("uri", call.link("monitor", "nodes")));
     }
 }

@@ -10,8 +10,8 @@ import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
-import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
 import io.reprise.broker.web.semp.SempResponses;
@@ -27,23 +27,13 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Lists a VPN's prepared XA branches, and lets an administrator resolve them. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class TransactionResource extends EngineResource {
-    public static final Columns COLUMNS = Columns.none()
-            .and(VpnCall.VPN_NAME, String.class)
-            .and("xid", String.class)
-            .and("state", String.class)
-            .and("node", String.class)
-            .and("preparedTime", Long.class)
-            .and("ageSeconds", Long.class)
-            .and("publishedMsgCount", Long.class)
-            .and("consumedMsgCount", Long.class);
+    public static final Columns COLUMNS = attributes(0).columns();
 
     private final InstantSource clock;
 
@@ -56,13 +46,7 @@ public final class TransactionResource extends EngineResource {
     @Path("monitor/msgVpns/{vpn}/transactions")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        return ListQuery.respond(
-                call.semp(),
-                new RowListing(
-                        COLUMNS,
-                        () -> transactions(call).list().stream()
-                                .map(branch -> row(call, branch))
-                                .toList()));
+        return RowListing.respond(call.semp(), COLUMNS, () -> transactions(call).list(), branch -> row(call, branch));
     }
 
     @GET
@@ -102,16 +86,24 @@ public final class TransactionResource extends EngineResource {
 
     private Row row(VpnCall call, TransactionView branch) {
         String xid = branch.xid().toString();
-        long preparedMillis = branch.preparedTimeMillis();
-        Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, call.vpn());
-        attributes.put("xid", xid);
-        attributes.put("state", branch.state().text());
-        attributes.put("node", branch.node());
-        attributes.put("preparedTime", preparedMillis / 1_000);
-        attributes.put("ageSeconds", preparedMillis == 0 ? 0 : Math.max(0, clock.millis() - preparedMillis) / 1_000);
-        attributes.put("publishedMsgCount", (long) branch.publishedMsgs());
-        attributes.put("consumedMsgCount", (long) branch.consumedMsgs());
-        return new Row(xid, attributes, call.links(List.of(), "monitor", "transactions", xid));
+        return new Row(
+                xid,
+                attributes(clock.millis()).read(branch, call.vpn()),
+                call.links(List.of(), "monitor", "transactions", xid));
+    }
+
+    private static AttributeTable<TransactionView> attributes(long nowMillis) {
+        return new AttributeTable<TransactionView>(VpnCall.VPN_NAME)
+                .text("xid", branch -> branch.xid().toString())
+                .text("state", branch -> branch.state().text())
+                .text("node", TransactionView::node)
+                .number("preparedTime", branch -> branch.preparedTimeMillis() / 1_000)
+                .number("ageSeconds", branch -> ageSeconds(branch.preparedTimeMillis(), nowMillis))
+                .number("publishedMsgCount", TransactionView::publishedMsgs)
+                .number("consumedMsgCount", TransactionView::consumedMsgs);
+    }
+
+    private static long ageSeconds(long preparedMillis, long nowMillis) {
+        return preparedMillis == 0 ? 0 : Math.max(0, nowMillis - preparedMillis) / 1_000;
     }
 }

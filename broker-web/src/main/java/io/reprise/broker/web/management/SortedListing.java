@@ -1,4 +1,4 @@
-package io.reprise.broker.web.management.vpn;
+package io.reprise.broker.web.management;
 
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
@@ -6,12 +6,13 @@ import io.reprise.broker.web.semp.Row;
 import java.util.List;
 import java.util.function.Function;
 
-/** The VPNs of the broker. */
-record VpnListing(List<String> names, Columns columns, Function<String, Row> toRow) implements Listing {
+/** Items that are already sorted by name. Only those on the requested page are converted to rows. */
+public record SortedListing<T>(List<T> items, Function<T, String> name, Columns columns, Function<T, Row> toRow)
+        implements Listing {
     @Override
     public Batch readAfter(String afterName, int limit) {
-        List<Row> page = names.stream()
-                .filter(name -> name.compareTo(afterName) > 0)
+        List<Row> page = items.stream()
+                .filter(item -> name.apply(item).compareTo(afterName) > 0)
                 .limit(limit)
                 .map(toRow)
                 .toList();
@@ -20,6 +21,6 @@ record VpnListing(List<String> names, Columns columns, Function<String, Row> toR
 
     @Override
     public int total() {
-        return names.size();
+        return items.size();
     }
 }
