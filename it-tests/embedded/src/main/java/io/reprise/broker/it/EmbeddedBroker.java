@@ -19,6 +19,7 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.access.Credentials;
@@ -181,19 +182,10 @@ public final class EmbeddedBroker implements AutoCloseable {
     private Queue getOrCreateQueue(String name, EndpointSettings settings) {
         EndpointName queue = EndpointName.ofNew(name);
         if (administration().endpoint(EndpointKind.QUEUE, queue.text()).isEmpty()) {
-            create(queue, settings);
+            Idempotent.create(
+                    () -> administration().createEndpoint(EndpointKind.QUEUE, queue.text(), settings, List.of()));
         }
         return new RepriseQueue(queue.text());
-    }
-
-    private void create(EndpointName queue, EndpointSettings settings) {
-        try {
-            administration().createEndpoint(EndpointKind.QUEUE, queue.text(), settings, List.of());
-        } catch (BrokerException e) {
-            if (e.code() != ErrorCode.ALREADY_EXISTS) {
-                throw e;
-            }
-        }
     }
 
     /**

@@ -8,7 +8,7 @@ import java.security.CodeSource;
 import java.util.Objects;
 
 /** Installs the MariaDB driver as a module in the server's own module folder. */
-final class DriverModule {
+public final class DriverModule {
 
     private DriverModule() {}
 
@@ -41,7 +41,7 @@ final class DriverModule {
                 """);
     }
 
-    private static Path driverJar() {
+    public static Path driverJar() {
         CodeSource source = Objects.requireNonNull(
                 org.mariadb.jdbc.Driver.class.getProtectionDomain().getCodeSource());
         try {

@@ -145,11 +145,6 @@ public final class WildFlyServer implements AutoCloseable {
         return settings.baseDirectory().resolve("log").resolve("console.log");
     }
 
-    /** Returns up to 400 of the last output lines since the last start. */
-    public List<String> lastLogLines() {
-        return requireStarted().lastLines();
-    }
-
     /** Returns the management client of the running server. */
     public ServerManagement management() {
         ChildProcess alive = requireStarted();

@@ -1,13 +1,12 @@
 package io.reprise.broker.it.suite;
 
 import io.reprise.broker.it.server.ApplicationUser;
+import io.reprise.broker.it.server.DriverModule;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.server.SetupScript;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +37,7 @@ final class BrokerInstaller {
 
     /** Deploys the JDBC driver, and adds the datasource that uses it. */
     void addDatasource(BrokerDatabase database) {
-        management.deploy(driverJar(), SetupScript.DRIVER);
+        management.deploy(DriverModule.driverJar(), SetupScript.DRIVER);
         ModelNode add = Operations.createAddOperation(DATASOURCE);
         script.arguments("/subsystem=datasources/data-source=RepriseDS:add")
                 .forEach((name, value) -> add.get(name).set(value));
@@ -136,15 +135,5 @@ final class BrokerInstaller {
         ModelNode read = Operations.createReadAttributeOperation(
                 Operations.createAddress("core-service", "server-environment"), "config-dir");
         return Path.of(management.call(read).asString());
-    }
-
-    private static Path driverJar() {
-        CodeSource source = Objects.requireNonNull(
-                org.mariadb.jdbc.Driver.class.getProtectionDomain().getCodeSource());
-        try {
-            return Path.of(source.getLocation().toURI());
-        } catch (URISyntaxException failure) {
-            throw new IllegalStateException(failure);
-        }
     }
 }
