@@ -133,7 +133,7 @@ class ReplayCrashTest {
             Delivery delivery = session.receive(Duration.ofSeconds(5));
             while (delivery != null || status.state().isRunning()) {
                 if (delivery != null) {
-                    ReplayingProcess.consume(broker.vpn, delivery, events);
+                    ReplayingProcess.consume(broker.core(), broker.vpn, delivery, events);
                 }
                 delivery = session.receive(Duration.ofMillis(100));
                 status = status(broker);

@@ -4,7 +4,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.BacklogRefs;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.replay.ModelEndpoint.Item;
@@ -179,7 +179,7 @@ final class ReplayModelRun extends ReplayModelFixture {
 
     /** Returns whether the message is live in the backlog generation that the delivery refers to. */
     private boolean isInBacklog(Delivery delivery) {
-        AckRef ref = ((EngineDelivery) delivery).ref();
+        AckRef ref = BacklogRefs.of(broker.core(), delivery);
         return broker.core()
                 .callOnCommitter(state -> Objects.requireNonNull(state.endpoint(ref.endpointId()))
                         .contains(ref.generation(), ref.msgId()));

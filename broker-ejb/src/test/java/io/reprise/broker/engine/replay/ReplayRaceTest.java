@@ -3,7 +3,7 @@ package io.reprise.broker.engine.replay;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.BacklogRefs;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -157,18 +157,19 @@ class ReplayRaceTest {
         }
 
         private void settle(Delivery delivery) {
+            Key key = key(delivery);
             if (random.nextInt(8) == 0) {
-                count(target.failures, key(delivery)).incrementAndGet();
+                count(target.failures, key).incrementAndGet();
                 session.release(delivery);
             } else {
                 broker.acknowledge(delivery);
-                count(target.acknowledged, key(delivery)).incrementAndGet();
+                count(target.acknowledged, key).incrementAndGet();
             }
         }
     }
 
-    private static Key key(Delivery delivery) {
-        return new Key(((EngineDelivery) delivery).ref().generation(), delivery.msgId());
+    private Key key(Delivery delivery) {
+        return new Key(BacklogRefs.of(broker.core(), delivery).generation(), delivery.msgId());
     }
 
     private static AtomicInteger count(Map<Key, AtomicInteger> counts, Key key) {

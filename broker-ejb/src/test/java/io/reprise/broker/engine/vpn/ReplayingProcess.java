@@ -1,8 +1,9 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.commit.CommitCounters;
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
-import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.BacklogRefs;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.fixture.TestSettings;
@@ -187,7 +188,11 @@ public final class ReplayingProcess implements AutoCloseable {
         try (DeliverySession session =
                 vpn.bind(new BindRequest(EndpointKind.QUEUE, QUEUE, "child")).openSession()) {
             for (int done = 1; true; done++) {
-                consume(vpn, Objects.requireNonNull(session.receive(Duration.ofSeconds(60))), events);
+                consume(
+                        life.epoch().core(),
+                        vpn,
+                        Objects.requireNonNull(session.receive(Duration.ofSeconds(60))),
+                        events);
                 System.out.println(ACKNOWLEDGED);
                 System.out.flush();
                 publishPermits.release(done % ACKS_PER_PUBLISH == 0 ? 1 : 0);
@@ -235,8 +240,8 @@ public final class ReplayingProcess implements AutoCloseable {
         write(events, "P " + msgId);
     }
 
-    public static void consume(MessageVpn vpn, Delivery delivery, FileOutputStream events) {
-        int generation = ((EngineDelivery) delivery).ref().generation();
+    public static void consume(VpnCore core, MessageVpn vpn, Delivery delivery, FileOutputStream events) {
+        int generation = BacklogRefs.of(core, delivery).generation();
         write(events, "R " + generation + " " + delivery.msgId() + " " + delivery.deliveryCount());
         vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();
         write(events, "A " + generation + " " + delivery.msgId());
