@@ -16,14 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the creation, change, deletion or replacement of a VPN's replay log. Used only by the committer thread. */
-final class ReplayLogChangePlanner {
-    private final String vpn;
-    private final EndpointDirectory directory;
-
-    ReplayLogChangePlanner(String vpn, EndpointDirectory directory) {
-        this.vpn = vpn;
-        this.directory = directory;
-    }
+record ReplayLogChangePlanner(String vpn, EndpointDirectory directory) {
 
     ConfigurationPlan plan(Difference<ReplayLogConfig> difference, VpnState state, long nowMillis) {
         ReplayLogConfig before = difference.before();

@@ -29,18 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Lists and manages an endpoint's messages. Each call uses the VPN's current ownership epoch. Stateless and
  * thread-safe.
  */
-final class EngineMessages implements MessagesSpi {
+record EngineMessages(CallScope scope, EndpointKind kind, String name) implements MessagesSpi {
     private static final int PAGE_SIZE = 1_000;
-
-    private final CallScope scope;
-    private final EndpointKind kind;
-    private final String name;
-
-    EngineMessages(CallScope scope, EndpointKind kind, String name) {
-        this.scope = scope;
-        this.kind = kind;
-        this.name = name;
-    }
 
     @Override
     public List<MessageView> after(long msgId, int limit) {

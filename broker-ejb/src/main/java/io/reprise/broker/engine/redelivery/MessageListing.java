@@ -17,18 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Lists an endpoint's messages for an administrator. Only {@link #content} reads bodies. Not thread-safe. */
-final class MessageListing {
-    private final VpnCore core;
-    private final long originBits;
-    private final EndpointConfig endpoint;
-    private final EndpointDispatch dispatch;
-
-    MessageListing(VpnCore core, long originBits, EndpointConfig endpoint, EndpointDispatch dispatch) {
-        this.core = core;
-        this.originBits = originBits;
-        this.endpoint = endpoint;
-        this.dispatch = dispatch;
-    }
+record MessageListing(VpnCore core, long originBits, EndpointConfig endpoint, EndpointDispatch dispatch) {
 
     long count() {
         return core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))

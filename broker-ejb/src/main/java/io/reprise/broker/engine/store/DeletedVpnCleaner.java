@@ -17,7 +17,7 @@ import org.hibernate.StatelessSession;
  *
  * <p>The clean-up is idempotent and may be repeated after a failure. It may run on any thread.
  */
-final class DeletedVpnCleaner {
+record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
     private static final int ROWS_PER_STATEMENT = 100;
 
     /** All tables with a VPN column, except the log and those whose rows are kept. */
@@ -35,14 +35,6 @@ final class DeletedVpnCleaner {
             "prepared_branch",
             "entry_block",
             "body_chunk");
-
-    private final SessionRunner sessions;
-    private final String vpn;
-
-    DeletedVpnCleaner(SessionRunner sessions, String vpn) {
-        this.sessions = sessions;
-        this.vpn = vpn;
-    }
 
     /**
      * @throws FencedException if the VPN was recreated meanwhile, or another broker is also cleaning it up

@@ -27,17 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Exports and imports the definitions of a broker's VPNs. Each VPN's committer plans its changes, and plans them again
  * when it applies them. It applies either exactly the original plan or nothing [LOG.md L6, ADR 0018]. Stateless.
  */
-final class EngineDefinitions implements BrokerDefinitions {
+record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefinitions {
     private static final List<PlannedAction> MODIFYING_ACTIONS =
             List.of(PlannedAction.CREATE, PlannedAction.CHANGE, PlannedAction.DELETE);
-
-    private final Vpns vpns;
-    private final InstantSource clock;
-
-    EngineDefinitions(Vpns vpns, InstantSource clock) {
-        this.vpns = vpns;
-        this.clock = clock;
-    }
 
     /** Finds and creates the broker's VPNs. */
     interface Vpns {

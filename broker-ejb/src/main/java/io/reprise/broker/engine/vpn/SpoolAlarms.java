@@ -17,22 +17,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Raises a VPN's alarms for filling quotas and for undeliverable or failing messages. Not thread-safe. */
-final class SpoolAlarms {
+record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock) {
     private static final AlarmThreshold DEAD_MESSAGE_QUEUE = new AlarmThreshold(80, 75);
     private static final AlarmThreshold SPOOL = new AlarmThreshold(90, 85);
 
     /** A full log is trimmed to 90 % every few entries, so its usage is often just below that. */
     private static final AlarmThreshold REPLAY_LOG = new AlarmThreshold(89, 80);
-
-    private final VpnSupervisor supervisor;
-    private final Alarms alarms;
-    private final InstantSource clock;
-
-    SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock) {
-        this.supervisor = supervisor;
-        this.alarms = alarms;
-        this.clock = clock;
-    }
 
     /** Updates the alarms of a VPN that this server serves. */
     void check(VpnCore core) {

@@ -17,19 +17,9 @@ import org.apache.qpid.protonj2.types.transport.AMQPHeader;
 import org.jspecify.annotations.Nullable;
 
 /** Offers SASL PLAIN [RFC 4616], and ANONYMOUS if an anonymous user is configured. */
-final class SaslLogin implements SaslServerListener {
+record SaslLogin(WireConnection wire, FrameReader reader, Consumer<WireClient> loggedIn) implements SaslServerListener {
     private static final Symbol PLAIN = Symbol.valueOf("PLAIN");
     private static final Symbol ANONYMOUS = Symbol.valueOf("ANONYMOUS");
-
-    private final WireConnection wire;
-    private final FrameReader reader;
-    private final Consumer<WireClient> loggedIn;
-
-    SaslLogin(WireConnection wire, FrameReader reader, Consumer<WireClient> loggedIn) {
-        this.wire = wire;
-        this.reader = reader;
-        this.loggedIn = loggedIn;
-    }
 
     static CloseReason reasonFor(BrokerException refusal) {
         return switch (refusal.code()) {

@@ -16,16 +16,8 @@ import java.util.Optional;
  * Requests an activation's configured replay each time it binds. The engine ignores a replay id that it has accepted
  * before. Used by one thread at a time.
  */
-final class ActivationReplay {
+record ActivationReplay(String activationName, InstantSource clock) {
     private static final Logger LOG = SafeLogger.of(ActivationReplay.class);
-
-    private final String activationName;
-    private final InstantSource clock;
-
-    ActivationReplay(String activationName, InstantSource clock) {
-        this.activationName = activationName;
-        this.clock = clock;
-    }
 
     /**
      * Requests the replay.

@@ -20,16 +20,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the destination options that make a consumer a live subscriber. Not thread-safe. */
-final class LiveOptions {
+record LiveOptions(String address, Map<String, String> options) {
     static final List<String> NAMES = List.of(TOPIC_DELIVERY, SNAPSHOT, HISTORY, CONFLATE, EPOCH, SEQ);
-
-    private final String address;
-    private final Map<String, String> options;
-
-    private LiveOptions(String address, Map<String, String> options) {
-        this.address = address;
-        this.options = options;
-    }
 
     /** Returns the requested live subscription; empty without live options, or for guaranteed delivery. */
     static Optional<LiveSubscriptionSpec> read(String address, Map<String, String> options) {

@@ -16,18 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 
 /** Kills the VPN's owner node halfway through publishing, and measures when the other node delivers again. */
-final class Failover {
+record Failover(ClusterNode owner, ClusterNode survivor, PrintStream out) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
-    private final ClusterNode owner;
-    private final ClusterNode survivor;
-    private final PrintStream out;
-
-    Failover(ClusterNode owner, ClusterNode survivor, PrintStream out) {
-        this.owner = owner;
-        this.survivor = survivor;
-        this.out = out;
-    }
 
     /** Deploys the owner's beans. The queues are exclusive, so the beans deployed later stand by and the order is kept. */
     void prepare() {

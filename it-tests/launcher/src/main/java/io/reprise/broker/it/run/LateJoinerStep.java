@@ -10,22 +10,10 @@ import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The step that deploys a bean after publishing, which gets a full replay in order and then a live message. */
-final class LateJoinerStep {
+record LateJoinerStep(ServerManagement management, RepriseClient client, DemonstrationClient calls, PrintStream out) {
 
     /** The number of lines to print; the rest of the 1,707 add nothing new. */
     private static final int LINES_SHOWN = 5;
-
-    private final ServerManagement management;
-    private final RepriseClient client;
-    private final DemonstrationClient calls;
-    private final PrintStream out;
-
-    LateJoinerStep(ServerManagement management, RepriseClient client, DemonstrationClient calls, PrintStream out) {
-        this.management = management;
-        this.client = client;
-        this.calls = calls;
-        this.out = out;
-    }
 
     /** Deletes an earlier run's queue, and so its used {@code replayId}, so that the bean replays in every run. */
     void prepare() {

@@ -4,15 +4,7 @@ import io.reprise.broker.it.demo.DemonstrationResult;
 import java.io.PrintStream;
 
 /** The demonstration step that publishes the week's events, and prints the messages as the two beans receive them. */
-final class PublishingStep {
-
-    private final DemonstrationClient calls;
-    private final PrintStream out;
-
-    PublishingStep(DemonstrationClient calls, PrintStream out) {
-        this.calls = calls;
-        this.out = out;
-    }
+record PublishingStep(DemonstrationClient calls, PrintStream out) {
 
     void run(String run, Counts counts) {
         out.println("Demonstration: publishing " + DemonstrationResult.EVENTS + " earthquakes; the two beans receive:");

@@ -6,20 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Enables the replay log before anything is published. The log keeps its messages between runs. */
-final class ReplayLogStep {
+record ReplayLogStep(RepriseClient client, PrintStream out) {
 
     private static final String NAME = "demonstration";
 
     /** Enough for about ten runs, after which the oldest messages are trimmed. */
     private static final int QUOTA_MB = 20;
-
-    private final RepriseClient client;
-    private final PrintStream out;
-
-    ReplayLogStep(RepriseClient client, PrintStream out) {
-        this.client = client;
-        this.out = out;
-    }
 
     /** Creates the log, or enables the VPN's existing one, for all topics. */
     void enable() {

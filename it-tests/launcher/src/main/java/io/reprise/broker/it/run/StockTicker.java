@@ -7,17 +7,9 @@ import java.io.PrintStream;
 import java.util.List;
 
 /** The step for snapshots: a late subscriber receives the last price of each share, and then each update. */
-final class StockTicker {
+record StockTicker(SubjectClient subjects, PrintStream out) {
 
     private static final String FILTER = "/Stocks/>";
-
-    private final SubjectClient subjects;
-    private final PrintStream out;
-
-    StockTicker(SubjectClient subjects, PrintStream out) {
-        this.subjects = subjects;
-        this.out = out;
-    }
 
     void run(Counts counts) {
         StockPrices prices = StockPrices.read();
