@@ -2,7 +2,6 @@ package io.reprise.broker.model.json;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.message.Utf8Text;
 import jakarta.json.Json;
 import jakarta.json.JsonConfig;
 import jakarta.json.JsonNumber;
@@ -16,6 +15,9 @@ import jakarta.json.stream.JsonParserFactory;
 import jakarta.json.stream.JsonParsingException;
 import java.io.StringReader;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +69,14 @@ public final class StrictJson {
 
     /** @throws BrokerException PARSE_ERROR if the bytes are not UTF-8 */
     private static String decode(byte[] utf8, String source) {
-        return Utf8Text.tryDecode(utf8).orElseThrow(() -> unreadable(source, "it is not UTF-8"));
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(utf8))
+                    .toString();
+        } catch (CharacterCodingException notUtf8) {
+            throw unreadable(source, "it is not UTF-8");
+        }
     }
 
     /** Parses one JSON object from UTF-8 to plain values, as {@link #toMap} does. Blank input is an empty object. */
