@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnerDirectory {
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<String>> cutOffListeners = new CopyOnWriteArrayList<>();
     private volatile Map<String, Owner> owners = Map.of();
     private volatile @Nullable Membership membership;
     private volatile long readNanos = System.nanoTime();
@@ -55,6 +56,15 @@ public final class OwnerDirectory {
     /** Returns whether the owners were read from the database within the given time. */
     public boolean wasReadWithin(Duration time) {
         return System.nanoTime() - readNanos < time.toNanos();
+    }
+
+    /** Passes on another node's report that it cannot read the database. */
+    public void reportCutOff(String address) {
+        cutOffListeners.forEach(listener -> listener.accept(address));
+    }
+
+    void onCutOff(Consumer<String> listener) {
+        cutOffListeners.add(listener);
     }
 
     /** Adopts the later epochs that another node has read. This node's next read replaces them. */

@@ -49,6 +49,11 @@ public final class OwnerElection {
                 .membership()
                 .orElseGet(() -> new StandaloneMembership(UUID.randomUUID().toString()));
         observations = new OwnerObservations(table.ownerSilence(), directory::successor);
+        directory.onCutOff(this::cutOff);
+    }
+
+    private synchronized void cutOff(String address) {
+        observations.cutOff(address);
     }
 
     /** Returns how often {@link #read} must be called. */

@@ -46,9 +46,17 @@ final class OwnerObservations {
         /** Whether an owner without heartbeats was found to hold the named lock. */
         boolean locked;
 
+        /** Whether the owner has reported, during its present silence, that it cannot reach the database. */
+        boolean cutOff;
+
         Observed(OwnerRow row, long nowNanos) {
             this.row = row;
             unchangedSinceNanos = nowNanos;
+        }
+
+        void restartSilence(long nowNanos) {
+            unchangedSinceNanos = nowNanos;
+            cutOff = false;
         }
     }
 
@@ -76,12 +84,18 @@ final class OwnerObservations {
         vpns.keySet().retainAll(rows.stream().map(OwnerRow::vpn).collect(Collectors.toSet()));
         rows.forEach(this::update);
         if (restart) {
-            vpns.values().forEach(observed -> observed.unchangedSinceNanos = nowNanos);
+            vpns.values().forEach(observed -> observed.restartSilence(nowNanos));
         }
     }
 
     void readFailed() {
         interrupted = true;
+    }
+
+    /** Halves the silence permitted to the node with this address, as if it had left the view. Its lease ends before that. */
+    void cutOff(String address) {
+        vpns.values()
+                .forEach(observed -> observed.cutOff |= observed.row.address().equals(address));
     }
 
     void update(OwnerRow row) {
@@ -92,7 +106,7 @@ final class OwnerObservations {
         }
         if (!observed.row.equals(row)) {
             observed.row = row;
-            observed.unchangedSinceNanos = readNanos;
+            observed.restartSilence(readNanos);
             observed.heartbeatNanos = readNanos;
         }
     }
@@ -170,7 +184,7 @@ final class OwnerObservations {
         if (!row.usesHeartbeat()) {
             return !observed.locked;
         }
-        long limitNanos = inView.test(row.address()) ? silenceNanos : silenceNanos / 2;
+        long limitNanos = inView.test(row.address()) && !observed.cutOff ? silenceNanos : silenceNanos / 2;
         return row.released() || (!interrupted && readNanos - observed.unchangedSinceNanos >= limitNanos);
     }
 }

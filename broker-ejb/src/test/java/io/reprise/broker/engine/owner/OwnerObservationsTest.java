@@ -2,20 +2,26 @@ package io.reprise.broker.engine.owner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.store.OwnerRow;
+import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @NullMarked
 class OwnerObservationsTest {
     private static final Set<String> SURVIVOR = Set.of("b");
+    private static final Set<String> BOTH = Set.of("a", "b");
     private final OwnerObservations observations =
             new OwnerObservations(Duration.ofSeconds(6), row -> Optional.empty());
     private List<OwnerRow> rows = List.of(row("v", "a", 0, false));
@@ -28,7 +34,52 @@ class OwnerObservationsTest {
 
     @Test
     void waitsSixSecondsForAnOwnerInTheView() {
-        assertThat(millisUntilDue(Set.of("a", "b"))).isEqualTo(6_000);
+        assertThat(millisUntilDue(BOTH)).isEqualTo(6_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 1000", "c, 4000"})
+    void waitsThreeSecondsOnlyForAnOwnerThatReportsTheLossOfItsDatabase(String reporter, long remainingMillis) {
+        for (int reads = 0; reads < 8; reads++) {
+            read(BOTH);
+        }
+
+        observations.cutOff(reporter);
+
+        assertThat(millisUntilDue(BOTH)).isEqualTo(remainingMillis);
+    }
+
+    @Test
+    void aHeartbeatWithdrawsTheReport() {
+        read(BOTH);
+        observations.cutOff("a");
+
+        rows = List.of(row("v", "a", 1, false));
+
+        assertThat(millisUntilDue(BOTH)).isEqualTo(6_000);
+    }
+
+    @Test
+    void ignoresAReportFromAnOutageThatBothNodesSaw() {
+        read(BOTH);
+        observations.readFailed();
+        observations.cutOff("a");
+
+        assertThat(millisUntilDue(BOTH)).isEqualTo(6_000);
+    }
+
+    @Test
+    void anOwnerWithoutItsDatabaseReportsThatToTheOtherNodes() {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
+            OwnerDirectory directory = cluster.node(1).engine().shared(OwnerDirectory.class, OwnerDirectory::new);
+            String owner = directory.owner(Broker.DEFAULT_VPN).orElseThrow().address();
+            Set<String> reported = ConcurrentHashMap.newKeySet();
+            directory.onCutOff(reported::add);
+
+            cluster.node(0).loseDatabase();
+
+            InMemoryCluster.soon().until(() -> reported.contains(owner));
+        }
     }
 
     @Test
@@ -64,7 +115,7 @@ class OwnerObservationsTest {
     void takesAReleasedVpnAtOnceWhileItsOwnerIsStillInTheView() {
         rows = List.of(row("v", "a", 0, true));
 
-        assertThat(millisUntilDue(Set.of("a", "b"))).isZero();
+        assertThat(millisUntilDue(BOTH)).isZero();
     }
 
     @Test

@@ -134,7 +134,7 @@ public final class ClusterRoutes implements Routes, Membership {
         }
         state = State.JOINED;
         schedulePeriodically(MAINTENANCE_INTERVAL, "link maintenance", this::maintain);
-        schedulePeriodically(Duration.ofMillis(250), "owner reports", reports::askIfCutOff);
+        schedulePeriodically(Duration.ofMillis(250), "owner reports", () -> reports.askIfCutOff(address()));
         schedulePeriodically(Duration.ofSeconds(1), "link keep-alive", links::secondPassed);
         schedulePeriodically(
                 Duration.ofSeconds(1),

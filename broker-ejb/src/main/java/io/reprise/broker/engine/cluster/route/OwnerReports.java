@@ -4,12 +4,16 @@ import io.reprise.broker.engine.cluster.ClusterEngine;
 import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.engine.owner.Owner;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Lets a node that cannot read the database learn of takeovers from the nodes that can. Thread-safe, and never blocks. */
+/**
+ * Lets a node that cannot read the database learn of takeovers from the nodes that can. Its request carries its address, so that they
+ * replace it sooner. Thread-safe, and never blocks.
+ */
 final class OwnerReports {
     private static final String TOPIC = "owners";
     private static final ValueCodec<Report> REPORT = ValueCodec.of(Report.class);
@@ -23,10 +27,11 @@ final class OwnerReports {
     OwnerReports(ClusterEngine engine, Peers peers) {
         this.engine = engine;
         this.peers = peers;
-        peers.serve(
-                TOPIC,
-                request -> CompletableFuture.completedFuture(REPORT.encode(
-                        new Report(readsDatabase() ? engine.owners().owners() : Map.of()))));
+        peers.serve(TOPIC, request -> {
+            engine.owners().reportCutOff(new String(request, StandardCharsets.UTF_8));
+            return CompletableFuture.completedFuture(
+                    REPORT.encode(new Report(readsDatabase() ? engine.owners().owners() : Map.of())));
+        });
     }
 
     /** Uses a time limit shorter than the silence after which an owner is replaced. */
@@ -35,13 +40,13 @@ final class OwnerReports {
     }
 
     /** Asks the other nodes, unless this one reads the owners itself. A request that fails is repeated by the next call. */
-    void askIfCutOff() {
+    void askIfCutOff(String ownAddress) {
         if (readsDatabase()) {
             return;
         }
         for (Peers.Peer peer : peers.members()) {
             if (!peer.node().equals(peers.node()) && asked.add(peer.node())) {
-                var unused = peers.request(peer.node(), TOPIC, new byte[0])
+                var unused = peers.request(peer.node(), TOPIC, ownAddress.getBytes(StandardCharsets.UTF_8))
                         .thenAccept(answer ->
                                 engine.owners().learn(REPORT.decode(answer).owners()))
                         .whenComplete((done, failure) -> asked.remove(peer.node()));
