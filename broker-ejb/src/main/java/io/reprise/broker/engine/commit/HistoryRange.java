@@ -19,7 +19,13 @@ import java.util.function.Consumer;
  * message is missing or the message lies above the checkpoint's history floor (see {@link HistoryChanges}).
  */
 final class HistoryRange {
-    private static final int ENTRIES_PER_PAGE = 128;
+    /** This many heads fit in memory whatever their size. */
+    private static final int MIN_ENTRIES_PER_PAGE = 128;
+
+    /** Small entries are read in larger pages, because a takeover waits for every query. */
+    private static final int MAX_ENTRIES_PER_PAGE = 4_096;
+
+    private static final long PAGE_BYTES = 4 << 20;
 
     private final VpnStore store;
     private final long floorMsgId;
@@ -49,10 +55,25 @@ final class HistoryRange {
         this.fromCommitNo = state.lastCommitNo() + 1;
         this.missingThroughMsgId = state.lastMsgId();
 
-        List<EntryIndex.Location> page = state.entries().before(fromCommitNo, ENTRIES_PER_PAGE);
-        while (!page.isEmpty() && include(page.get(page.size() - 1).commitNo())) {
-            page = state.entries().before(fromCommitNo, ENTRIES_PER_PAGE);
+        long first = startOfPage(state.entries());
+        while (first < fromCommitNo && include(first)) {
+            first = startOfPage(state.entries());
         }
+    }
+
+    /** Returns the first entry of the page that precedes the range, or the range's own start if no entry does. */
+    private long startOfPage(EntryIndex index) {
+        long first = fromCommitNo;
+        long bytes = 0;
+        int entries = 0;
+        for (EntryIndex.Location entry : index.before(fromCommitNo, MAX_ENTRIES_PER_PAGE)) {
+            bytes += index.storedBytes(entry.commitNo());
+            if (++entries > MIN_ENTRIES_PER_PAGE && bytes > PAGE_BYTES) {
+                break;
+            }
+            first = entry.commitNo();
+        }
+        return first;
     }
 
     /** Extends the range back to an entry. Returns false if it ends before that. */
