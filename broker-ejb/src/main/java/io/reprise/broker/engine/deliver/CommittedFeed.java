@@ -4,6 +4,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.IdRanges;
 import io.reprise.broker.model.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,11 +201,22 @@ final class CommittedFeed {
 
     private void fill(EndpointState state, Set<AckRef> inDoubtAcks) {
         long nowMillis = monitor.context().clock().millis();
-        state.forEach((lane, msgId) -> load(state, lane, msgId, inDoubtAcks, nowMillis));
+        IdRanges free = new IdRanges(monitor.messages()::loadFree);
+        state.forEach((lane, msgId) -> {
+            if (state.note(msgId).isEmpty() && !isInDoubt(msgId, inDoubtAcks)) {
+                free.visit(lane, msgId);
+            } else {
+                load(state, lane, msgId, inDoubtAcks, nowMillis);
+            }
+        });
+        free.flush();
     }
 
     private void load(EndpointState state, int lane, long msgId, Set<AckRef> inDoubtAcks, long nowMillis) {
-        boolean inDoubt = !inDoubtAcks.isEmpty() && inDoubtAcks.contains(monitor.ref(msgId, 0));
-        monitor.messages().load(state, lane, msgId, inDoubt, nowMillis);
+        monitor.messages().load(state.note(msgId), lane, msgId, isInDoubt(msgId, inDoubtAcks), nowMillis);
+    }
+
+    private boolean isInDoubt(long msgId, Set<AckRef> inDoubtAcks) {
+        return !inDoubtAcks.isEmpty() && inDoubtAcks.contains(monitor.ref(msgId, 0));
     }
 }

@@ -127,6 +127,23 @@ final class FreeMessages {
         router.freed(priority, msgId);
     }
 
+    /**
+     * Adds an inclusive range. Each block of the bitmap begins with a single id, because a block that is created from a range is
+     * run-length encoded, which makes later removals slow.
+     */
+    void addRange(int lane, long firstMsgId, long lastMsgId) {
+        long first = firstMsgId;
+        while (first <= lastMsgId) {
+            long last = index != null || router.isUsed() ? first : Math.min(lastMsgId, first | 0xFFFF);
+            add(lane, first);
+            if (last > first) {
+                ids(lane).addRange(first, last + 1);
+                add(lane, last); // updates the lane's bounds
+            }
+            first = last + 1;
+        }
+    }
+
     /** Records the lane of a message that is not free now, but may become free. */
     void addTaken(int lane, long msgId) {
         int storedLane = Lanes.withPartition(Lanes.priority(lane), Lanes.partition(lane));

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.collection.PackedMap;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.Note;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.MessageState;
@@ -68,17 +68,23 @@ final class MessageStateTable {
         return expirations.getOrDefault(copyMsgId, 0L);
     }
 
-    void load(EndpointState state, int lane, long msgId, boolean inDoubt, long nowMillis) {
-        int countedAttempts = inDoubt ? state.attempts(msgId) : Math.max(state.attempts(msgId), state.presented(msgId));
+    /** Loads an inclusive range of messages that have no delivery state. */
+    void loadFree(int lane, long firstMsgId, long lastMsgId) {
+        free.addRange(effectiveLane(lane), firstMsgId, lastMsgId);
+        assert LongStream.rangeClosed(firstMsgId, lastMsgId).allMatch(id -> transitions.check(id, deliveryState(id)));
+    }
+
+    void load(Note note, int lane, long msgId, boolean inDoubt, long nowMillis) {
+        int countedAttempts = inDoubt ? note.attempts() : Math.max(note.attempts(), note.presented());
         if (countedAttempts > 0) {
             raiseAttempts(msgId, countedAttempts);
         }
-        state.strikes(msgId).ifPresent(strikes -> remoteHistory.markDoubted(msgId, strikes));
-        long expirationMillis = state.expirationMillis(msgId);
+        note.strikes().ifPresent(strikes -> remoteHistory.markDoubted(msgId, strikes));
+        long expirationMillis = note.expirationMillis();
         if (expirationMillis != 0) {
             expirations.put(msgId, expirationMillis);
         }
-        long untilMillis = state.delayedUntilMillis(msgId);
+        long untilMillis = note.delayedUntilMillis();
         if (inDoubt) {
             free.addTaken(effectiveLane(lane), msgId);
             undeliverable.markInDoubt(msgId);

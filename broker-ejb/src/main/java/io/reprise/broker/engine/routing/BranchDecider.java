@@ -221,7 +221,7 @@ final class BranchDecider {
                             ack.endpointId(),
                             ack.generation(),
                             ack.msgId(),
-                            endpointState.strikes(ack.msgId()).orElse(0)));
+                            endpointState.note(ack.msgId()).strikes().orElse(0)));
                 }
                 int attempts = Math.max(
                         endpointState.attempts(ack.generation(), ack.msgId()) + (batch ? 0 : 1),

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -391,10 +390,8 @@ public final class EndpointState {
         changeNote(generation, msgId, commitNo, note -> note.withStrikes(strikes));
     }
 
-    /** Returns how many lost connections are attributed to a message; empty if it is not under suspicion. */
-    public OptionalInt strikes(long msgId) {
-        int doubt = backlogs.note(msgId).doubt();
-        return doubt == 0 ? OptionalInt.empty() : OptionalInt.of(doubt - 1);
+    public Note note(long msgId) {
+        return backlogs.note(msgId);
     }
 
     /** Records that a moved message shares the body of an original. */

@@ -157,16 +157,31 @@ public final class EntryIndex {
     }
 
     /** Adds a reference to the entry that holds a message. */
-    synchronized void retain(long msgId) {
-        adjustReferencesOf(msgId, 1);
-        if (recounting && locate(msgId)) {
-            usage.onRecounted(foundBlock, foundSlot, msgId);
+    void retain(long msgId) {
+        retain(msgId, msgId);
+    }
+
+    /** Adds a reference for each message of an inclusive range, in one step per entry. */
+    synchronized void retain(long firstMsgId, long lastMsgId) {
+        long first = firstMsgId;
+        while (first <= lastMsgId) {
+            long last = first;
+            if (locate(first)) {
+                last = Math.min(lastMsgId, foundBlock.lastMsgId(foundSlot));
+                adjustReferences(foundBlock, foundSlot, (int) (last - first + 1));
+                if (recounting) {
+                    usage.onRecounted(foundBlock, foundSlot, first, last);
+                }
+            }
+            first = last + 1;
         }
     }
 
     /** Releases a reference to the entry that holds a message. */
     synchronized void release(long msgId) {
-        adjustReferencesOf(msgId, -1);
+        if (locate(msgId)) {
+            adjustReferences(foundBlock, foundSlot, -1);
+        }
     }
 
     synchronized void retainEntry(long commitNo) {
@@ -187,12 +202,6 @@ public final class EntryIndex {
                 sizeBytes,
                 (block, slot, released) -> releases.add(() -> adjustReferences(block, slot, (int) -released)));
         releases.forEach(Runnable::run);
-    }
-
-    private void adjustReferencesOf(long msgId, int delta) {
-        if (locate(msgId)) {
-            adjustReferences(foundBlock, foundSlot, delta);
-        }
     }
 
     /** Points {@link #foundBlock} and {@link #foundSlot} at a message's entry. Lookups come in runs, so the last result is tried first. */

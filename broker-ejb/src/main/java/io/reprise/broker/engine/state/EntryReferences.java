@@ -97,10 +97,16 @@ final class EntryReferences {
         return head.messages().get(head.messages().size() - 1).msgId();
     }
 
-    /** Adds a queued message's references. {@code rootMsgId} is the original whose body it shares, or 0. */
-    void retain(long msgId, long rootMsgId) {
-        entries.retain(msgId);
-        retainRoot(rootMsgId);
+    /** Adds the references of a recovered backlog. */
+    void recount(Backlog backlog) {
+        IdRanges ranges = new IdRanges((lane, first, last) -> entries.retain(first, last));
+        backlog.forEach(ranges);
+        ranges.flush();
+        backlog.notes().forEach((msgId, note) -> {
+            if (backlog.contains(msgId)) {
+                retainRoot(note.rootMsgId());
+            }
+        });
     }
 
     /** Adds a reference to the original of a moved message. Does nothing for 0. */

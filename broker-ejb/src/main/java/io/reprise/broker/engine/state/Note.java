@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.state;
 
+import java.util.OptionalInt;
+
 /**
  * The durable delivery state of one message on one endpoint. Most messages have none.
  *
@@ -12,7 +14,7 @@ package io.reprise.broker.engine.state;
  * @param doubt 0 if the message is not under suspicion; otherwise one plus the lost connections attributed to it
  * @param asOf the commit that the loaded checkpoint row reflects; 0 if it was not loaded
  */
-record Note(
+public record Note(
         int attempts,
         int presented,
         long delayedUntilMillis,
@@ -21,6 +23,11 @@ record Note(
         int doubt,
         long asOf) {
     static final Note NONE = new Note(0, 0, 0, 0, 0, 0, 0);
+
+    /** Returns how many lost connections are attributed to the message; empty if it is not under suspicion. */
+    public OptionalInt strikes() {
+        return doubt == 0 ? OptionalInt.empty() : OptionalInt.of(doubt - 1);
+    }
 
     Note withAttempts(int newAttempts, long delayedUntil) {
         return new Note(newAttempts, 0, delayedUntil, rootMsgId, expirationMillis, doubt, 0);
@@ -47,7 +54,7 @@ record Note(
     }
 
     /** Returns whether all values are at their defaults, so that the note need not be stored. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return attempts == 0
                 && presented == 0
                 && delayedUntilMillis == 0

@@ -84,11 +84,16 @@ final class UsageIndex {
         block.usage.releases.set(slot, messages > 1 ? messages : 0);
     }
 
-    /** Records that a recount found a reference to a message. */
-    void onRecounted(IndexBlock block, int slot, long msgId) {
-        if (block.usage.releases.get(slot) > 0 && !recounted.contains(msgId)) {
-            recounted.addLong(msgId);
-            block.usage.addReleases(slot, -1);
+    /** Records that a recount found references to an inclusive range of an entry's messages. */
+    void onRecounted(IndexBlock block, int slot, long firstMsgId, long lastMsgId) {
+        if (lastMsgId - firstMsgId + 1 == block.messages.get(slot)) {
+            block.usage.releases.set(slot, 0);
+        }
+        for (long msgId = firstMsgId; msgId <= lastMsgId && block.usage.releases.get(slot) > 0; msgId++) {
+            if (!recounted.contains(msgId)) {
+                recounted.addLong(msgId);
+                block.usage.addReleases(slot, -1);
+            }
         }
     }
 

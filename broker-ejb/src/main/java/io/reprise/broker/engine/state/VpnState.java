@@ -191,7 +191,7 @@ public final class VpnState {
     /** Adds the reference for a copy that a replay put on an endpoint. */
     private void onCopied(long msgId) {
         if (countsReferences) {
-            references.retain(msgId, 0);
+            references.entries().retain(msgId);
         }
     }
 
@@ -264,10 +264,7 @@ public final class VpnState {
         dropped.clear();
         for (EndpointState endpoint : endpoints.values()) {
             endpoint.dropUnknownBacklogs();
-            for (Backlog backlog : endpoint.backlogs()) {
-                backlog.forEach((lane, msgId) ->
-                        references.retain(msgId, backlog.notes().get(msgId).rootMsgId()));
-            }
+            endpoint.backlogs().forEach(references::recount);
         }
         for (BranchState branch : branches.all()) {
             references.retainEntry(branch.prepareCommitNo());

@@ -66,6 +66,24 @@ class RecoveryTest {
     }
 
     @Test
+    void recountsRunsOfIdsThatCoverEntriesWhollyOrInPart() {
+        long other = QUEUE + 1;
+        fixture.commit(new EndpointCreated(QUEUE), new EndpointCreated(other));
+        List<Long> entries = LongStream.of(1, 5, 9)
+                .mapToObj(first -> fixture.commit(LongStream.range(first, first + 4)
+                        .mapToObj(msgId -> message(msgId, false, QUEUE, other))
+                        .toList()))
+                .toList();
+        fixture.commit(removed(QUEUE, 1, 2, 11), removed(other, 1, 5, 6, 7, 8, 9, 11));
+        fixture.checkpoint();
+
+        fixture.crash();
+
+        assertThat(entries).map(fixture.state().entries()::references).containsExactly(5, 4, 5);
+        assertThat(entries).map(fixture.state().entries()::releases).containsExactly(1L, 0L, 1L);
+    }
+
+    @Test
     void loggedEntryIsNotReclaimableAfterRecovery() {
         fixture.commit(new EndpointCreated(QUEUE));
         long logged = fixture.commit(List.of(message(1, true, QUEUE)));

@@ -1,0 +1,38 @@
+package io.reprise.broker.engine.deliver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.state.IdRanges;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class FreeMessagesTest {
+    private final FreeMessages free = new FreeMessages(new Partitions());
+
+    @Test
+    void loadsConsecutiveIdsOfALaneInOneStep() {
+        long[] high = LongStream.rangeClosed(65_535, 200_000)
+                .filter(id -> id != 131_074)
+                .toArray();
+        long[] low = {200_001, 200_002, 200_004};
+        List<Long> steps = new ArrayList<>();
+        IdRanges ranges = new IdRanges((lane, first, last) -> {
+            steps.add(first);
+            free.addRange(lane, first, last);
+        });
+
+        LongStream.of(high).forEach(id -> ranges.visit(5, id));
+        LongStream.of(low).forEach(id -> ranges.visit(4, id));
+        ranges.flush();
+
+        assertThat(steps).containsExactly(65_535L, 131_075L, 200_001L, 200_004L);
+        assertThat(free.lane(200_001)).isEqualTo(4);
+        assertThat(LongStream.generate(free::takeNext)
+                        .takeWhile(id -> id != FreeMessages.NONE)
+                        .toArray())
+                .isEqualTo(LongStream.concat(LongStream.of(high), LongStream.of(low))
+                        .toArray());
+    }
+}
