@@ -32,8 +32,10 @@ final class BrowseCursor {
      * @param isCopy whether a replay added it; it then expires at {@code expirationMillis} instead of the time in its
      *     metadata
      * @param expirationMillis a copy's expiration time, in epoch milliseconds; 0 means never
+     * @param delayedUntilMillis the earliest time of the next attempt, in epoch milliseconds
      */
-    record BrowseItem(int lane, long msgId, int attempts, boolean isCopy, long expirationMillis) {}
+    record BrowseItem(
+            int lane, long msgId, int attempts, boolean isCopy, long expirationMillis, long delayedUntilMillis) {}
 
     /** Returns the next page. It is empty at the end of the backlog, or if the endpoint was deleted. */
     List<BrowseItem> page(VpnState state) {
@@ -82,6 +84,11 @@ final class BrowseCursor {
 
     private static BrowseItem item(EndpointState endpoint, int lane, long msgId) {
         return new BrowseItem(
-                lane, msgId, endpoint.attempts(msgId), endpoint.isCopy(msgId), endpoint.expirationMillis(msgId));
+                lane,
+                msgId,
+                endpoint.attempts(msgId),
+                endpoint.isCopy(msgId),
+                endpoint.expirationMillis(msgId),
+                endpoint.delayedUntilMillis(msgId));
     }
 }

@@ -12,6 +12,7 @@ import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.StoredMessage;
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
@@ -64,7 +65,7 @@ final class EngineBrowse implements Browse {
             BrowsedMessage message = visit(item);
             page.remove();
             cursor.advancePast(item);
-            if (message != null && matchesSelector(message)) {
+            if (message != null && isVisible(item, message) && matchesSelector(message)) {
                 return message;
             }
             item = nextItem();
@@ -79,6 +80,13 @@ final class EngineBrowse implements Browse {
         BrowsedMessage browsed = search.excludes(item.msgId()) ? null : tryRead(item);
         search.visited(item.lane(), item.msgId(), browsed == null ? null : browsed.message());
         return browsed;
+    }
+
+    /** Hides a message before its first delivery time [JMS 3.1 {@code QueueBrowser}] and after its expiry. */
+    private boolean isVisible(BrowseItem item, BrowsedMessage message) {
+        long nowMillis = core.clock().millis();
+        return (item.attempts() > 0 || item.delayedUntilMillis() <= nowMillis)
+                && !Expiry.hasPassed(message.expirationMillis(), nowMillis);
     }
 
     private boolean matchesSelector(BrowsedMessage message) {

@@ -5,7 +5,9 @@ import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -15,13 +17,19 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.topic.TopicName;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that browsing returns an endpoint's messages in delivery order and changes nothing. */
 class BrowseTest {
@@ -69,6 +77,53 @@ class BrowseTest {
         assertThat(broker.queueStatistics("q").bindCount()).isEqualTo(1);
         assertThat(broker.spooled("q")).isEqualTo(2);
         assertThat(TestVpn.nextText(session)).isEqualTo("b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "JMSCorrelationID = 'c'"})
+    void showsAMessageOnlyBetweenItsDeliveryTimeAndItsExpiry(String selector) {
+        broker.createQueue("q", queue().with(EndpointAttributes.DELIVERY_DELAY, 1L), "q");
+        MessageBuilder message = Message.to(TopicName.of("q")).correlationId("c");
+        broker.publish(message.text("plain").build());
+        broker.publish(message.text("timed")
+                .deliveryTimeMillis(broker.clock.millis() + 2_000)
+                .ttlMillis(3_000)
+                .build());
+
+        List<List<String>> bySecond = new ArrayList<>();
+        for (int second = 0; second < 4; second++) {
+            bySecond.add(readRemaining(browse(selector)));
+            broker.clock.advance(Duration.ofSeconds(1));
+        }
+
+        assertThat(bySecond)
+                .containsExactly(List.of(), List.of("plain#1"), List.of("plain#1", "timed#1"), List.of("plain#1"));
+    }
+
+    @Test
+    void showsAMessageThatWaitsForRedelivery() {
+        broker.createQueue("q", queue().with(EndpointAttributes.REDELIVERY_DELAY_ENABLED, true), "q");
+        DeliverySession session = broker.consume("q");
+        session.release(broker.publishAndReceive(session, "q", "a"));
+        broker.awaitCommitter();
+
+        assertThat(readRemaining(browse(""))).containsExactly("a#2");
+    }
+
+    @Test
+    void hidesAReplayedMessageUntilItsDeliveryTime() {
+        ReplayLogs.enable(broker);
+        broker.publish(Message.to(TopicName.of("q"))
+                .deliveryTimeMillis(broker.clock.millis() + 1_000)
+                .text("a")
+                .build());
+        broker.createQueue("q", "q");
+        broker.administration.replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        await().until(() -> broker.spooled("q") == 1);
+
+        assertThat(readRemaining(browse(""))).isEmpty();
+        broker.clock.advance(Duration.ofSeconds(1));
+        assertThat(readRemaining(browse(""))).containsExactly("a#1");
     }
 
     @Test
