@@ -1,14 +1,18 @@
 package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.commit.AdmissionCheck.Rejection;
+import io.reprise.broker.engine.deliver.StoredContent;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.Alias;
+import io.reprise.broker.engine.log.KeyHash;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.List;
@@ -23,8 +27,12 @@ public final class CopyOperation extends Operation {
     private final MessageSlot original;
     private final long sourceId;
     private final long endpointId;
+    private final long ttlMillis;
+    private final @Nullable Integer keyHash;
 
     /**
+     * Reads the message, and so may block on the database.
+     *
      * @param sourceId the id of the endpoint that holds the message, or {@link #FROM_REPLAY_LOG}
      */
     public CopyOperation(VpnCore core, MessageSlot original, long sourceId, long endpointId) {
@@ -33,6 +41,10 @@ public final class CopyOperation extends Operation {
         this.original = original;
         this.sourceId = sourceId;
         this.endpointId = endpointId;
+        StoredContent stored = core.reader().readSingle(original.msgId());
+        Message message = stored == null ? null : MessageCodec.decode(stored.content());
+        this.ttlMillis = message == null ? original.ttlMillis() : message.ttlMillis();
+        this.keyHash = message == null ? null : KeyHash.of(message);
     }
 
     @Override
@@ -68,7 +80,7 @@ public final class CopyOperation extends Operation {
             return true;
         }
         overflow.admitted(endpoint, endpointState, addedBytes + original.sizeBytes(), draft);
-        MessageSlot placed = MessagePlacer.place(template(original, endpoint, draft), state, directory, draft);
+        MessageSlot placed = MessagePlacer.place(template(endpoint, draft), state, directory, draft);
         draft.include(this, new Stored(placed.msgId(), 1));
         return true;
     }
@@ -89,11 +101,11 @@ public final class CopyOperation extends Operation {
                 : new Rejected(ErrorCode.NOT_FOUND, "message " + msgId + " is no longer on its endpoint");
     }
 
-    private static MessageSlot template(MessageSlot original, EndpointConfig endpoint, Draft draft) {
-        long expirationMillis = AdmissionCheck.deadline(draft.nowMillis(), original.ttlMillis());
+    private MessageSlot template(EndpointConfig endpoint, Draft draft) {
+        long expirationMillis = AdmissionCheck.deadline(draft.nowMillis(), ttlMillis);
         Placement placement = AdmissionCheck.placement(
                 endpoint,
-                PartitionKey.of(original, endpoint.id()),
+                PartitionKey.on(endpoint, keyHash, 0),
                 original.priority(),
                 expirationMillis,
                 draft.nowMillis());

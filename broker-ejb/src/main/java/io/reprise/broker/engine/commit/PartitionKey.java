@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.commit;
 
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.KeyHash;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -21,6 +22,12 @@ public final class PartitionKey {
 
     public static int partition(int hash, int count) {
         return Integer.remainderUnsigned(hash, count);
+    }
+
+    /** Returns the partition of a key on an endpoint, or {@code otherwise} if there is no key or the endpoint has no partitions. */
+    public static int on(EndpointConfig endpoint, @Nullable Integer hash, int otherwise) {
+        int count = endpoint.settings().partitionCount();
+        return hash == null || count == 0 ? otherwise : partition(hash, count);
     }
 
     /** Returns the partition that a message was assigned on an endpoint, or 0 if it has none there. */

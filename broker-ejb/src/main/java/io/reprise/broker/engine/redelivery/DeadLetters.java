@@ -135,14 +135,16 @@ final class DeadLetters {
         List<Long> remainingPath = path.before(destination);
         long expirationMillis =
                 remainingPath.isEmpty() ? AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis()) : 0;
+        // The source's partition count may have changed. A dead letter keeps its partition, as the others of its key
+        // do.
+        int partition = PartitionKey.on(
+                destination,
+                remainingPath.isEmpty() ? message.keyHash() : null,
+                PartitionKey.of(slot, ref.endpointId()));
         place(
                 slot.movedTo(
                         AdmissionCheck.placement(
-                                destination,
-                                PartitionKey.of(slot, ref.endpointId()),
-                                slot.priority(),
-                                expirationMillis,
-                                draft.nowMillis()),
+                                destination, partition, slot.priority(), expirationMillis, draft.nowMillis()),
                         remainingPath.isEmpty() ? expirationMillis : slot.senderExpirationMillis(),
                         new Alias(
                                 alias.rootMsgId(),

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Delayed;
 import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.KeyHash;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.state.BacklogAudit;
@@ -49,12 +50,12 @@ final class MessageActions {
         this.dispatch = dispatch;
     }
 
-    /**
-     * A selected message without its body, because a batch of 1,000 bodies could be large.
-     *
-     * @param ttlMillis the publisher's time to live; 0 means unlimited
-     */
-    private record Candidate(MessageSlot slot, boolean isDamaged, long ttlMillis) {}
+    /** A selected message without its body, because a batch of 1,000 bodies could be large. See {@link DeadMessage}. */
+    private record Candidate(
+            MessageSlot slot,
+            boolean isDamaged,
+            long ttlMillis,
+            @Nullable Integer keyHash) {}
 
     // ---- retry ----
 
@@ -90,7 +91,7 @@ final class MessageActions {
                 counts.addBlocked(new RetryBlocker(
                         RetryObstacle.NOT_FREE, "the message is in flight or held by a prepared XA transaction"));
             } else {
-                reserved.add(new DeadMessage(slot, candidate.ttlMillis()));
+                reserved.add(new DeadMessage(slot, candidate.ttlMillis(), candidate.keyHash()));
             }
         }
         if (!reserved.isEmpty()) {
@@ -297,7 +298,9 @@ final class MessageActions {
             return Optional.empty();
         }
         return Optional.of(
-                message == null ? new Candidate(slot, true, 0) : new Candidate(slot, false, message.ttlMillis()));
+                message == null
+                        ? new Candidate(slot, true, 0, null)
+                        : new Candidate(slot, false, message.ttlMillis(), KeyHash.of(message)));
     }
 
     private boolean matchesSelector(MessageSlot slot, @Nullable Message message, Selector selector) {

@@ -8,11 +8,9 @@ import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.log.Lanes;
-import io.reprise.broker.engine.redelivery.DeadMessage;
-import io.reprise.broker.engine.redelivery.RedeliverySteps;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -28,6 +26,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +42,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests partitioned queues, which deliver the messages of each key one after another [ADR 0010]. */
 class PartitionedQueueTest {
@@ -304,25 +305,34 @@ class PartitionedQueueTest {
         assertThat(nextText(secondConsumer)).isEqualTo(keys.get(1) + "/1");
     }
 
-    @Test
-    void retriedDeadLetterReturnsToItsPartition() {
-        broker.createQueue("q", partitioned(3).with(EndpointAttributes.MAX_REDELIVERY, 1L), "q");
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2, 3})
+    void aRetriedDeadLetterJoinsThePartitionOfItsKey(long earlierCount) {
+        broker.createQueue("q", partitioned(earlierCount).with(EndpointAttributes.MAX_REDELIVERY, 1L), "q");
         publish(keys(3).get(2), "m");
         DeliverySession session = broker.consume("q");
         session.release(next(session));
         broker.awaitCommitter();
-        assertThat(broker.spooled("#DEAD_MSG_QUEUE")).isEqualTo(1);
+        broker.change("q", EndpointAttributes.PARTITION_COUNT, 3L);
 
-        VpnCore core = broker.core();
-        EndpointDispatch dead = Objects.requireNonNull(core.dispatch().endpoint(broker.endpointId("#DEAD_MSG_QUEUE")));
-        List<DeadMessage> messages = dead.reservations().reserve(1, Long.MAX_VALUE).stream()
-                .map(msgId ->
-                        new DeadMessage(Objects.requireNonNull(core.reader().slot(msgId)), 0))
-                .toList();
-        RedeliverySteps.retry(core, dead, messages).await().orThrow();
+        broker.administration.messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE").retry("");
 
         assertThat(byPartition()).containsOnlyKeys(2);
         assertThat(nextText(session)).isEqualTo("m");
+    }
+
+    @Test
+    void aCopiedMessageJoinsThePartitionOfItsKey() {
+        ReplayLogs.enable(broker);
+        broker.createQueue("source", "q");
+        publish(keys(3).get(2), "m");
+        ReplicationGroupMsgId id = next(broker.consume("source")).replicationGroupMsgId();
+        broker.createQueue("q", partitioned(3));
+
+        broker.administration.replays().copy(id, EndpointKind.QUEUE, "q");
+        broker.administration.messages(EndpointKind.QUEUE, "q").copyFrom("source", id);
+
+        assertThat(byPartition()).containsOnlyKeys(2);
     }
 
     @Test

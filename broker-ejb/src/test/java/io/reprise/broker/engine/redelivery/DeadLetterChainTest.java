@@ -84,6 +84,17 @@ class DeadLetterChainTest {
     }
 
     @Test
+    void aCopyOfARetriedMessageGetsItsSendersTimeToLive() {
+        deadLetterRepeatedly(1);
+        broker.clock.advance(Duration.ofHours(1));
+        retry(1);
+
+        messages(1).copyFrom("q0", next(broker.consume("q0")).replicationGroupMsgId());
+
+        assertThat(next(broker.consume("q1")).expirationMillis()).isEqualTo(broker.clock.millis() + 5_000);
+    }
+
+    @Test
     void aRetryIsNotReportedAsDeadLettering() {
         deadLetterRepeatedly(2);
         long before = deadLettered();

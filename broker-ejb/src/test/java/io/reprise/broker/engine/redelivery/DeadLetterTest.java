@@ -361,7 +361,7 @@ class DeadLetterTest {
                 Objects.requireNonNull(core.dispatch().endpoint(broker.endpointId(deadMessageQueue)));
         List<DeadMessage> messages = dispatch.reservations().reserve(100, Long.MAX_VALUE).stream()
                 .map(msgId ->
-                        new DeadMessage(Objects.requireNonNull(core.reader().slot(msgId)), 0))
+                        new DeadMessage(Objects.requireNonNull(core.reader().slot(msgId)), 0, null))
                 .toList();
         return RedeliverySteps.retry(core, dispatch, messages).await();
     }

@@ -358,7 +358,7 @@ final class RedeliveryRun extends RedeliveryRunFixture {
                 .toList();
         List<DeadMessage> messages = copies.stream()
                 .map(copy ->
-                        new DeadMessage(Objects.requireNonNull(core.reader().slot(copy.msgId)), copy.ttlMillis))
+                        new DeadMessage(Objects.requireNonNull(core.reader().slot(copy.msgId)), copy.ttlMillis, null))
                 .toList();
         CommitOutcome outcome = runWithFault(
                 () -> RedeliverySteps.retry(core, dispatch, messages).await());
