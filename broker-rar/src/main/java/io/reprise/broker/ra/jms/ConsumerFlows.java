@@ -48,7 +48,24 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
     ConsumerFlow openRebinding(ConsumerRequest request) {
         return broker.coordination().isEmpty() || request.destination().live().isPresent()
                 ? open(request)
-                : new RebindingFlow(() -> open(request), new OwnerRetry(broker, caller.vpnName()));
+                : new RebindingFlow(
+                        open(request),
+                        () -> request.durable() ? resumeDurable(request) : open(request),
+                        new OwnerRetry(broker, caller.vpnName()));
+    }
+
+    /** Never recreates the subscription: another connection may have changed it meanwhile, and would lose its messages. */
+    private ConsumerFlow resumeDurable(ConsumerRequest request) {
+        List<TopicFilter> topics = List.of(TopicFilter.of(request.destination().name()));
+        return broker.routing()
+                .endpoints(caller)
+                .endpoint(EndpointKind.TOPIC_ENDPOINT, request.subscription())
+                .filter(view -> view.subscriptions().equals(topics)
+                        && view.settings().selector().equals(request.selector()))
+                .map(view -> bind(request, view.kind(), view.name(), topics))
+                .orElseThrow(() -> new BrokerException(
+                        ErrorCode.NOT_FOUND,
+                        "Subscription '" + request.subscription() + "' was changed or deleted during a failover"));
     }
 
     private ConsumerFlow openFlow(ConsumerRequest request) {

@@ -56,10 +56,10 @@ final class RebindingFlow implements ConsumerFlow {
         }
     }
 
-    RebindingFlow(Supplier<ConsumerFlow> binder, OwnerRetry retry) {
+    RebindingFlow(ConsumerFlow first, Supplier<ConsumerFlow> binder, OwnerRetry retry) {
         this.binder = binder;
         this.retry = retry;
-        current = Binding.open(binder.get());
+        current = Binding.open(first);
     }
 
     @Override

@@ -10,6 +10,7 @@ import jakarta.jms.ConnectionFactory;
 import jakarta.jms.InvalidClientIDRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
 import jakarta.jms.Topic;
 import jakarta.jms.TransactionRolledBackRuntimeException;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients in the server and stock Qpid JMS clients, on two nodes. */
 class JmsClusterTest {
@@ -121,6 +124,29 @@ class JmsClusterTest {
         transacted.commit();
         assertThat(heard.poll(WAIT_MILLIS, TimeUnit.MILLISECONDS).getBody(String.class))
                 .isEqualTo("processed input");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sport, ''", "news, JMSPriority > 0"})
+    void aConsumerThatBindsAgainKeepsTheMessagesOfAChangedSubscription(String newTopic, String newSelector) {
+        JMSConsumer stale = connect(inServer(1), "id").createDurableConsumer(new RepriseTopic("news"), "all");
+        nodes.node(1).cut();
+        JMSContext successor = soon().ignoreException(InvalidClientIDRuntimeException.class)
+                .until(() -> connect(inServer(0), "id"), context -> true);
+        Topic topic = new RepriseTopic(newTopic);
+        soon().ignoreException(JMSRuntimeException.class)
+                .untilAsserted(() -> successor
+                        .createDurableConsumer(topic, "all", newSelector, false)
+                        .close());
+        successor.createProducer().send(topic, "kept");
+
+        nodes.heal(1);
+
+        soon().untilAsserted(() -> assertThatThrownBy(stale::receiveNoWait)
+                .isInstanceOf(JMSRuntimeException.class)
+                .hasStackTraceContaining("was changed or deleted"));
+        assertThat(text(successor.createDurableConsumer(topic, "all", newSelector, false)))
+                .isEqualTo("kept");
     }
 
     @Test
