@@ -24,7 +24,13 @@ record UserProperty(String name, Object value) {
             "string, bool, int8, int16, int32, int64, uint8, uint16, uint32, uint64, float, double, wchar";
 
     /** Parses a property. If it is invalid, adds an error to {@code problems} and returns empty. */
-    static Optional<UserProperty> read(String name, String headerValue, Problems problems) {
+    static Optional<UserProperty> read(String sentName, String headerValue, Problems problems) {
+        // HTTP/2 lower-cases header names.
+        String name = switch (sentName) {
+            case "jmsxgroupid" -> "JMSXGroupID";
+            case "jmsxgroupseq" -> "JMSXGroupSeq";
+            default -> sentName;
+        };
         String description = "user property '" + name + "'";
         if (name.isEmpty()) {
             problems.addInvalid("user property", "no name", "Solace-User-Property- and a name");

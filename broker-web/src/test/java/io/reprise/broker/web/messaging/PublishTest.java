@@ -128,6 +128,20 @@ class PublishTest {
     }
 
     @Test
+    void readsThePartitionKeyFromTheLowerCaseHeadersOfHttp2() {
+        server.as("client")
+                .post(
+                        TOPIC + "a",
+                        "x",
+                        "solace-user-property-jmsxgroupid",
+                        "g",
+                        "solace-user-property-jmsxgroupseq",
+                        "1; type=int32");
+
+        assertThat(published().properties()).isEqualTo(Map.of("JMSXGroupID", "g", "JMSXGroupSeq", 1));
+    }
+
+    @Test
     void readsTypedUserProperties() {
         TestResponse answer = server.as("client")
                 .post(
