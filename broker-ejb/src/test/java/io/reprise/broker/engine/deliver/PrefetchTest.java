@@ -22,6 +22,8 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -401,5 +403,22 @@ class PrefetchTest {
         broker.publish("q", "v3");
 
         assertThat(broker.drain(session)).containsExactly("v3");
+    }
+
+    @Test
+    void aLastValueThatWasReplacedWhileInDoubtDoesNotReturn() {
+        broker.createQueue("q", nonExclusive().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
+        DeliverySession session = broker.consume("q");
+        BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
+        broker.vpn
+                .prepare(branch, WorkUnit.acknowledging(broker.publishAndReceive(session, "q", "v1")))
+                .orThrow();
+        broker.publish("q", "v2");
+        broker.publish("q", "v3");
+        broker.vpn.rollbackPrepared(branch).orThrow();
+
+        assertThat(broker.spooled("q")).isEqualTo(1);
+        assertThat(broker.drain(session)).containsExactly("v3");
+        assertThat(broker.queueStatistics("q").spooledMsgCount()).isZero();
     }
 }
