@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "configure", description = "Run a set-up script on WildFly with the values of reprise.properties.")
 final class ConfigureCommand implements Runnable {
     private static final Pattern KEY = Pattern.compile("(?<=\\$\\{)reprise[.a-zA-Z]+");
+    private static final Pattern ANY_KEY = Pattern.compile("(?<=\\$\\{)[\\w.-]+");
     private static final Pattern KEY_WITHOUT_DEFAULT = Pattern.compile(KEY + "(?=})");
 
     /** The scripts read these in one mode only, and WildFly rejects a missing one. */
@@ -79,7 +80,7 @@ final class ConfigureCommand implements Runnable {
                             Stream.of(script),
                             siblings.filter(path -> path.toString().endsWith(".cli")))
                     .toList()) {
-                KEY.matcher(Files.readString(each)).results().forEach(key -> keys.add(key.group()));
+                ANY_KEY.matcher(Files.readString(each)).results().forEach(key -> keys.add(key.group()));
             }
         }
         return keys;

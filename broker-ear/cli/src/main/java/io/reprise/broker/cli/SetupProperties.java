@@ -24,6 +24,9 @@ final class SetupProperties {
     /** Matches the escapes that {@link Properties#store} writes, which generated files contain. */
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:([\\\\:=#! ])|u(\\p{XDigit}{4}))");
 
+    private static final Pattern COMMENT = Pattern.compile("\\h#");
+    private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
+
     private final String fileName;
     private final Set<String> knownKeys;
     private final Map<String, String> values = new LinkedHashMap<>();
@@ -34,10 +37,11 @@ final class SetupProperties {
         this.knownKeys = knownKeys;
     }
 
-    /** Returns the values by key. A key that starts with {@code reprise.} must be one of the known keys. */
+    /** Returns the values by key. A key must be known, unless a value refers to it. */
     static Map<String, String> parse(String fileName, byte[] content, Set<String> knownKeys) {
         SetupProperties reader = new SetupProperties(fileName, knownKeys);
-        reader.decode(content).lines().forEach(reader::read);
+        String text = reader.decode(content);
+        text.lines().forEach(line -> reader.read(line, text));
         return reader.values;
     }
 
@@ -55,7 +59,7 @@ final class SetupProperties {
         }
     }
 
-    private void read(String rawLine) {
+    private void read(String rawLine, String text) {
         lineNumber++;
         String line = rawLine.replaceFirst("^[\\uFEFF\\h]+", "");
         if (line.isBlank() || line.startsWith("#") || line.startsWith("!")) {
@@ -68,6 +72,17 @@ final class SetupProperties {
         String key = entry.group(1);
         if (key.toLowerCase(Locale.ROOT).startsWith("reprise.") && !knownKeys.contains(key)) {
             throw refusal("no script reads the key " + key + ". Check its spelling.");
+        }
+        if (!knownKeys.contains(key) && !text.contains("${" + key + "}") && !text.contains("${" + key + ":")) {
+            throw refusal("the key does not start with \"reprise.\", and nothing refers to it. Check its spelling.");
+        }
+        if (COMMENT.matcher(entry.group(2)).find()) {
+            throw refusal(
+                    key
+                            + " is followed by a comment, or has a space before #. Move the comment, or pass the value as ${env.NAME}.");
+        }
+        if (INVISIBLE.matcher(line).find()) {
+            throw refusal(key + " has an invisible character. Type the line again.");
         }
         String value = key.toLowerCase(Locale.ROOT).endsWith("password")
                 ? password(key, entry.group(2))
@@ -95,6 +110,9 @@ final class SetupProperties {
         String remedy = " Correct it, or pass the password as ${env.NAME}.";
         if (!value.equals(value.replaceFirst("\\h$", ""))) {
             throw refusal(key + " ends with white space, which may or may not be part of it." + remedy);
+        }
+        if (value.matches("\\h.*")) {
+            throw refusal(key + " starts with white space, which may or may not be part of it." + remedy);
         }
         if (isQuoted(value)) {
             throw refusal(key + " is in quotes, which may or may not be part of it." + remedy);

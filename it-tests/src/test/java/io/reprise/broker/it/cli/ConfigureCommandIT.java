@@ -68,12 +68,27 @@ class ConfigureCommandIT {
             reprise.mod=replace             | line 1: no script reads the key reprise.mod
             reprise.db.user=other           | line 3: reprise.db.user already has another value
             secret                          | line 1: expected key=value
+            mode=replace                    | line 1: the key does not start with
+            REPRISE_MODE=replace            | line 1: the key does not start with
+            \u00ef\u00bb\u00bfreprise.mode=replace | line 1: the key does not start with
+            reprise.mdb.pool=8 # secret     | line 1: reprise.mdb.pool is followed by a comment
+            reprise.db.password=secret # a  | line 1: reprise.db.password is followed by a comment
+            reprise.db.password=secret\u200b | line 1: reprise.db.password has an invisible character
+            reprise.db.password=\u00a0secret | line 1: reprise.db.password starts with white space
             """)
     void refusesAnAmbiguousLineWithoutShowingItsValue(String line, String cause) throws IOException {
         assertThat(configure((line + "\n" + PLAIN).getBytes(UTF_8)).failed(2))
                 .contains(cause)
                 .doesNotContain("secret");
         assertThat(home.resolve("given")).doesNotExist();
+    }
+
+    @Test
+    void acceptsAnotherKeyIfAValueRefersToIt() throws IOException {
+        configure(("home=/opt\n" + PLAIN.replace("/d.jar", "${home}/d.jar")).getBytes(UTF_8))
+                .ok();
+
+        assertThat(home.resolve("given")).content().contains("home=/opt");
     }
 
     @Test
