@@ -32,6 +32,7 @@ import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.model.vpn.Routing;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Keeps the code of a module on the internal SPI. The engine, the adapter and the web module all apply these rules. */
@@ -89,6 +90,16 @@ public final class SpiRules {
             .and()
             .resideOutsideOfPackage(PendingOutcome.class.getPackageName())
             .should(be(describe("implementing a released interface in place of its SPI type", SpiRules::skipsTheSpi)));
+
+    /** That thread never ends, and would keep the deployment's class loader alive. */
+    @ArchTest
+    static final ArchRule theDelayThreadOfTheJdkIsNotStarted = noClasses()
+            .should()
+            .accessTargetWhere(describe(
+                    "it is a timer of CompletableFuture",
+                    access -> access.getTargetOwner().isEquivalentTo(CompletableFuture.class)
+                            && Set.of("delayedExecutor", "orTimeout", "completeOnTimeout")
+                                    .contains(access.getName())));
 
     private SpiRules() {}
 

@@ -2,17 +2,16 @@ package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.work.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import javax.transaction.xa.Xid;
 
 /** Lists a VPN's branches without waiting for a database that is down. WildFly cannot stop during a recovery scan [LOG.md L25]. */
 final class RecoveryScan {
-    private static final long CHECK_INTERVAL_MILLIS = 100;
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private RecoveryScan() {}
 
@@ -26,27 +25,10 @@ final class RecoveryScan {
                     state.branches().forEach(branch -> branches.add(branch.branch()));
                 })
                 .whenSettled(Runnable::run, listed::complete);
-        while (!isDoneSoon(listed)) {
+        while (!Futures.await(listed, CHECK_INTERVAL_NANOS)) {
             core.requireDatabase();
         }
         listed.join().orThrow();
         return branches;
-    }
-
-    /** {@code completeOnTimeout} would start a JDK thread that keeps the deployment's class loader alive. */
-    private static boolean isDoneSoon(CompletableFuture<CommitOutcome> listed) {
-        boolean interrupted = Thread.interrupted();
-        try {
-            listed.get(CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            interrupted = true;
-        } catch (ExecutionException | TimeoutException notListed) {
-            return listed.isDone();
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
-        return listed.isDone();
     }
 }

@@ -27,11 +27,32 @@ public final class ThreadPools implements AutoCloseable {
 
     private static final System.Logger LOG = SafeLogger.of(ThreadPools.class);
 
+    private static final ScheduledExecutorService RETRY_TIMER = newRetryTimer();
+
     private final ThreadFactory factory;
     private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
 
     public ThreadPools(ThreadFactory factory) {
         this.factory = factory;
+    }
+
+    /**
+     * Runs a task that does not block after a delay, for callers that have no pool. The timer's thread ends when it is idle, so it does not
+     * keep the deployment's class loader alive, as that of {@code CompletableFuture.delayedExecutor} would.
+     */
+    public static void retryAfter(long delayMillis, Runnable task) {
+        var unused = RETRY_TIMER.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
+    }
+
+    private static ScheduledExecutorService newRetryTimer() {
+        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, work -> {
+            Thread thread = new Thread(work, "reprise-retry");
+            thread.setDaemon(true);
+            return thread;
+        });
+        timer.setKeepAliveTime(1, TimeUnit.SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+        return timer;
     }
 
     public ThreadFactory factory() {

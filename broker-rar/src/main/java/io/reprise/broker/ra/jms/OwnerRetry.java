@@ -3,12 +3,11 @@ package io.reprise.broker.ra.jms;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.vpn.Coordination;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -42,8 +41,7 @@ record OwnerRetry(BrokerSpi broker, String vpnName) {
             if (Coordination.isFailover(e.code())
                     && !broker.shared(VpnEndListeners.class, VpnEndListeners::new)
                             .hasBrokerStopped()) {
-                CompletableFuture.delayedExecutor(INTERVAL_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(() -> start(stillNeeded, step, onFailure));
+                ThreadPools.retryAfter(INTERVAL_MILLIS, () -> start(stillNeeded, step, onFailure));
             } else {
                 onFailure.accept(e);
             }

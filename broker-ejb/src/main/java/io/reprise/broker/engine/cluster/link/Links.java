@@ -10,6 +10,7 @@ import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.work.Futures;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -247,12 +247,11 @@ public final class Links implements Transport.Listener {
     public void close(Duration limit) {
         List<ClusterLink> all = List.copyOf(links.values());
         all.forEach(link -> link.retire("node '" + identity().node() + "' is stopping"));
-        CompletableFuture.allOf(all.stream()
+        Futures.await(
+                CompletableFuture.allOf(all.stream()
                         .flatMap(link -> Stream.of(link.peerEnded(), link.settled()))
-                        .toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> true)
-                .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
+                        .toArray(CompletableFuture<?>[]::new)),
+                limit.toNanos());
         links.values().forEach(link -> link.abort("node '" + identity().node() + "' has stopped"));
     }
 

@@ -13,6 +13,7 @@ import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.work.Futures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -116,10 +116,7 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
                 .map(node -> request(node, ALARMS_TOPIC, VPN_NAME.encode(vpnName))
                         .thenAccept(answer -> answers.put(node, ALARMS.decode(answer))))
                 .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.allOf(requests)
-                .orTimeout(ALARMS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(unanswered -> null)
-                .join();
+        Futures.await(CompletableFuture.allOf(requests), ALARMS_TIMEOUT.toNanos());
         return Map.copyOf(answers);
     }
 

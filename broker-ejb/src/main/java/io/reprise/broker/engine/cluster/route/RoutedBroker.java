@@ -24,6 +24,7 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.model.vpn.VpnName;
+import io.reprise.broker.model.work.Futures;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -31,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -122,14 +122,12 @@ public final class RoutedBroker implements BrokerSpi {
     /** Makes a change visible on all nodes at once. A node that misses this finds the change by its periodic discovery. */
     private void announceVpns() {
         Peers peers = routes.peers();
-        CompletableFuture.allOf(peers.members().stream()
-                        .map(peer -> peer.node().equals(peers.node())
-                                ? CompletableFuture.runAsync(routes.engine()::discoverVpns, routes.workers())
-                                : peers.request(peer.node(), VPNS_CHANGED, new byte[0]))
-                        .toArray(CompletableFuture<?>[]::new))
-                .handle((done, failure) -> failure == null)
-                .completeOnTimeout(false, ANNOUNCEMENT_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
+        CompletableFuture<?>[] announcements = peers.members().stream()
+                .map(peer -> peer.node().equals(peers.node())
+                        ? CompletableFuture.runAsync(routes.engine()::discoverVpns, routes.workers())
+                        : peers.request(peer.node(), VPNS_CHANGED, new byte[0]))
+                .toArray(CompletableFuture<?>[]::new);
+        Futures.await(CompletableFuture.allOf(announcements), ANNOUNCEMENT_LIMIT.toNanos());
     }
 
     @Override

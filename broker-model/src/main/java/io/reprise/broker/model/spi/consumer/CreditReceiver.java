@@ -6,9 +6,9 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.work.SerialWork;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,7 +33,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
      */
     private static final long MIN_SEARCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private static final Executor RETRY_TIMER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
+    private static final long RETRY_MILLIS = 1_000;
 
     private final DeliverySettler settler;
     private final ConsumerFlow flow;
@@ -226,7 +226,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         waiting = false;
         session.cancelWait();
         if (retrying.compareAndSet(false, true)) {
-            RETRY_TIMER.execute(() -> {
+            ThreadPools.retryAfter(RETRY_MILLIS, () -> {
                 retrying.set(false);
                 wake();
             });
