@@ -53,7 +53,7 @@ final class IntakeCapacity {
         boolean acquired =
                 (!isOverBudget() && availableKib.tryAcquire(kib)) || (waitMillis > 0 && await(kib, waitMillis));
         if (acquired) {
-            account.add(kib * 1024L);
+            account.add(kib * 1024L + operation.uploadedBytes());
         }
         return acquired;
     }
@@ -86,7 +86,7 @@ final class IntakeCapacity {
     void release(Operation operation) {
         int kib = kib(operation);
         availableKib.release(kib);
-        account.release(kib * 1024L);
+        account.release(kib * 1024L + operation.uploadedBytes());
     }
 
     /** Lifts the limit, so that waiting threads continue and find the queue closed. */

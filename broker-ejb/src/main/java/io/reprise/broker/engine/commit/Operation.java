@@ -51,6 +51,11 @@ public abstract class Operation implements PendingOutcomeSpi {
         return 0;
     }
 
+    /** Returns the uploaded content that the operation keeps in memory, which {@link #entryBytes} leaves out. */
+    protected long uploadedBytes() {
+        return 0;
+    }
+
     /** Whether a client is likely to send its next operation as soon as this one is stored; see {@link GroupCommit}. */
     protected boolean hasWaitingCaller() {
         return false;

@@ -95,7 +95,13 @@ public final class ParkedPublishes {
         Set<Key> blocks = new HashSet<>(publishers);
         messages.forEach(
                 message -> blocks.add(new Key(true, message.message().topic().text())));
-        add(new Parked(operation, publishers, blocks, messages.size(), logBytes, operation.entryBytes()));
+        add(new Parked(
+                operation,
+                publishers,
+                blocks,
+                messages.size(),
+                logBytes,
+                operation.entryBytes() + operation.uploadedBytes()));
     }
 
     /**

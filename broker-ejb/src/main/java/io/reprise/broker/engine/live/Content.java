@@ -7,6 +7,7 @@ import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.spi.memory.SharedBytes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +19,8 @@ import org.jspecify.annotations.Nullable;
  * bytes.
  */
 final class Content {
-    /** The estimated heap overhead per message and, below, per property. */
+    /** The estimated heap overhead per message. */
     private static final int OVERHEAD_BYTES = 400;
-
-    private static final int PROPERTY_BYTES = 100;
 
     private final SharedBytes charge;
     private final boolean guaranteed;
@@ -40,6 +39,7 @@ final class Content {
             long receivedMillis,
             long expirationMillis,
             int sizeBytes,
+            int contentBytes,
             byte @Nullable [] encoded,
             @Nullable Message message) {
         this.msgId = msgId;
@@ -50,8 +50,7 @@ final class Content {
         this.sizeBytes = sizeBytes;
         this.encoded = encoded;
         this.message = message;
-        int properties = message == null ? 0 : message.properties().size();
-        this.charge = new SharedBytes((long) sizeBytes + OVERHEAD_BYTES + (long) properties * PROPERTY_BYTES);
+        this.charge = new SharedBytes((long) contentBytes + OVERHEAD_BYTES);
     }
 
     /** Returns the memory that counts against the budget while any subscriber holds this content. */
@@ -69,7 +68,16 @@ final class Content {
 
     /** Creates the content of a direct message, which is not stored yet. */
     static Content direct(Message message, SubjectPosition position, long receivedMillis, long expirationMillis) {
-        return new Content(0, false, position, receivedMillis, expirationMillis, message.sizeBytes(), null, message);
+        return new Content(
+                0,
+                false,
+                position,
+                receivedMillis,
+                expirationMillis,
+                message.sizeBytes(),
+                MessageMemory.bytes(message),
+                null,
+                message);
     }
 
     private static Content stored(MessageSlot slot, byte @Nullable [] encoded) {
@@ -80,6 +88,7 @@ final class Content {
                 slot.spooledTimeMillis(),
                 slot.senderExpirationMillis(),
                 slot.sizeBytes(),
+                slot.body().length(),
                 encoded,
                 null);
     }

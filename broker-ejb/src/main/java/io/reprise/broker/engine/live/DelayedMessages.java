@@ -3,6 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,7 +54,13 @@ final class DelayedMessages {
     DelayedMessages(LiveContext context, Consumer<Direct> onDirectDue) {
         this.context = context;
         this.onDirectDue = onDirectDue;
-        this.dueWorker = new SerialWork(context.executor(), this::publishDueNow);
+        this.dueWorker = new SerialWork(context.executor(), () -> {
+            try {
+                publishDueNow();
+            } catch (Error e) {
+                context.onError().accept(e);
+            }
+        });
     }
 
     /** Adds a stored message. The caller follows up with {@link #releaseDue}. */
@@ -63,11 +70,11 @@ final class DelayedMessages {
 
     /** Adds a direct message, or returns false if there is no room. The caller follows up with {@link #releaseDue}. */
     synchronized boolean add(Message message, long arrivalMillis) {
-        if (direct.size() >= MAX_DIRECT_MESSAGES || directBytes + message.sizeBytes() > MAX_DIRECT_BYTES) {
+        if (direct.size() >= MAX_DIRECT_MESSAGES || directBytes + MessageMemory.bytes(message) > MAX_DIRECT_BYTES) {
             return false;
         }
         direct.add(new Direct(message, arrivalMillis, ++lastOrder));
-        directBytes += message.sizeBytes();
+        directBytes += MessageMemory.bytes(message);
         return true;
     }
 
@@ -120,7 +127,7 @@ final class DelayedMessages {
         if (first == null || first.dueMillis() > nowMillis) {
             return null;
         }
-        directBytes -= first.message().sizeBytes();
+        directBytes -= MessageMemory.bytes(first.message());
         return direct.remove();
     }
 

@@ -14,6 +14,9 @@ final class History {
     /** The bytes counted per message in addition to its size. */
     static final int OVERHEAD_BYTES = 64;
 
+    /** A message's size leaves out its headers and counts property text in characters. Any excess over this is charged too. */
+    private static final int FREE_HEADER_BYTES = 256;
+
     private static final int MIN_CAPACITY = 64;
 
     private final LiveCounters counters;
@@ -64,11 +67,12 @@ final class History {
             buffer = new HistoryBuffer();
             subject.history = buffer;
         }
-        buffer.add(slot.msgId(), slot.spooledTimeMillis(), slot.sizeBytes());
+        int sizeBytes = Math.max(slot.sizeBytes(), slot.body().length() - FREE_HEADER_BYTES);
+        buffer.add(slot.msgId(), slot.spooledTimeMillis(), sizeBytes);
         append(slot.msgId(), subject);
         changes.add(slot.msgId());
         count++;
-        bytes += slot.sizeBytes() + OVERHEAD_BYTES;
+        bytes += sizeBytes + OVERHEAD_BYTES;
         enforceLimits(subject, limits);
         enforceLimits(limits);
     }

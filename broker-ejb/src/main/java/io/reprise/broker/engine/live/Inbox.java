@@ -3,6 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -57,7 +58,7 @@ final class Inbox {
         LoopEvent.Direct direct = new LoopEvent.Direct(message, receivedMillis);
         waiting.add(direct);
         directs.add(direct);
-        directBytes += message.sizeBytes();
+        directBytes += MessageMemory.bytes(message);
         while (directs.size() > bounds.directMsgs() || (directBytes > bounds.directBytes() && directs.size() > 1)) {
             LoopEvent.Direct oldest = directs.remove();
             directBytes -= sizeBytes(oldest);
@@ -118,6 +119,6 @@ final class Inbox {
 
     private static int sizeBytes(LoopEvent.Direct direct) {
         @Nullable Message message = direct.message();
-        return message == null ? 0 : message.sizeBytes();
+        return message == null ? 0 : MessageMemory.bytes(message);
     }
 }

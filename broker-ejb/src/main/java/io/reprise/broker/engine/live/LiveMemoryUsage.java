@@ -40,7 +40,7 @@ final class LiveMemoryUsage {
         if (snapshots == null) {
             snapshots = budget.open(MemoryUse.CACHE, reason -> shrinkSoon());
         }
-        snapshots.set(memory.bytes() - unwrittenBytes);
+        snapshots.set(memory.chargedBytes() - unwrittenBytes);
     }
 
     /** Safe to call from any thread. */

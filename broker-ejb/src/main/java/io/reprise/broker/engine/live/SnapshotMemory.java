@@ -36,6 +36,7 @@ final class SnapshotMemory {
     private long count;
     private long inMemoryCount;
     private long bytes;
+    private long chargedBytes;
     private long unwrittenBytes;
 
     long count() {
@@ -47,7 +48,12 @@ final class SnapshotMemory {
         return bytes;
     }
 
-    /** Returns the size of the contents that are not stored yet. */
+    /** Returns the heap that the contents hold. */
+    long chargedBytes() {
+        return chargedBytes;
+    }
+
+    /** Returns the part of {@link #chargedBytes} that is not stored yet. */
     long unwrittenBytes() {
         return unwrittenBytes;
     }
@@ -92,7 +98,8 @@ final class SnapshotMemory {
             subject.content = content;
             inMemoryCount++;
             bytes += content.sizeBytes();
-            unwrittenBytes += msgId == 0 ? content.sizeBytes() : 0;
+            chargedBytes += content.charge().bytes();
+            unwrittenBytes += msgId == 0 ? content.charge().bytes() : 0;
         }
         if (msgId != 0) {
             ids.put(msgId, subject);
@@ -102,7 +109,7 @@ final class SnapshotMemory {
     }
 
     void markStored(Subject subject, Content content, long msgId, LiveLimits limits) {
-        unwrittenBytes -= subject.snapshotMsgId == 0 ? content.sizeBytes() : 0;
+        unwrittenBytes -= subject.snapshotMsgId == 0 ? content.charge().bytes() : 0;
         content.markStored(msgId);
         subject.snapshotMsgId = msgId;
         ids.put(msgId, subject);
@@ -156,8 +163,8 @@ final class SnapshotMemory {
      * were unwritten.
      */
     void dropOlderHalf() {
-        long targetBytes = (bytes + unwrittenBytes) / 2;
-        for (Subject next = oldest; next != null && bytes > targetBytes; next = next.newerSnapshot) {
+        long targetBytes = (chargedBytes + unwrittenBytes) / 2;
+        for (Subject next = oldest; next != null && chargedBytes > targetBytes; next = next.newerSnapshot) {
             Content content = next.content;
             if (content != null && next.snapshotMsgId != 0) {
                 evictContent(next, content);
@@ -173,7 +180,8 @@ final class SnapshotMemory {
         subject.content = null;
         inMemoryCount--;
         bytes -= content.sizeBytes();
-        unwrittenBytes -= subject.snapshotMsgId == 0 ? content.sizeBytes() : 0;
+        chargedBytes -= content.charge().bytes();
+        unwrittenBytes -= subject.snapshotMsgId == 0 ? content.charge().bytes() : 0;
     }
 
     private void link(Subject subject) {

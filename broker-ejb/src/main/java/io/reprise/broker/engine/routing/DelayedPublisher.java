@@ -95,7 +95,7 @@ final class DelayedPublisher {
         for (long msgId : msgIds) {
             MessageSlot slot = core.reader().slot(msgId);
             if (slot != null) {
-                bytes += slot.sizeBytes();
+                bytes += slot.body().length();
                 if (bytes > BATCH_BYTES && !batch.isEmpty()) {
                     break;
                 }

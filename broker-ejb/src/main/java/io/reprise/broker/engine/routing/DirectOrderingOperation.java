@@ -5,6 +5,7 @@ import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 
 /**
  * Keeps a direct message behind the publishes that were queued before it [LOG.md L28]. It changes no state. By the time
@@ -37,7 +38,7 @@ final class DirectOrderingOperation extends Operation {
 
     @Override
     protected int intakeKib() {
-        return 1 + direct.sizeBytes() / 1024;
+        return 1 + MessageMemory.bytes(direct) / 1024;
     }
 
     @Override

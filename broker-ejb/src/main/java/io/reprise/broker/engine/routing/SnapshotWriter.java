@@ -41,7 +41,13 @@ final class SnapshotWriter {
     }
 
     PreparedSnapshots prepare(List<DirectSnapshot> snapshots) {
-        List<Item> items = snapshots.stream().map(this::toItem).toList();
+        List<Item> items = new ArrayList<>(snapshots.size());
+        try {
+            snapshots.forEach(snapshot -> items.add(toItem(snapshot)));
+        } catch (RuntimeException e) {
+            deleteUploadsOf(items);
+            throw e;
+        }
         return isCurrent -> offer(items, isCurrent);
     }
 
@@ -83,7 +89,7 @@ final class SnapshotWriter {
         return operation;
     }
 
-    /** Deletes the uploads of unstored items. Any that a failure leaves are deleted at the next start. */
+    /** Deletes the uploads of unstored items. */
     private void deleteUploadsOf(List<Item> items) {
         List<UploadRef> uploads = new ArrayList<>(0);
         for (Item item : items) {

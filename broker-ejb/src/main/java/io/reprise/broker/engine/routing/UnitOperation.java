@@ -95,6 +95,16 @@ final class UnitOperation extends Operation {
     }
 
     @Override
+    protected long uploadedBytes() {
+        List<EncodedMessage> messages = work.messages();
+        return messages.isEmpty() || messages.get(0).upload() == null
+                ? 0
+                : messages.stream()
+                        .mapToLong(message -> message.content().length)
+                        .sum();
+    }
+
+    @Override
     protected void onSettled(CommitOutcome outcome) {
         work.settled(outcome);
         if (!(outcome instanceof CommitOutcome.Admitted)) {

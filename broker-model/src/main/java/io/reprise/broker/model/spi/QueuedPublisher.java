@@ -9,6 +9,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,12 +67,12 @@ public final class QueuedPublisher implements Publisher {
 
     @Override
     public PendingOutcome submit(WorkUnit unit) {
-        return add(unit.publishes().stream().mapToLong(Message::sizeBytes).sum(), () -> submit.apply(unit));
+        return add(unit.publishes().stream().mapToLong(MessageMemory::bytes).sum(), () -> submit.apply(unit));
     }
 
     @Override
     public PendingOutcome publishDirect(Message message) {
-        return add(message.sizeBytes(), () -> {
+        return add(MessageMemory.bytes(message), () -> {
             publishDirect.accept(message);
             return PendingOutcome.of(new CommitOutcome.Admitted(1));
         });

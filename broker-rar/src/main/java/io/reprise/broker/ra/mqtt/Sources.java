@@ -18,6 +18,7 @@ import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.NetworkReceiver;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayDeque;
@@ -58,7 +59,7 @@ final class Sources {
         }
 
         int sizeBytes() {
-            return delivery.message().sizeBytes();
+            return MessageMemory.bytes(delivery.message());
         }
 
         PendingDelivery withoutContent() {

@@ -5,6 +5,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import java.util.List;
 
 /** One message that is being posted to a target. Used by one thread at a time. */
@@ -54,7 +55,7 @@ final class InFlightPost {
     }
 
     void begin() {
-        memory.add(delivery.message().sizeBytes());
+        memory.add(MessageMemory.bytes(delivery.message()));
         target.requestStarted();
         binding.requestStarted();
         counters.forEach(PushCounters::recordStarted);
@@ -79,7 +80,7 @@ final class InFlightPost {
     }
 
     void end() {
-        memory.release(delivery.message().sizeBytes());
+        memory.release(MessageMemory.bytes(delivery.message()));
         target.requestFinished();
         binding.requestFinished();
     }

@@ -15,6 +15,7 @@ import io.reprise.broker.model.spi.consumer.WaitPolicy;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.web.settings.WebSettings;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -174,7 +175,7 @@ final class HttpConsumer implements ConsumerHandler {
         PendingReceive receive = currentReceive();
         if (receive != null && hasCapacity() && receiver.present(delivery.token())) {
             batch.add(unsettled.add(delivery));
-            batchBytes += delivery.message().sizeBytes();
+            batchBytes += MessageMemory.bytes(delivery.message());
             memory.relieve();
         } else {
             receiver.settle(delivery.token(), Outcome.RELEASE);

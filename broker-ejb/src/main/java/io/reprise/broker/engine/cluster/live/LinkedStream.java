@@ -12,6 +12,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryUse;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import java.time.InstantSource;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -53,7 +54,7 @@ final class LinkedStream implements LiveSubscription {
 
     private static long sizeBytes(LiveEvent event) {
         return event instanceof LiveEvent.Received received
-                ? received.message().message().sizeBytes()
+                ? MessageMemory.bytes(received.message().message())
                 : 0;
     }
 

@@ -4,6 +4,7 @@ import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ abstract class ServedStream {
             }
             events.add(event);
             if (event instanceof LiveEvent.Received received) {
-                bytes += received.message().message().sizeBytes();
+                bytes += MessageMemory.bytes(received.message().message());
             }
         }
         return new LiveCall.Batch(events, true, null);

@@ -16,6 +16,7 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +66,7 @@ public record SendRequest(
     long sizeBytes() {
         long size = 0;
         for (Message message : unit.publishes()) {
-            size += message.sizeBytes() + MESSAGE_OVERHEAD_BYTES;
+            size += MessageMemory.bytes(message) + MESSAGE_OVERHEAD_BYTES;
         }
         return size;
     }

@@ -14,7 +14,7 @@ public final class SharedBytes {
         this.bytes = bytes;
     }
 
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 
