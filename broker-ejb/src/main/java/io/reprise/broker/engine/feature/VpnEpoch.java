@@ -19,7 +19,7 @@ public interface VpnEpoch {
     /** Returns a feature's state that recovery created before the committer started. */
     <T> T state(Class<T> type);
 
-    /** Returns the executor for work that may block on the database. */
+    /** Returns the executor for work that may block on the database. An {@code Error} in it makes the VPN recover. */
     Executor background();
 
     /** Runs a task periodically, until the epoch ends or the returned action is run. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Wraps a background task so that a failure does not cancel its schedule. A failure is logged only if it differs from
  * the previous one. Runs must not overlap.
  */
-public final class FaultTolerantTask implements Runnable {
+public final class FaultTolerantTask implements Runnable, BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(FaultTolerantTask.class);
 
     private final String name;
@@ -25,12 +25,22 @@ public final class FaultTolerantTask implements Runnable {
     @Override
     public void run() {
         try {
+            runOnce();
+        } catch (Error e) {
+            report(System.Logger.Level.ERROR, e, e);
+        }
+    }
+
+    /** Like {@link #run}, but throws an {@code Error}, for callers that recover the VPN after one. */
+    @Override
+    public void runOnce() {
+        try {
             task.runOnce();
             lastFailure = "";
         } catch (StoreUnavailableException | FencedException | BrokerException e) {
             // An outage fails every task of every VPN, and their stack traces add nothing.
             report(System.Logger.Level.WARNING, e, null);
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException e) {
             report(System.Logger.Level.ERROR, e, e);
         }
     }

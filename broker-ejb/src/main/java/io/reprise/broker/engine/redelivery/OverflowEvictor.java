@@ -77,7 +77,7 @@ public final class OverflowEvictor implements BackgroundTask {
 
     private void runEviction() {
         try {
-            task.run();
+            task.runOnce();
         } finally {
             running.set(false);
         }

@@ -40,7 +40,7 @@ public final class ReplayFeeders implements BackgroundTask {
         ReplayFeeder feeder = new ReplayFeeder(core, log, core.clock(), endpointId);
         String name =
                 "replay of endpoint " + endpointId + " of VPN '" + core.store().vpn() + "'";
-        return new SerialWork(executor, new FaultTolerantTask(name, () -> feeder.run(() -> wake(endpointId))));
+        return new SerialWork(executor, new FaultTolerantTask(name, () -> feeder.run(() -> wake(endpointId)))::runOnce);
     }
 
     @Override

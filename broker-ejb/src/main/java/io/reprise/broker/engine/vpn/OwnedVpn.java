@@ -120,7 +120,7 @@ final class OwnedVpn implements VpnEpoch {
         this.live = new LiveEngine(new LiveContext(
                 store.vpn(),
                 core.reader(),
-                publishing.liveStore(threads.background()),
+                publishing.liveStore(background()),
                 threads.wakeUps(),
                 timer,
                 clock,
@@ -369,7 +369,7 @@ final class OwnedVpn implements VpnEpoch {
 
     @Override
     public Executor background() {
-        return threads.background();
+        return task -> threads.background().execute(() -> runOrRecover(task));
     }
 
     @Override
