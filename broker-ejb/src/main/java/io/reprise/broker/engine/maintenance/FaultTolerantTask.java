@@ -4,22 +4,35 @@ import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a background task so that a failure does not cancel its schedule. A failure is logged only if it differs from
- * the previous one. Runs must not overlap.
+ * Wraps a background task so that a failure does not cancel its schedule. Each cause is logged once, except for a
+ * database outage, which fails every task and has its own alarm. Runs must not overlap.
  */
 public final class FaultTolerantTask implements Runnable, BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(FaultTolerantTask.class);
 
+    /** A task may notice an outage a few runs before the ownership check does. */
+    private static final int UNLOGGED_STORE_FAILURES = 10;
+
     private final String name;
     private final BackgroundTask task;
+    private final Supplier<String> databaseFault;
     private volatile String lastFailure = "";
+    private String loggedFailure = "";
+    private long storeFailures;
 
     public FaultTolerantTask(String name, BackgroundTask task) {
+        this(name, task, () -> "");
+    }
+
+    /** @param databaseFault the outage that the alarm reports; empty if there is none */
+    public FaultTolerantTask(String name, BackgroundTask task, Supplier<String> databaseFault) {
         this.name = name;
         this.task = task;
+        this.databaseFault = databaseFault;
     }
 
     @Override
@@ -27,7 +40,8 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
         try {
             runOnce();
         } catch (Error e) {
-            report(System.Logger.Level.ERROR, e, e);
+            lastFailure = describe(e);
+            logOnce(System.Logger.Level.ERROR, e);
         }
     }
 
@@ -37,11 +51,17 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
         try {
             task.runOnce();
             lastFailure = "";
+            loggedFailure = "";
+            storeFailures = 0;
         } catch (StoreUnavailableException | FencedException | BrokerException e) {
-            // An outage fails every task of every VPN, and their stack traces add nothing.
-            report(System.Logger.Level.WARNING, e, null);
+            lastFailure = describe(e);
+            boolean early = e instanceof StoreUnavailableException && ++storeFailures <= UNLOGGED_STORE_FAILURES;
+            if (!early && databaseFault.get().isEmpty()) {
+                logOnce(System.Logger.Level.WARNING, null);
+            }
         } catch (RuntimeException e) {
-            report(System.Logger.Level.ERROR, e, e);
+            lastFailure = describe(e);
+            logOnce(System.Logger.Level.ERROR, e);
         }
     }
 
@@ -50,11 +70,14 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
         return lastFailure;
     }
 
-    private void report(System.Logger.Level level, Throwable e, @Nullable Throwable trace) {
-        String failure = e.getClass().getName() + ": " + e.getMessage();
-        if (!failure.equals(lastFailure)) {
-            lastFailure = failure;
-            LOG.log(level, name + " failed and will be retried: " + failure, trace);
+    private static String describe(Throwable e) {
+        return e.getClass().getName() + ": " + e.getMessage();
+    }
+
+    private void logOnce(System.Logger.Level level, @Nullable Throwable trace) {
+        if (!lastFailure.equals(loggedFailure)) {
+            loggedFailure = lastFailure;
+            LOG.log(level, name + " failed and will be retried: " + loggedFailure, trace);
         }
     }
 }

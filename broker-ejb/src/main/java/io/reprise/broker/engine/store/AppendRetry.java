@@ -173,7 +173,11 @@ final class AppendRetry {
     }
 
     private @Nullable AppendResult onUnknownOutcome(Exception failure) {
-        logFailure(failure);
+        if (reason.isEmpty()) {
+            logFailure(failure);
+        }
+        // The outage's alarm and summary report later causes.
+        reason = SqlFailure.text(failure);
         connection.discard();
         return null;
     }

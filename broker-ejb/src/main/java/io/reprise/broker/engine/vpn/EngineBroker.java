@@ -269,7 +269,8 @@ public final class EngineBroker implements BrokerSpi {
 
     /** Starts polling for VPNs that other brokers create, delete or release, and InnoDB's history list. */
     private void startMonitoring() {
-        FaultTolerantTask task = new FaultTolerantTask("VPN discovery", () -> vpns.discover(STOP_TIMEOUT));
+        FaultTolerantTask task =
+                new FaultTolerantTask("VPN discovery", () -> vpns.discover(STOP_TIMEOUT), this::databaseFault);
         long millis = context.settings().backgroundTaskInterval().toMillis();
         try {
             vpns.watchOwners();
@@ -278,7 +279,7 @@ public final class EngineBroker implements BrokerSpi {
             historyCheckTask = context.threads()
                     .background()
                     .scheduleWithFixedDelay(
-                            new FaultTolerantTask("InnoDB history check", historyMonitor),
+                            new FaultTolerantTask("InnoDB history check", historyMonitor, this::databaseFault),
                             0,
                             HISTORY_CHECK_INTERVAL_SECONDS,
                             TimeUnit.SECONDS);

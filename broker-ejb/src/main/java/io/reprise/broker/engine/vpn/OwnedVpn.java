@@ -272,7 +272,8 @@ final class OwnedVpn implements VpnEpoch {
     }
 
     private FaultTolerantTask faultTolerant(String name, BackgroundTask task) {
-        return new FaultTolerantTask(name + " of VPN '" + store.vpn() + "'", () -> runOrRecover(task::runOnce));
+        return new FaultTolerantTask(
+                name + " of VPN '" + store.vpn() + "'", () -> runOrRecover(task::runOnce), this::databaseFault);
     }
 
     private void scheduleEvery(Duration interval, String name, BackgroundTask task) {

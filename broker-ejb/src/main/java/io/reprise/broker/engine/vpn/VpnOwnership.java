@@ -57,8 +57,8 @@ final class VpnOwnership {
     /** Starts reading the heartbeats, if they are used, on a thread of their own. */
     synchronized void watch(Consumer<OwnerElection> read) {
         election().filter(elector -> !closed).ifPresent(elector -> {
-            FaultTolerantTask task =
-                    new FaultTolerantTask("reading the owners of the VPNs", () -> read.accept(elector));
+            FaultTolerantTask task = new FaultTolerantTask(
+                    "reading the owners of the VPNs", () -> read.accept(elector), this::databaseFault);
             watch = task;
             reads = context.threads().ownership().start(elector.readInterval().toMillis(), task);
         });

@@ -103,7 +103,9 @@ class DatabaseOutageIT {
         long depth = client.depth(CommitServlet.QUEUE);
         execute("SET GLOBAL read_only = ON");
         CompletableFuture<String> commit = commit(300);
-        awaitLine("still queued after publishTimeout");
+        eventually()
+                .until(() -> client.alarms("committer-stalled").stream()
+                        .anyMatch(detail -> detail.matches(".*taken (1[7-9]|[2-9]\\d|\\d{3}) s.*")));
         List<String> logged = ownLines();
 
         execute("SET GLOBAL read_only = OFF");
@@ -120,6 +122,10 @@ class DatabaseOutageIT {
         database.kill();
         awaitFailedScans(40);
         assertThat(ownLines().size()).as("lines logged").isLessThan(MAX_LINES);
+        assertThat(ownLines())
+                .filteredOn(line -> line.contains("[alarm database-away]") && line.contains("WARN"))
+                .hasSize(3);
+        assertThat(ownLines()).noneMatch(line -> line.contains("of VPN") && line.contains("will be retried"));
 
         assertThat(commit(10).join()).isEqualTo("HeuristicMixedException");
         eventually()

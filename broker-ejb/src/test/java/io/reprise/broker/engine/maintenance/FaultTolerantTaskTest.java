@@ -1,0 +1,75 @@
+package io.reprise.broker.engine.maintenance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class FaultTolerantTaskTest {
+    private static final RuntimeException REFUSED = new StoreUnavailableException("refused", new SQLException());
+
+    private final Logger logger = Logger.getLogger(FaultTolerantTask.class.getName());
+    private final List<String> lines = new ArrayList<>();
+    private RuntimeException failure = REFUSED;
+    private String databaseFault = "";
+    private final FaultTolerantTask task = new FaultTolerantTask(
+            "sample",
+            () -> {
+                throw failure;
+            },
+            () -> databaseFault);
+
+    @BeforeEach
+    void captureLog() {
+        logger.setFilter(line -> !line.getMessage().startsWith("sample") || !lines.add(line.getMessage()));
+    }
+
+    @AfterEach
+    void restoreLog() {
+        logger.setFilter(null);
+    }
+
+    @Test
+    void leavesAnOutageToTheAlarmEvenIfTheTaskNoticesItFirst() {
+        fail(REFUSED, 5);
+        databaseFault = "refused";
+        fail(REFUSED, 100);
+        fail(new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "no answer"), 100);
+
+        assertThat(lines).isEmpty();
+        assertThat(task.lastFailure()).endsWith("no answer");
+    }
+
+    @Test
+    void logsADatabaseFailureOnceIfItOutlastsTheOutage() {
+        databaseFault = "refused";
+        fail(REFUSED, 100);
+        databaseFault = "";
+        fail(REFUSED, 100);
+
+        assertThat(lines).singleElement().asString().endsWith("refused");
+    }
+
+    @Test
+    void logsAProgrammingErrorOnceEvenDuringAnOutage() {
+        databaseFault = "refused";
+        fail(new IllegalStateException("broken"), 100);
+
+        assertThat(lines).singleElement().asString().endsWith("broken");
+    }
+
+    private void fail(RuntimeException cause, int runs) {
+        failure = cause;
+        for (int i = 0; i < runs; i++) {
+            task.run();
+        }
+    }
+}
