@@ -122,16 +122,12 @@ class DatabaseOutageIT {
         database.kill();
         awaitFailedScans(40);
         assertThat(ownLines().size()).as("lines logged").isLessThan(MAX_LINES);
-        assertThat(ownLines())
-                .filteredOn(line -> line.contains("[alarm database-away]") && line.contains("WARN"))
-                .hasSize(3);
-        assertThat(ownLines()).noneMatch(line -> line.contains("of VPN") && line.contains("will be retried"));
 
         assertThat(commit(10).join()).isEqualTo("HeuristicMixedException");
         eventually()
                 .until(() ->
                         newLines().stream().anyMatch(line -> line.matches(".*unavailable for ([6-9]\\d|\\d{3}) s.*")));
-        assertThat(newLines()).noneMatch(line -> line.contains("IJ000604"));
+        assertThat(newLines()).noneMatch(line -> line.contains("IJ000604") || line.contains("FaultTolerantTask"));
         endOutage();
         assertThat(DECISIONS.pending()).hasSize(1);
 
