@@ -205,7 +205,7 @@ final class EmbeddedBrokerTest extends EmbeddedFixture {
     }
 
     @Test
-    void onlyPresentedMessagesAreCounted() throws JMSException {
+    void deliveryCountGrowsOnlyForReceivedMessages() throws JMSException {
         put("a", "b", "c");
         Session session = session(Session.CLIENT_ACKNOWLEDGE);
         MessageConsumer consumer = session.createConsumer(queue);

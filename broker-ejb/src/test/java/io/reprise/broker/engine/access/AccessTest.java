@@ -103,7 +103,7 @@ class AccessTest {
     }
 
     @Test
-    void oneDeniedTopicRejectsTheWholeUnit() {
+    void oneDeniedTopicRejectsTheWholeTransaction() {
         broker.createQueue("q", TestVpn.queue(), ">");
         createProfile("most", DefaultAction.ALLOW, DefaultAction.ALLOW);
         addAclException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "most", "secret/>");

@@ -162,7 +162,7 @@ public class SubscribeRightTest {
     }
 
     @Test
-    void anInventedTemporaryTopicTakesNoMessage() {
+    void publishToANonexistentTemporaryTopicIsRejected() {
         assertMissing("#P2P/TOP/invented");
     }
 
@@ -179,7 +179,7 @@ public class SubscribeRightTest {
     }
 
     @Test
-    void aTemporaryTopicIsReadByItsCreatorAloneAndEndsWithItsHold() {
+    void onlyItsCreatorCanReadATemporaryTopicAndClosingDeletesIt() {
         TemporaryEndpoint others = as("alice").createTemporary(new TemporaryRequest.Topic());
         bob.endpoints().createEndpoint(QUEUE, "own", TestVpn.queue(), List.of());
         assertNoPathSubscribes(others.name());
@@ -194,7 +194,7 @@ public class SubscribeRightTest {
     }
 
     @Test
-    void aSubscriptionOfItsCreatorRestoresATemporaryTopicAtTheNextOwner() {
+    void creatorRestoresATemporaryTopicBySubscribingAfterATakeover() {
         String topic = bob.createTemporary(new TemporaryRequest.Topic()).name();
         engine.reopen(Broker.DEFAULT_VPN);
         TemporaryRequest subscription = new TemporaryRequest.Subscription(TopicFilter.of(topic), "");

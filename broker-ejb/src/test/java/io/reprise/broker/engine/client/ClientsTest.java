@@ -103,7 +103,7 @@ class ClientsTest {
     }
 
     @Test
-    void rejectionsBeforeTheCommitterAreCounted() {
+    void publishesRejectedBeforeTheyAreQueuedAreCounted() {
         broker.stop(SOON);
 
         shop.commit(WorkUnit.publishing(message("q", "late")));

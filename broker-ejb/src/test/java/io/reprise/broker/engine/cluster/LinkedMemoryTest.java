@@ -69,7 +69,7 @@ class LinkedMemoryTest {
     }
 
     @Test
-    void aSendIsChargedUntilItIsAnswered() {
+    void aSendCountsAgainstTheMemoryBudgetUntilItIsAnswered() {
         cluster.node(0).port().hold();
 
         PendingOutcome send = linked.submit(WorkUnit.publishing(TestVpn.message("t", BODY)));

@@ -68,7 +68,7 @@ class OwnerChangesOnMariaDbTest {
     }
 
     @Test
-    void sendsSurviveAHandoverAndThenTheNewOwnersLossOfItsDatabase() {
+    void sendsSurviveAHandoverFollowedByADatabaseOutageAtTheNewOwner() {
         Node first = start("first");
         Node second = start("second");
         createQueue(first.broker().administration(VPN), "q", "t");

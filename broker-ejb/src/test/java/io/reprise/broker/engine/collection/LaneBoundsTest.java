@@ -16,7 +16,7 @@ class LaneBoundsTest {
     private final LaneBounds bounds = new LaneBounds();
 
     @Test
-    void findsTheSameLaneAsAMap() {
+    void lookupByIdAgreesWithAReferenceMap() {
         Random random = new Random(Seeds.seed());
         TreeMap<Long, Integer> model = new TreeMap<>();
         List<TreeSet<Long>> lanes =
@@ -42,7 +42,7 @@ class LaneBoundsTest {
     }
 
     @Test
-    void testsAtMostTwoOfAThousandLanesForAnIdAtEitherEnd() {
+    void lookupOfAnIdAtEitherEndSearchesAtMostTwoOfAThousandSets() {
         IntStream.range(0, 1_000).forEach(lane -> bounds.put(lane, lane, 9_000 + lane));
         for (long id : List.of(500L, 9_500L)) {
             List<Integer> tested = new ArrayList<>();

@@ -38,7 +38,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void waitsAtMostOneWriteAndNeverAsLongAsADatabaseStall() {
+    void waitIsLimitedToOneWriteTimeAndToAFixedMaximum() {
         assertThat(group.waitNanos()).isBetween(WRITE_NANOS * 9 / 10, WRITE_NANOS);
 
         for (int i = 0; i < 100; i++) {

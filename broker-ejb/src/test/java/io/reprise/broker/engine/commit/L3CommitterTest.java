@@ -42,7 +42,7 @@ class L3CommitterTest {
     }
 
     @Test
-    void l3_aRefusedEntryFailsItsOperationsAndLeavesNoTrace() {
+    void aRefusedEntryFailsItsOperationsAndLeavesNoTrace() {
         broker.publish("q", "before");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
@@ -69,7 +69,7 @@ class L3CommitterTest {
     }
 
     @Test
-    void l3_entriesAfterARejectedOneAreStoredNormally() {
+    void entriesAfterARejectedOneAreStoredNormally() {
         for (int i = 0; i < 20; i++) {
             if (i % 3 == 0) {
                 broker.rows().refuseNextAppend("disk full");
@@ -84,7 +84,7 @@ class L3CommitterTest {
     }
 
     @Test
-    void l3_exceptionWhileDecidingFailsOnlyTheCurrentBatch() {
+    void exceptionWhileDecidingFailsOnlyTheCurrentBatch() {
         Delivery delivery = broker.publishAndReceive(broker.consume("q"), "q", "again");
         ScriptedStore.Gate gate = broker.holdCommitter();
         PendingOutcome before = broker.vpn.submit(WorkUnit.acknowledging(delivery));
@@ -107,7 +107,7 @@ class L3CommitterTest {
     }
 
     @Test
-    void l3_exceptionWhileApplyingRecoversTheVpnWithAllStoredMessages() {
+    void exceptionWhileApplyingRecoversTheVpnWithAllStoredMessages() {
         broker.publish("q", "m1");
         broker.onCommit = () -> {
             broker.onCommit = () -> {};
@@ -122,7 +122,7 @@ class L3CommitterTest {
     }
 
     @Test
-    void l3_anErrorInTheStoreIsAnUnknownOutcomeAndTheVpnIsRebuilt() {
+    void anErrorInTheStoreGivesAnUnknownOutcomeAndTheVpnIsRecovered() {
         broker.script.interceptNextAppend((entry, realAppend) -> {
             throw new StackOverflowError("of the driver");
         });
@@ -135,7 +135,7 @@ class L3CommitterTest {
     }
 
     @Test
-    void l3_abandonedAppendIsUnknownAndRecoveryFollowsTheDatabase() {
+    void abandonedAppendHasAnUnknownOutcomeAndRecoveryFollowsTheDatabase() {
         broker.script.interceptNextAppend(
                 (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         assertThat(broker.publish("q", "never")).isInstanceOf(Unknown.class);
@@ -152,7 +152,7 @@ class L3CommitterTest {
 
     /** The entry may have been stored and then removed by the new owner, so a definite rejection would be wrong. */
     @Test
-    void l3_fencingMakesTheCurrentWriteUnknownAndRejectsQueuedOnes() {
+    void fencingMakesTheCurrentWriteUnknownAndRejectsQueuedOnes() {
         broker.backgroundTasks.holdRetries();
         ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome writing = broker.vpn.submit(WorkUnit.publishing(message("q", "x")));
@@ -173,7 +173,7 @@ class L3CommitterTest {
     }
 
     @Test
-    void l3_recoveryEndsOldSessionsAndRedeliversToNewOnes() {
+    void recoveryEndsOldSessionsAndRedeliversToNewOnes() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
@@ -196,7 +196,7 @@ class L3CommitterTest {
      * the rest of its batch is stored.
      */
     @Test
-    void l3_unitWhoseFanOutMakesTheEntryTooLargeIsRejectedAlone() {
+    void onlyTheTransactionWhoseFanOutMakesTheEntryTooLargeIsRejected() {
         for (int i = 0; i < 400; i++) {
             broker.createQueue("fan" + i, "fan");
         }

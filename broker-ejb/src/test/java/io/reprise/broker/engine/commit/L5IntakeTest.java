@@ -49,7 +49,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_fullIntakeBlocksPublishesButNotAcknowledgements() throws Exception {
+    void fullInputQueueBlocksPublishesButNotAcknowledgements() throws Exception {
         startWith(Duration.ofSeconds(20), 64);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
@@ -76,7 +76,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_acknowledgementsAreServedBeforePublishesThatCameEarlier() {
+    void acknowledgementsAreServedBeforePublishesThatCameEarlier() {
         broker.createQueue("q", "q");
         broker.publish("q", "m");
         Delivery delivery = next(broker.consume("q"));
@@ -98,7 +98,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_publishThatTimesOutOnAFullIntakeIsRejectedAndNotStored() {
+    void publishThatTimesOutOnAFullInputQueueIsRejectedAndNotStored() {
         startWith(Duration.ofSeconds(1), 4);
         ScriptedStore.Gate gate = broker.holdCommitter();
         for (int i = 0; i < 4; i++) {
@@ -115,7 +115,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_timeoutWithdrawsAQueuedOperation() {
+    void timeoutWithdrawsAQueuedOperation() {
         startWith(Duration.ofSeconds(1), 1_000);
         ScriptedStore.Gate gate = broker.holdCommitter();
 
@@ -128,7 +128,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_takenOperationIsUnknownAtTheTimeoutAndSettledLater() {
+    void operationInProgressHasAnUnknownOutcomeAtTheTimeoutAndCompletesLater() {
         startWith(Duration.ofSeconds(1), 1_000);
         ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome pending = broker.vpn.submit(WorkUnit.publishing(message("q", "m")));
@@ -145,7 +145,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_callbacksDoNotRunOnTheCommitterThread() throws Exception {
+    void callbacksDoNotRunOnTheCommitterThread() throws Exception {
         broker.createQueue("q", "q");
         CompletableFuture<String> wokenBy = new CompletableFuture<>();
         CompletableFuture<String> settledBy = new CompletableFuture<>();
@@ -165,7 +165,7 @@ class L5IntakeTest {
 
     /** Blocked publishers must wake immediately, not at the end of their publish timeout. */
     @Test
-    void l5_blockedPublisherIsRejectedWhenTheVpnStops() throws Exception {
+    void blockedPublisherIsRejectedWhenTheVpnStops() throws Exception {
         startWith(Duration.ofSeconds(60), 4);
         ScriptedStore.Gate gate = broker.holdCommitter();
         for (int i = 0; i < 4; i++) {
@@ -187,7 +187,7 @@ class L5IntakeTest {
      * would delay the write indefinitely.
      */
     @Test
-    void l5_floodOfRejectionsDoesNotStarveTheWriteOfAnEntry() {
+    void floodOfRejectionsDoesNotStarveTheWriteOfAnEntry() {
         broker.createQueue("q", "q");
         ScriptedStore.Gate gate = broker.holdCommitter();
         PendingOutcome good = broker.vpn.submit(WorkUnit.publishing(message("q", "m")));
@@ -211,7 +211,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_failedDeliveryIsRecordedEvenIfTheIntakeIsFull() {
+    void failedDeliveryIsRecordedEvenIfTheInputQueueIsFull() {
         startWith(Duration.ofSeconds(20), 4);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
@@ -229,7 +229,7 @@ class L5IntakeTest {
     }
 
     @Test
-    void l5_publishesOfOneThreadAreStoredInTheirOrder() {
+    void publishesOfOneThreadAreStoredInTheirOrder() {
         broker.createQueue("q", "q");
         List<PendingOutcome> pending = new ArrayList<>();
         for (int i = 0; i < 2_000; i++) {

@@ -39,7 +39,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_rejectedWriteFailsOnlyThatChangeAndStoresNothing() {
+    void rejectedWriteFailsOnlyThatChangeAndStoresNothing() {
         broker.rows().refuseNextAppend("disk full");
 
         assertThatThrownBy(() -> broker.createQueue("q", "q")).satisfies(e -> assertCode(e, ErrorCode.NOT_STORED));
@@ -52,7 +52,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_exceptionWhilePlanningFailsOnlyThatChange() {
+    void exceptionWhilePlanningFailsOnlyThatChange() {
         assertThatThrownBy(() -> broker.core()
                         .configure(state -> {
                             throw new IllegalStateException("fault");
@@ -66,7 +66,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_unknownOutcomeIsReportedAndRecoveryFollowsTheDatabase() {
+    void unknownOutcomeIsReportedAndRecoveryFollowsTheDatabase() {
         broker.script.interceptNextAppend(ScriptedStore.Script.THROW_AFTER_STORING);
         assertThatThrownBy(() -> broker.createQueue("q", "q")).satisfies(e -> assertCode(e, ErrorCode.OUTCOME_UNKNOWN));
         broker.awaitServing();
@@ -82,7 +82,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_changeGetsItsOwnEntryBetweenEarlierAndLaterPublishes() throws Exception {
+    void changeGetsItsOwnEntryBetweenEarlierAndLaterPublishes() throws Exception {
         broker.createQueue("spy", ">");
         long from = broker.lastCommitNo() + 2;
         ScriptedStore.Gate gate = broker.holdCommitter();
@@ -104,7 +104,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_secondOfTwoConcurrentCreatesFailsWithAlreadyExists() throws Exception {
+    void secondOfTwoConcurrentCreatesFailsWithAlreadyExists() throws Exception {
         ScriptedStore.Gate gate = broker.holdCommitter();
         List<Future<String>> both = List.of(createInBackground("q"), createInBackground("q"));
         broker.awaitQueuedOperations(2);
@@ -127,7 +127,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_changeWithAStaleVersionIsRejected() {
+    void changeWithAStaleVersionIsRejected() {
         broker.createQueue("q", "q");
         long version = queueVersion();
         broker.administration.changeEndpoint(
@@ -154,7 +154,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_versionedDeleteIsRejectedAfterAnEarlierQueuedChange() throws Exception {
+    void versionedDeleteIsRejectedAfterAnEarlierQueuedChange() throws Exception {
         broker.createQueue("q", "q");
         long version = queueVersion();
         ScriptedStore.Gate gate = broker.holdCommitter();
@@ -181,7 +181,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_notFoundErrorNamesTheMissingQueue() {
+    void notFoundErrorNamesTheMissingQueue() {
         List.<org.assertj.core.api.ThrowableAssert.ThrowingCallable>of(
                         () -> broker.administration.deleteEndpoint(EndpointKind.QUEUE, "missing"),
                         () -> broker.administration.changeEndpoint(EndpointKind.QUEUE, "missing", queue(), -1),
@@ -195,7 +195,7 @@ class L6ConfigurationCommandTest {
     }
 
     @Test
-    void l6_queueWithABacklogCannotBecomeALastValueQueue() {
+    void queueWithABacklogCannotBecomeALastValueQueue() {
         broker.createQueue("q", "q");
         broker.publish("q", "1");
         broker.publish("q", "2");

@@ -94,7 +94,7 @@ class ParkedPublishesTest {
     }
 
     @Test
-    void committerWaitsIndefinitelyWhenNothingIsParked() {
+    void committerWaitsIndefinitelyWhenNoPublishWaitsForSpace() {
         assertThat(parked.nanosUntilDue(now())).isEqualTo(Long.MAX_VALUE);
         assertThat(parked.isBehindAnother(message(10, null, 1))).isFalse();
     }

@@ -60,7 +60,7 @@ class BrokerAdapterTest {
     }
 
     @Test
-    void aVpnBrowsesAndConsumesThroughTheSingletons() throws InterruptedException {
+    void vpnApiBrowsesAndConsumesThroughTheSingletons() throws InterruptedException {
         long msgId = publish();
 
         assertThat(Objects.requireNonNull(vpn.browse(QUEUE, "q", "").next()).msgId())

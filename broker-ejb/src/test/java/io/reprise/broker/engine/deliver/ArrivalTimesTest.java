@@ -15,7 +15,7 @@ class ArrivalTimesTest {
                     msgId, "t", 1, 4, true, false, msgId * 1_000, 0, List.of(), BodyLocation.NOT_STORED));
 
     @Test
-    void followsTheFirstMessage() {
+    void returnsTheArrivalTimeOfTheCurrentFirstMessage() {
         assertThat(times.millis(1, 7, Runnable::run)).hasValue(7_000);
         assertThat(times.millis(1, 8, Runnable::run)).hasValue(8_000);
     }

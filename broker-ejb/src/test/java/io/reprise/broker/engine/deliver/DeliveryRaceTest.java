@@ -248,7 +248,7 @@ class DeliveryRaceTest {
     /** Messages prefetched for consumers that stop receiving must reach the remaining consumer. */
     @ParameterizedTest
     @ValueSource(longs = {10, 11, 12})
-    void stalledConsumersKeepOnlyPresentedMessages(long seed) throws Exception {
+    void stalledConsumersLoseTheirPrefetchedMessagesToOthers(long seed) throws Exception {
         createQueue(AccessType.NON_EXCLUSIVE);
         AtomicInteger kept = new AtomicInteger();
         List<Future<Boolean>> stopping = new ArrayList<>(List.of(publishInBackground()));

@@ -106,7 +106,7 @@ class DeliveryWorkTest {
     }
 
     @Test
-    void aSessionPassesOnItsSignalWhenABrowserHasIndexedTheMessage() throws InterruptedException {
+    void wakeUpReachesTheMatchingSessionAfterABrowserHasIndexedTheMessage() throws InterruptedException {
         DeliverySession other = consume("JMSCorrelationID = 'other'");
         DeliverySession wanted = consume("JMSCorrelationID = 'c0'");
         AtomicInteger wakeUps = new AtomicInteger();
@@ -202,7 +202,7 @@ class DeliveryWorkTest {
 
     @ParameterizedTest
     @CsvSource({"20, 0", "200, 0", "20, 1000", "200, 1000"})
-    void heldMessagesAreNotReadUntilTheyCanMove(int count, long ttlMillis) {
+    void messagesThatCannotBeDeadLetteredAreNotReadAgainUntilTheyCan(int count, long ttlMillis) {
         broker.change("dead", EndpointAttributes.INGRESS_ENABLED, false);
         fill(count, ttlMillis);
         broker.clock.advance(Duration.ofSeconds(2));
@@ -223,7 +223,7 @@ class DeliveryWorkTest {
     }
 
     @Test
-    void expiredMessagesMoveWithoutAConsumerAsRoomAppears() {
+    void expiredMessagesAreDeadLetteredWithoutAConsumerAsSpaceIsFreed() {
         broker.change("dead", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
         for (int i = 0; i < 30; i++) {
             broker.publish(numbered(i).bytes(new byte[190_000]).ttlMillis(1_000).build())
@@ -240,7 +240,7 @@ class DeliveryWorkTest {
     }
 
     @Test
-    void aHigherLimitDeliversAHeldMessageAgain() {
+    void raisingTheDeliveryLimitMakesAnExhaustedMessageDeliverable() {
         broker.change("dead", EndpointAttributes.INGRESS_ENABLED, false);
         fill(1, 0);
         DeliverySession session = consume("");

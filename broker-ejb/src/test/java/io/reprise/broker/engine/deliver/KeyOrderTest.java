@@ -63,7 +63,7 @@ class KeyOrderTest {
     }
 
     @Test
-    void aKeyWaitsForItsFailedMessageWhileOtherKeysContinue() {
+    void failedMessageBlocksItsPartitionKeyButNotOtherKeys() {
         publish("k0", "k1", "a0", "k2", "a1");
 
         fail(next(session));
@@ -76,7 +76,7 @@ class KeyOrderTest {
     }
 
     @Test
-    void aKeyWaitsAfterARestart() {
+    void failedMessageStillBlocksItsKeyAfterARestart() {
         publish("k0", "k1", "a0");
         fail(next(session));
 
@@ -88,7 +88,7 @@ class KeyOrderTest {
     }
 
     @Test
-    void aKeyWaitsWhenItsPartitionMoves() {
+    void failedMessageStillBlocksItsKeyWhenThePartitionIsReassigned() {
         publish("k0", "k1", "a0");
         Delivery running = next(session);
         DeliverySession successor = broker.consume("q");
@@ -143,7 +143,7 @@ class KeyOrderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aKeyWaitsForAPreparedBranchThatRollsBack(boolean restart) {
+    void keyStaysBlockedWhenItsPreparedBranchRollsBack(boolean restart) {
         publish("k0", "k1", "a0");
         broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(next(session))).orThrow();
         if (restart) {
@@ -158,7 +158,7 @@ class KeyOrderTest {
     }
 
     @Test
-    void aKeyContinuesWhenItsBranchInDoubtCommits() {
+    void keyIsUnblockedWhenItsInDoubtBranchCommits() {
         publish("k0", "k1", "a0");
         broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(next(session))).orThrow();
         session.close();
@@ -175,7 +175,7 @@ class KeyOrderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aKeyContinuesWhenItsMessageIsDeadLetteredOrHeld(boolean held) {
+    void keyIsUnblockedWhenItsMessageIsDeadLetteredOrHeld(boolean held) {
         broker.change("#DEAD_MSG_QUEUE", EndpointAttributes.INGRESS_ENABLED, !held);
         broker.publish(message("k0").ttlMillis(DELAY.toMillis() / 2).build());
         publish("k1");

@@ -71,7 +71,7 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void crashCountsThePresentedMessageOnceAndNoOthers() {
+    void crashCountsAnAttemptOnlyForTheMessageThatTheApplicationReceived() {
         broker.publish("q", "m1");
         broker.publish("q", "m2");
         awaitMark(next(broker.consume("q")));
@@ -107,7 +107,7 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void unmarkedDeliveryGoesUncountedInTheFirstCrashOnly() {
+    void deliveryNotYetRecordedInTheLogIsUncountedOnlyInTheFirstCrash() {
         restartWithoutTimedMarks();
         broker.publish("q", "m");
         assertThat(next(broker.consume("q")).deliveryCount()).isEqualTo(1);
@@ -139,7 +139,7 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void aFastDeliveryIsNotMarked() {
+    void aFastDeliveryIsNotRecordedInTheLog() {
         restartWithoutTimedMarks();
         DeliverySession session = broker.consume("q");
         Delivery delivery = broker.publishAndReceive(session, "q", "m");
@@ -151,7 +151,7 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void returnedDeliveryIsNotCountedEvenIfItWasMarked() {
+    void returnedDeliveryIsNotCountedEvenIfTheLogRecordedIt() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
@@ -166,7 +166,7 @@ class L24PresentedMarkTest {
 
     /** The session must not receive the next message while the removal of the mark is being stored. */
     @Test
-    void returnedMarkedDeliveryKeepsItsPosition() {
+    void returnedDeliveryKeepsItsPositionEvenIfTheLogRecordedIt() {
         broker.publish("q", "m1");
         broker.publish("q", "m2");
         DeliverySession session = broker.consume("q");
@@ -255,7 +255,7 @@ class L24PresentedMarkTest {
      * The mark falls due while the delivery is part of a unit. It must still be written after that unit is rejected.
      */
     @Test
-    void deliveryFromARejectedUnitIsStillMarked() {
+    void deliveryIsStillRecordedIfItsTransactionIsRejected() {
         broker.publish("q", "m");
         ScriptedStore.Gate gate = broker.holdCommitter();
         Delivery delivery = next(broker.consume("q"));
@@ -275,7 +275,7 @@ class L24PresentedMarkTest {
      * is rejected.
      */
     @Test
-    void deliveryIsStillMarkedIfItsReplacementIsRejected() {
+    void deliveryIsStillRecordedIfItsLastValueReplacementIsRejected() {
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 0L);
         broker.publish("q", "m");
         ScriptedStore.Gate gate = broker.holdCommitter();
@@ -293,7 +293,7 @@ class L24PresentedMarkTest {
      * session and leave the new mark behind.
      */
     @Test
-    void claimBeforeRecoveryStoresItsCountAddsNoAttempt() throws Exception {
+    void receiveThatRacesWithTheCrashCountAddsNoAttempt() throws Exception {
         broker.publish("q", "m");
         awaitMark(next(broker.consume("q")));
         ScriptedStore.Gate gate = crashAndBlockTheNextEntry();
@@ -325,7 +325,7 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void aBacklogOfAnySizeHasAThousandSuspectsAtMost() {
+    void onlyTheHeadOfALargeBacklogIsSuspectAfterACrash() {
         restartWithoutTimedMarks();
         for (int i = 0; i < 3_000; i++) {
             broker.publish("q", "m" + i);
@@ -346,7 +346,7 @@ class L24PresentedMarkTest {
      * must not count as an attempt.
      */
     @Test
-    void takenButUnpresentedDeliveryIsNotCountedAfterACrash() {
+    void deliveryThatNeverReachedTheApplicationIsNotCountedAfterACrash() {
         broker.publish("q", "m1");
         broker.publish("q", "m2");
         DeliverySession session = broker.consume("q");
@@ -365,7 +365,7 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void unpresentedDeliveryReturnsUncountedOnFailureOrSessionClose() {
+    void deliveryThatNeverReachedTheApplicationIsUncountedOnFailureOrClose() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery taken = Objects.requireNonNull(session.take(TestVpn.SOON));
@@ -380,7 +380,7 @@ class L24PresentedMarkTest {
     }
 
     @Test
-    void aSuspectIsMarkedWhenItIsPresentedNotWhenItIsTaken() {
+    void suspectMessageIsRecordedOnlyWhenItReachesTheApplication() {
         restartWithoutTimedMarks();
         broker.publish("q", "m");
         crash();

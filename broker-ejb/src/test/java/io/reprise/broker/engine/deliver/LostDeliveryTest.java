@@ -38,7 +38,7 @@ class LostDeliveryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void rejectsAUnitFromBeforeATakeover(boolean prepare) throws Exception {
+    void rejectsATransactionFromBeforeATakeover(boolean prepare) throws Exception {
         WorkUnit stale = handle(broker.publishAndReceive(broker.consume("in"), "in", "input"), "stale");
         broker.backgroundTasks.holdRetries();
         broker.simulateTakeover();
@@ -55,7 +55,7 @@ class LostDeliveryTest {
     }
 
     @Test
-    void rejectsAUnitWhoseSessionEndedAndKeepsItsOtherDeliveriesInFlight() {
+    void rejectsATransactionWhoseSessionEndedAndKeepsItsOtherDeliveriesInFlight() {
         DeliverySession ending = broker.consume("in");
         Delivery lost = broker.publishAndReceive(ending, "in", "lost");
         Delivery kept = broker.publishAndReceive(broker.consume("in"), "in", "kept");

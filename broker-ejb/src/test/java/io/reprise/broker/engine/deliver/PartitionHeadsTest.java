@@ -20,7 +20,7 @@ class PartitionHeadsTest {
     private final PartitionHeads<Integer> heads = new PartitionHeads<>(partition -> Optional.of(partition % consumers));
 
     @Test
-    void choosesTheSameMessageAsAScanOfAllLanes() {
+    void choosesTheSameMessageAsAFullScan() {
         Random random = new Random(Seeds.seed());
         Map<Integer, Head> model = new HashMap<>();
         for (int step = 0; step < 2_000; step++) {
@@ -50,7 +50,7 @@ class PartitionHeadsTest {
     }
 
     @Test
-    void testsOneOfAThousandPartitions() {
+    void examinesOnlyOneOfAThousandPartitions() {
         IntStream.range(0, 1_000).forEach(partition -> heads.put(Lanes.withPartition(4, partition), 5_000 - partition));
         List<Integer> tested = new ArrayList<>();
 

@@ -362,7 +362,7 @@ class QueueDeliveryTest {
     }
 
     @Test
-    void deletingAQueueEndsItsFlowsAndVoidsDeliveriesInFlight() {
+    void deletingAQueueEndsItsFlowsAndInvalidatesDeliveriesInFlight() {
         broker.createQueue("q", "q");
         Flow flow = broker.bind("q");
         DeliverySession session = flow.openSession();

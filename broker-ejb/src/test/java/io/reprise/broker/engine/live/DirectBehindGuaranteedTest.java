@@ -65,7 +65,7 @@ class DirectBehindGuaranteedTest {
     }
 
     @Test
-    void directMessageIsDiscardedRatherThanReorderedIfTheIntakeIsFull() {
+    void directMessageIsDiscardedRatherThanReorderedIfTheInputQueueIsFull() {
         vpn.close();
         vpn = TestVpn.start(settings -> settings.withIntakeKib(4));
         LiveSubscription live = subscribe();

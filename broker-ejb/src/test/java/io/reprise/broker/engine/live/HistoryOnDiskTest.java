@@ -42,7 +42,7 @@ class HistoryOnDiskTest {
     }
 
     @Test
-    void aQuietSubjectKeepsNoLaterTrafficAndSurvivesRestarts() {
+    void historyOfAnIdleTopicSurvivesRestartsAndPinsNoOtherMessages() {
         long first = publish("quiet", "one");
         passThroughTheQueue();
         broker.vpn
@@ -110,7 +110,7 @@ class HistoryOnDiskTest {
     }
 
     @Test
-    void aLargeMessageWaitsBrieflyForASubscriberWithoutAHistory() {
+    void largeMessageIsKeptBrieflyForASlowSubscriberWhenHistoryIsDisabled() {
         broker.withoutHistory();
         try (LiveSubscription slow = subscribe(new LiveStart.Nothing(), "subject")) {
             publish("subject", LARGE);

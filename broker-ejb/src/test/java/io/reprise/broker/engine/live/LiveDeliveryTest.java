@@ -75,7 +75,7 @@ class LiveDeliveryTest {
     }
 
     @Test
-    void directMessageWaitsBehindAnUndecidedGuaranteedMessage() {
+    void directMessageWaitsBehindAnUncommittedGuaranteedMessage() {
         LiveSubscription subscription = fixture.subscribe(NOTHING, "a");
         fixture.delaysDirectMessages = true;
         fixture.publishDirect("a", "d", false);
@@ -115,7 +115,7 @@ class LiveDeliveryTest {
     }
 
     @Test
-    void directMessageToAQueueIsOnlyPromoted() {
+    void directMessageToAQueueIsStoredButNotDeliveredLive() {
         LiveSubscription subscription = fixture.subscribe(NOTHING, "#P2P/QUE/q");
         fixture.publishDirect("#P2P/QUE/q", "1", true);
 

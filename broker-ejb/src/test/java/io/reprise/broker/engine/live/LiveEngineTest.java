@@ -104,7 +104,7 @@ class LiveEngineTest {
     }
 
     @Test
-    void aDirectMessageDoesNotOvertakeAnUndecidedGuaranteedOneOfItsSubject() {
+    void aDirectMessageDoesNotOvertakeAnUncommittedGuaranteedOneOnItsTopic() {
         Subscriber subscriber = new Subscriber(new LiveStart.Snapshot(), "/Stocks/>");
         var gate = vpn.holdCommitter();
         PendingOutcome guaranteed = vpn.vpn.submit(WorkUnit.publishing(TestVpn.message(IBM, "guaranteed")));

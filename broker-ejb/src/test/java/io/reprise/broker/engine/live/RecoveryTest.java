@@ -102,7 +102,7 @@ class RecoveryTest {
     }
 
     @Test
-    void unknownSubjectGetsResync() {
+    void recoveryOfAnUnknownTopicGetsResync() {
         assertThat(recoverAfter(new SubjectPosition(1, 1))).containsExactly("RESYNC", "BEGUN");
     }
 
@@ -139,7 +139,7 @@ class RecoveryTest {
     }
 
     @Test
-    void subjectLimitEvictsItsOldestMessages() {
+    void perTopicHistoryLimitEvictsTheOldestMessages() {
         fixture.set(VpnAttributes.MAX_CACHED_MESSAGES, 3L);
         publishOnA(1, 5);
 
@@ -268,7 +268,7 @@ class RecoveryTest {
     }
 
     @Test
-    void subjectWithoutHistorySendsItsSnapshotInstead() {
+    void topicWithoutHistorySendsItsSnapshotInstead() {
         fixture.publish("a/old", "old", true);
         fixture.publishDirect("a/direct", "direct", true);
         fixture.clock.advance(Duration.ofHours(1));

@@ -318,7 +318,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void fullPromotionLaneDiscardsAndCountsWithoutBlocking() {
+    void fullPromotionQueueDiscardsAndCountsWithoutBlocking() {
         vpn.createQueue("q", IBM);
         var gate = vpn.holdCommitter();
         byte[] large = new byte[100_000];

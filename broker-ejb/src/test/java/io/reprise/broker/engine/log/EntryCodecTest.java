@@ -31,7 +31,7 @@ class EntryCodecTest {
     }
 
     @Property(tries = 500)
-    void headRoundTrips(@ForAll("heads") EntryHead head) {
+    void entryMetadataRoundTrips(@ForAll("heads") EntryHead head) {
         assertThat(EntryCodec.decode(EntryCodec.encode(head)))
                 .usingRecursiveComparison()
                 .isEqualTo(head);
@@ -45,7 +45,7 @@ class EntryCodecTest {
     }
 
     @Property(tries = 60)
-    void rejectsEveryHeadWithOneBitFlipped(@ForAll("heads") EntryHead head) {
+    void rejectsEntryMetadataWithAnyBitFlipped(@ForAll("heads") EntryHead head) {
         byte[] bytes = EntryCodec.encode(head);
 
         for (int bit = 0; bit < bytes.length * 8; bit++) {
@@ -56,7 +56,7 @@ class EntryCodecTest {
     }
 
     @Property(tries = 60)
-    void rejectsTruncatedHeadAndTrailingBytes(@ForAll("heads") EntryHead head) {
+    void rejectsTruncatedMetadataAndTrailingBytes(@ForAll("heads") EntryHead head) {
         byte[] bytes = EntryCodec.encode(head);
 
         for (int length = 0; length < bytes.length + 3; length++) {
@@ -120,7 +120,7 @@ class EntryCodecTest {
     }
 
     @Property
-    void rejectsUnknownEffectFromANewerBroker(@ForAll @IntRange(min = 127, max = 255) int tag) {
+    void rejectsUnknownChangeTypeFromANewerBroker(@ForAll @IntRange(min = 127, max = 255) int tag) {
         byte[] content = contentOf(EntryCodec.openingHead(1));
         content[content.length - 2] = (byte) tag;
 
@@ -130,7 +130,7 @@ class EntryCodecTest {
     }
 
     @Test
-    void rejectsTrailingBytesAfterTheEffects() {
+    void rejectsTrailingBytesAfterTheLastChange() {
         byte[] content = contentOf(EntryCodec.emptyHead());
 
         assertThatThrownBy(() -> EntryCodec.decode(withChecksum(Arrays.copyOf(content, content.length + 1))))

@@ -16,7 +16,7 @@ import net.jqwik.api.ShrinkingMode;
 
 class EntryFuzzTest {
     @Property(tries = 1, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
-    void aDecodedHeadCanBeEncodedAgain(@ForAll("samples") List<byte[]> samples) {
+    void decodedEntryMetadataCanBeEncodedAgain(@ForAll("samples") List<byte[]> samples) {
         Fuzzer.bytes(samples, EntryFuzzTest::decodeWithValidChecksum, MalformedWireException.class, head -> {
             byte[] encoded = EntryCodec.encode(head);
             assertThat(EntryCodec.encode(EntryCodec.decode(encoded))).isEqualTo(encoded);

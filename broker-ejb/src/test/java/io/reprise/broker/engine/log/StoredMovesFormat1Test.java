@@ -37,7 +37,7 @@ class StoredMovesFormat1Test {
     }
 
     @Test
-    void storesDoubtedEffectAsTagAndFourVarints() {
+    void storesThePossiblyDeliveredFlagAsTagAndFourVarints() {
         EntryHead head = new EntryHead(15, 1, 0, 0, List.of(), List.of(new Effect.Doubted(300, 1, 15, 3)));
 
         byte[] stored = EntryCodec.encode(head);

@@ -68,7 +68,7 @@ class DiskBoundModelTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void theBoundHoldsAndNothingNeededIsLost(long seed) {
+    void diskUsageStaysBoundedAndNoNeededMessageIsLost(long seed) {
         random = new Random(seed);
         broker.administration.changeVpn(
                 broker.administration

@@ -44,7 +44,7 @@ class DiskBoundOnMariaDbTest {
     private final String database = server.newDatabase();
 
     @Test
-    void notesDoNotKeepTheDocumentsOfTheirTransactions() {
+    void smallMessagesDoNotPinTheLargeOnesOfTheirTransactions() {
         try (TestBroker broker = start()) {
             leaveNotes(broker, 40, "note");
 
@@ -56,7 +56,7 @@ class DiskBoundOnMariaDbTest {
     }
 
     @Test
-    void theHistoryOfAQuietTopicDoesNotKeepAQueuesTraffic() {
+    void historyOfAnIdleTopicDoesNotPinConsumedQueueMessages() {
         try (TestBroker broker = start()) {
             broker.vpn.commit(WorkUnit.publishing(message("quiet", "hello"))).orThrow();
             passThrough(broker, 1_000, "x".repeat(100_000));

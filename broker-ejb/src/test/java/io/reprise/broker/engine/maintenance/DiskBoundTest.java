@@ -71,7 +71,7 @@ class DiskBoundTest {
 
     @ParameterizedTest
     @CsvSource({"200000,false", "400000,false", "200000,true", "400000,true"})
-    void aShortNoteDoesNotKeepTheDocumentOfItsTransaction(int size, boolean restart) {
+    void aSmallMessageDoesNotPinTheLargeOneOfItsTransaction(int size, boolean restart) {
         commitRounds(i -> documentAndNote(size, i));
         assertBound();
 
@@ -139,7 +139,7 @@ class DiskBoundTest {
 
     @ParameterizedTest
     @CsvSource({"200000,true", "400000,true", "200000,false", "400000,false"})
-    void aDecidedBranchLeavesNoCopyBesideANote(int size, boolean commit) {
+    void completedBranchIsFreedAlthoughASmallMessageSharesItsEntry(int size, boolean commit) {
         for (int i = 0; i < ROUNDS; i++) {
             BranchId branch = branch(i);
             prepareInOneEntry(branch, WorkUnit.publishing(document(size)), WorkUnit.publishing(note(i)));
@@ -248,7 +248,7 @@ class DiskBoundTest {
     }
 
     @Test
-    void aMessageKeepsOnlyThePlacementsOfEndpointsThatStillHaveIt() {
+    void aStoredMessageListsOnlyTheEndpointsThatStillHaveIt() {
         IntStream.range(0, 100).forEach(i -> broker.createQueue("copy" + i, "notes"));
         commitRounds(i -> WorkUnit.publishing(note(i)));
         IntStream.range(0, 100).forEach(i -> broker.administration.deleteEndpoint(EndpointKind.QUEUE, "copy" + i, -1));

@@ -50,7 +50,7 @@ class L15CheckpointOutcomeTest {
      * stay dirty.
      */
     @Test
-    void l15_batchCopiedAfterItsCallerTimedOutIsNotLost() throws Exception {
+    void batchCopiedAfterItsCallerTimedOutIsNotLost() throws Exception {
         ScriptedStore.Gate first = broker.holdCommitter();
         PendingOutcome second = broker.vpn.submit(WorkUnit.publishing(message("nobody's", "x")));
         Future<Boolean> checkpoint = broker.inBackground(() -> {
@@ -71,7 +71,7 @@ class L15CheckpointOutcomeTest {
     }
 
     @Test
-    void l15_aBatchThatWasNotWrittenIsWrittenLater() {
+    void aBatchThatWasNotWrittenIsWrittenLater() {
         for (InMemoryVpnStore.Fault fault : InMemoryVpnStore.Fault.values()) {
             broker.rows().failNext(InMemoryVpnStore.Call.WRITE_CHECKPOINT, fault);
             broker.backgroundTasks.runAll();
@@ -81,7 +81,7 @@ class L15CheckpointOutcomeTest {
     }
 
     @Test
-    void l15_rowsChangedAfterACheckpointBecomeDirtyAgain() {
+    void rowsChangedAfterACheckpointBecomeDirtyAgain() {
         broker.backgroundTasks.runAll();
         broker.acknowledge(TestVpn.next(broker.consume("q")));
         broker.publish("q", "one more").orThrow();

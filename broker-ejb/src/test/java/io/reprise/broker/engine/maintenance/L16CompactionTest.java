@@ -84,7 +84,7 @@ class L16CompactionTest {
     }
 
     @Test
-    void l16_rewriteKeepsCommitNumberNonceAndRemainingMessages() {
+    void rewriteKeepsCommitNumberNonceAndRemainingMessages() {
         long commitNo = writeMostlyConsumedEntry();
         LogEntry before = entry(commitNo);
         writeBlockAndRunTasks();
@@ -103,7 +103,7 @@ class L16CompactionTest {
     }
 
     @Test
-    void l16_rewriteWithAnUnknownOutcomeLosesNoMessage() {
+    void rewriteWithAnUnknownOutcomeLosesNoMessage() {
         for (InMemoryVpnStore.Fault fault : InMemoryVpnStore.Fault.values()) {
             broker.close();
             broker = TestVpn.start(settings -> settings.withCacheBytes(0)).withoutHistory();
@@ -117,7 +117,7 @@ class L16CompactionTest {
     }
 
     @Test
-    void l15_unneededEntriesAreDeletedAndThoseWithMessagesRemain() {
+    void unneededEntriesAreDeletedAndThoseWithMessagesRemain() {
         broker.createQueue("q", "q");
         broker.publish("q", "stays");
         long first = broker.rows().log().get(0).commitNo();
@@ -135,7 +135,7 @@ class L16CompactionTest {
     }
 
     @Test
-    void l15_deletionWithAnUnknownOutcomeIsRetried() {
+    void deletionWithAnUnknownOutcomeIsRetried() {
         for (InMemoryVpnStore.Fault fault : InMemoryVpnStore.Fault.values()) {
             broker.rows().failNext(InMemoryVpnStore.Call.DELETE_ENTRIES, fault);
             writeBlockAndRunTasks();
@@ -145,8 +145,9 @@ class L16CompactionTest {
         }
     }
 
+    /** See LOG.md L4. */
     @Test
-    void l4_uploadIsDeletedWithItsEntry() {
+    void uploadIsDeletedWithItsEntry() {
         broker.createQueue("q", "q");
         broker.publish("q", "x".repeat(400_000));
         assertThat(broker.script.uploads()).isEqualTo(1);
@@ -163,7 +164,7 @@ class L16CompactionTest {
 
     /** Compaction removes the last reference to such an upload, so nothing else would ever delete it. */
     @Test
-    void l16_compactionDeletesTheUploadsOfConsumedMessages() {
+    void compactionDeletesTheUploadsOfConsumedMessages() {
         broker.createQueue("q", "q");
         ScriptedStore.Gate gate = broker.holdCommitter();
         List<PendingOutcome> pending = new ArrayList<>();
@@ -184,8 +185,9 @@ class L16CompactionTest {
         assertThat(TestVpn.text(next(session))).startsWith("0x");
     }
 
+    /** See LOG.md L4. */
     @Test
-    void l4_uploadOfARejectedUnitIsDeletedImmediately() {
+    void uploadOfARejectedUnitIsDeletedImmediately() {
         broker.createQueue("small", queue().with(EndpointAttributes.MAX_MSG_SIZE, 10L), "q");
         broker.createQueue("out", "out");
 

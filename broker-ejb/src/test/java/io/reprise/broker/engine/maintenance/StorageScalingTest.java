@@ -101,7 +101,7 @@ class StorageScalingTest {
     }
 
     @Test
-    void theDatabaseStaysLevelAtFullSpeed() throws IOException {
+    void databaseSizeStopsGrowingUnderSustainedLoad() throws IOException {
         broker.engine().createQueue("q");
         Message message = toQueue("q", 1_024).build();
         int partSeconds = Integer.getInteger("bench.reclaimSeconds", 40) / 4;

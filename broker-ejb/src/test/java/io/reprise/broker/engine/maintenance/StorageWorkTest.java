@@ -83,7 +83,7 @@ class StorageWorkTest {
     }
 
     @Test
-    void idsThatAreFarApartShareOneHorizon() {
+    void drainingASparseBacklogRecordsDeliveryProgressOnlyOnce() {
         fill(11_000, 1_100, 1_100, "");
         restart();
         long before = broker.lastCommitNo();
@@ -108,7 +108,7 @@ class StorageWorkTest {
     }
 
     @Test
-    void aMessageIsReadAfterCompactionHasOutdatedItsCachedHead() {
+    void aMessageIsReadableAfterCompactionMadeItsCachedMetadataStale() {
         fill(200, 100, 200, KIB);
         restart();
         DeliverySession session = broker.consume("sparse");

@@ -56,7 +56,7 @@ class L19BoundedRemovalTest {
     }
 
     @Test
-    void l19_expiryRemovesAtMostAThousandMessagesPerEntry() {
+    void expiryRemovesAtMostAThousandMessagesPerEntry() {
         fill();
         broker.clock.advance(Duration.ofSeconds(10));
 
@@ -66,7 +66,7 @@ class L19BoundedRemovalTest {
     }
 
     @Test
-    void l19_purgeRemovesAtMostAThousandMessagesPerEntry() {
+    void purgeRemovesAtMostAThousandMessagesPerEntry() {
         fill();
 
         broker.administration.purge(EndpointKind.QUEUE, "q");

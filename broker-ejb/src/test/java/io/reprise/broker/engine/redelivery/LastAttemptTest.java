@@ -40,7 +40,7 @@ class LastAttemptTest {
     }
 
     @Test
-    void waitsForOtherSessionsAndThenExcludesThem() {
+    void lastAttemptWaitsForOtherSessionsAndThenRunsAlone() {
         DeliverySession one = broker.consume("q");
         DeliverySession other = broker.consume("q");
         Delivery before = next(one);

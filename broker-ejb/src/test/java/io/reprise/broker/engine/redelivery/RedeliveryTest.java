@@ -115,7 +115,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void aClosedSessionsUnsettledDeliveriesReturnCounted() {
+    void closingASessionCountsAnAttemptForItsUnsettledDeliveries() {
         broker.publish("q", "a");
         broker.publish("q", "b");
         DeliverySession session = broker.consume("q");
@@ -239,7 +239,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void deliveryReturnsCountedIfItsSessionClosesAndItsUnitIsRejected() {
+    void attemptIsCountedIfItsSessionClosesAndItsTransactionIsRejected() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
@@ -292,7 +292,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void aSessionClosedWithItsDeliveryInDoubtReturnsNothing() {
+    void closingASessionDoesNotRedeliverAnInDoubtMessage() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
@@ -450,7 +450,7 @@ class RedeliveryTest {
     }
 
     @Test
-    void messageIsNotPresentedIfItsQueueIsDeletedDuringTheRead() throws Exception {
+    void messageIsNotDeliveredIfItsQueueIsDeletedDuringTheRead() throws Exception {
         broker.close();
         broker = TestVpn.start(settings -> settings.withCacheBytes(0));
         createQueue();

@@ -106,7 +106,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void doubtedMessagesAreSentSinglyAndThenPrefetchResumes() {
+    void possiblyDeliveredMessagesAreSentSinglyAndThenPrefetchResumes() {
         publish("q", "a", "b");
         crash(1);
         publish("q", "c", "d");
@@ -122,7 +122,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void probesWaitForTheWholeConnectionAndAreOrderedByStrikes() {
+    void suspectMessagesWaitForAnIdleConnectionAndTheMostOftenLostGoesFirst() {
         publish("q", "fewer");
         crash(1);
         publish("r", "more");
@@ -149,7 +149,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
 
     @ParameterizedTest
     @CsvSource({"1, 1000", "2, 2000", "6, 32000", "7, 60000"})
-    void thePauseGrowsWithTheStrikesAndEndsForGood(int strikes, long pauseMillis) {
+    void prefetchPauseGrowsWithEachLostConnectionAndAppliesOnlyOnce(int strikes, long pauseMillis) {
         set("maxRedelivery", 20L);
         publish("q", "a", "b", "c");
         crash(strikes);
@@ -165,7 +165,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void aProbeIsNotCountedOnceAnotherLinkHasSent() {
+    void suspectMessageIsNotCountedIfAnotherLinkDeliveredMeanwhile() {
         publish("q", "a");
         crash(1);
         Link link = connect();
@@ -180,7 +180,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void aDrainThatWouldGetNothingEndsThePause() {
+    void aDrainThatWouldGetNothingEndsThePrefetchPause() {
         publish("q", "a", "b", "c");
         crash(1);
         Link link = connect();
@@ -193,7 +193,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void pollingDoesNotRestartThePause() {
+    void pollingDoesNotRestartThePrefetchPause() {
         publish("q", "held");
         Link link = connect();
         link.receiver.revokeCredit();
@@ -213,7 +213,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void anUnfinishedTransactionCountsItsMessagesAndStrikesNoOther() {
+    void connectionLossInATransactionCountsOnlyTheTransactionsMessages() {
         publish("q", "a", "b");
 
         for (int i = 0; i < 3; i++) {
@@ -243,7 +243,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void aBrokerStopDoubtsWithoutStrikes() {
+    void brokerStopFlagsMessagesAsPossiblyDeliveredWithoutBlamingThem() {
         publish("q", "a");
         connect().connection.abort();
         run();
@@ -271,7 +271,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void withCountingOffTenStrikesRaiseAnAlarm() {
+    void tenLostConnectionsRaiseAnAlarmIfLostDeliveriesAreNotCounted() {
         set("countLostDeliveries", false);
         publish("q", "a");
 
@@ -291,7 +291,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void anExemptDeliveryReturnsUnchanged() {
+    void anExemptDeliveryIsNeitherCountedNorFlaggedAtConnectionLoss() {
         publish("q", "a");
         Link link = connect();
         link.receiver.exempt(link.token(0));

@@ -285,7 +285,7 @@ class TimeToLiveTest {
 
     /** Spooled times never decrease, but deadlines are computed from the wall clock [LOG.md L20]. */
     @Test
-    void l20_deadlinesFollowTheWallClockAfterItStepsBack() {
+    void deadlinesFollowTheWallClockAfterItStepsBack() {
         broker.createQueue("q", "q");
         broker.publish(message("first", Duration.ZERO));
         long firstMillis = broker.clock.millis();
@@ -301,7 +301,7 @@ class TimeToLiveTest {
     }
 
     @Test
-    void l20_unconfirmedClockJumpAffectsNeitherExpiryNorSpooledTime() {
+    void unconfirmedClockJumpAffectsNeitherExpiryNorSpooledTime() {
         broker.close();
         SettableClock database = new SettableClock();
         broker = TestVpn.start(new SettableClock(), database);

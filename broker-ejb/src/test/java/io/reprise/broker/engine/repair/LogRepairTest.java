@@ -63,7 +63,7 @@ class LogRepairTest {
     }
 
     @Test
-    void aRestoredHeadIsNoticedWithoutARepair() {
+    void restoredEntryMetadataIsDetectedWithoutARepair() {
         broker.close();
         broker.rows().flipHeadBit(1);
         DamagedVpn damaged = new DamagedVpn(broker.rows().takeOver(), broker.clock);

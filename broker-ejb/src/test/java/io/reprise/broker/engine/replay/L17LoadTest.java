@@ -40,7 +40,7 @@ class L17LoadTest {
     }
 
     @Test
-    void l17_logNeverExceedsItsQuotaAndNoPublishIsRejected() throws Exception {
+    void logNeverExceedsItsQuotaAndNoPublishIsRejected() throws Exception {
         new ReplayLogFixture(broker).create(1);
         broker.createQueue("q", "t");
         long epoch = broker.core().store().epoch();

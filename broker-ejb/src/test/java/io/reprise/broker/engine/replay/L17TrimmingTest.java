@@ -83,7 +83,7 @@ class L17TrimmingTest {
     }
 
     @Test
-    void l17_entryThatWouldPassTheThresholdTrimsTheOldest() {
+    void entryThatWouldPassTheThresholdTrimsTheOldest() {
         log().create(1);
 
         for (int i = 0; i < 9; i++) {
@@ -109,7 +109,7 @@ class L17TrimmingTest {
     }
 
     @Test
-    void l17_trimmingRemovesWholeEntries() {
+    void trimmingRemovesWholeEntries() {
         log().create(1);
         ScriptedStore.Gate gate = broker.holdCommitter();
         for (int i = 0; i < 40; i++) {
@@ -130,7 +130,7 @@ class L17TrimmingTest {
     }
 
     @Test
-    void l17_trimmedMessagesStayQueuedAndConsumedOnesStayLogged() {
+    void trimmedMessagesStayQueuedAndConsumedOnesStayLogged() {
         log().create(1);
         broker.createQueue("q", "t");
         for (int i = 0; i < 30; i++) {
@@ -144,7 +144,7 @@ class L17TrimmingTest {
     }
 
     @Test
-    void l17_aMessageLargerThanTheQuotaIsRefusedAtOnceAndCounted() {
+    void aMessageLargerThanTheQuotaIsRefusedAtOnceAndCounted() {
         log().create(1);
         publish(500_000).orThrow();
 
@@ -162,7 +162,7 @@ class L17TrimmingTest {
 
     /** The space that a publish needs is taken by the current entry, which cannot be trimmed before it is stored. */
     @Test
-    void l17_publishThatDoesNotFitMovesToTheNextEntry() {
+    void publishThatDoesNotFitMovesToTheNextEntry() {
         log().create(1);
         ScriptedStore.Gate gate = broker.holdCommitter();
         List<PendingOutcome> pending = new ArrayList<>();
@@ -178,7 +178,7 @@ class L17TrimmingTest {
     }
 
     @Test
-    void l17_publishWaitsForSpaceWhileAcknowledgementsProceed() {
+    void publishWaitsForSpaceWhileAcknowledgementsProceed() {
         log().create(1);
         broker.createQueue("q", "t");
         DeliverySession session = broker.consume("q");
@@ -200,7 +200,7 @@ class L17TrimmingTest {
     }
 
     @Test
-    void l17_waitingPublishesAreStoredInOrderOnceThereIsSpace() {
+    void waitingPublishesAreStoredInOrderOnceThereIsSpace() {
         log().create(1);
         broker.createQueue("q", "t");
         publish(900_000).orThrow();
@@ -220,7 +220,7 @@ class L17TrimmingTest {
     }
 
     @Test
-    void l17_publishThatWaitsTooLongIsRejectedAndNotStored() {
+    void publishThatWaitsTooLongIsRejectedAndNotStored() {
         broker.close();
         broker = TestVpn.start(settings -> settings.withReplayLogWait(Duration.ofMillis(20)));
         log().create(1);
@@ -239,8 +239,9 @@ class L17TrimmingTest {
         assertThat(broker.vpn.preparedBranches()).isEmpty();
     }
 
+    /** See LOG.md L26. */
     @Test
-    void l26_preparedBranchReservesLogSpaceUntilItCompletes() throws Exception {
+    void preparedBranchReservesLogSpaceUntilItCompletes() throws Exception {
         log().create(1);
         publish(500_000).orThrow();
         prepare(600_000);
@@ -263,8 +264,9 @@ class L17TrimmingTest {
         }
     }
 
+    /** See LOG.md L26. */
     @Test
-    void l26_branchCommitsEvenIfTheQuotaWasLoweredBelowItsSize() {
+    void branchCommitsEvenIfTheQuotaWasLoweredBelowItsSize() {
         log().create(3);
         broker.createQueue("q", "t");
         broker.vpn
@@ -279,7 +281,7 @@ class L17TrimmingTest {
     }
 
     @Test
-    void l17_aLowerQuotaTrimsAtOnceAndADeletedLogIsEmpty() {
+    void aLowerQuotaTrimsAtOnceAndADeletedLogIsEmpty() {
         broker.withoutHistory();
         log().create(3);
         for (int i = 0; i < 26; i++) {
@@ -304,7 +306,7 @@ class L17TrimmingTest {
     }
 
     @Test
-    void l17_stopRejectsWaitingPublishes() throws Exception {
+    void stopRejectsWaitingPublishes() throws Exception {
         log().create(1);
         publish(900_000).orThrow();
         broker.reserveLogSpace(900_000);

@@ -164,7 +164,7 @@ class LogReaderTest {
 
     /** See LOG.md L11. */
     @Test
-    void corruptHeadLosesOnlyItsOwnMessages() {
+    void entryWithCorruptMetadataLosesOnlyItsOwnMessages() {
         commit(true, true);
         long damaged = commit(true, false, true);
         long missing = commit(true);

@@ -136,7 +136,7 @@ class ReplayLateSettlementTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void deliveryTakenBeforeTheReplayCannotBePresented(boolean marking) {
+    void deliveryTakenBeforeTheReplayIsNotPassedToTheApplication(boolean marking) {
         TestVpn broker = broker(marking);
         DeliverySession session = broker.consume("q");
         Delivery oldDelivery = Objects.requireNonNull(session.take(NOW));

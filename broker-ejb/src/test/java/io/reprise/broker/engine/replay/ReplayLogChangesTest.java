@@ -188,8 +188,9 @@ class ReplayLogChangesTest {
         assertRefused(ErrorCode.INVALID_PARAMETER, () -> broker.administration.createReplayLog("a*", OFF));
     }
 
+    /** See LOG.md L6. */
     @Test
-    void l6_rejectedWriteCreatesNoLog() {
+    void rejectedWriteCreatesNoLog() {
         broker.rows().refuseNextAppend("disk full");
 
         assertRefused(ErrorCode.NOT_STORED, () -> broker.administration.createReplayLog("all", ON));
@@ -198,8 +199,9 @@ class ReplayLogChangesTest {
         broker.administration.createReplayLog("all", ON);
     }
 
+    /** See LOG.md L6. */
     @Test
-    void l6_aChangeHasAnEntryOfItsOwn() {
+    void aChangeHasAnEntryOfItsOwn() {
         broker.administration.createReplayLog("all", ON);
         long from = broker.lastCommitNo() + 1;
 

@@ -170,7 +170,7 @@ class ReplayLogIngressTest {
 
     /** L13: a dead-lettered message gets a new id, but is not logged a second time. */
     @Test
-    void l13_deadLetteredMessageIsNotLoggedAgain() {
+    void deadLetteredMessageIsNotLoggedAgain() {
         log().create(1);
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_REDELIVERY, 1L), "t");
         broker.publish("t", "poison").orThrow();
@@ -185,7 +185,7 @@ class ReplayLogIngressTest {
 
     /** L26: the messages of a branch are logged only at its commit, in commit order. */
     @Test
-    void l26_branchIsLoggedAtItsCommit() {
+    void branchIsLoggedAtItsCommit() {
         log().create(1);
         broker.createQueue("q", "q");
         broker.vpn
@@ -203,8 +203,9 @@ class ReplayLogIngressTest {
         assertThat(log().texts()).containsExactly("between", "first prepared", "last");
     }
 
+    /** See LOG.md L26. */
     @Test
-    void l26_branchIsNotLoggedAfterRollbackOrDeletionOfTheLog() {
+    void branchIsNotLoggedAfterRollbackOrDeletionOfTheLog() {
         log().create(1);
         broker.vpn.prepare(BRANCH, new WorkUnit().publish(message("t", "x"))).orThrow();
         broker.vpn.rollbackPrepared(BRANCH).orThrow();
@@ -219,11 +220,11 @@ class ReplayLogIngressTest {
     }
 
     /**
-     * L16: logged messages remain when no endpoint needs them, even if their entries are compacted and others are
-     * deleted.
+     * Logged messages remain when no endpoint needs them, even if their entries are compacted and others are
+     * deleted [LOG.md L16].
      */
     @Test
-    void l16_keepsItsMessagesThroughAcknowledgingCompactingAndReclaiming() {
+    void keepsItsMessagesThroughAcknowledgingCompactingAndReclaiming() {
         broker.withoutHistory();
         log().create(10);
         log().filter("kept");

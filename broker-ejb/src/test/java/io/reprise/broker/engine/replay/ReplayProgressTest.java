@@ -64,7 +64,7 @@ class ReplayProgressTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"n = 10 OR n >= 2499", "JMSCorrelationID IN ('10', '2499', '2500')"})
-    void unselectedCopiesDoNotFillTheWindowAndStayForALaterConsumer(String selector) {
+    void messagesThatMatchNoSelectorDoNotStallTheReplayAndStayQueued(String selector) {
         log(2_500, ReplayProgressTest::numbered);
         DeliverySession selective = consume(selector);
 
@@ -77,7 +77,7 @@ class ReplayProgressTest {
     }
 
     @Test
-    void aSelectorThatBindsLaterIsServedBesideAnIdleConsumer() {
+    void aLaterSelectorConsumerGetsItsMatchWhileAnotherConsumerIsIdle() {
         log(1_100, ReplayProgressTest::numbered);
         DeliverySession idle = consume("");
         start(0);
@@ -88,7 +88,7 @@ class ReplayProgressTest {
     }
 
     @Test
-    void unselectedCopiesOfAHigherPriorityDoNotHideTheRest() {
+    void unmatchedMessagesOfAHigherPriorityDoNotStallTheReplay() {
         broker.change("q", EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true);
         log(30, n -> numbered(n).priority(n < 28 ? 9 : 0));
         DeliverySession session = consume("JMSPriority = 0");
@@ -99,14 +99,14 @@ class ReplayProgressTest {
     }
 
     @Test
-    void copiesInBackoffDoNotFillTheWindow() {
+    void messagesInBackoffDoNotStallTheReplay() {
         broker.change("q", EndpointAttributes.REDELIVERY_DELAY_ENABLED, true);
 
         assertAllArriveWithoutAcknowledgement((session, delivery) -> session.release(delivery));
     }
 
     @Test
-    void heldCopiesDoNotFillTheWindow() {
+    void heldMessagesDoNotStallTheReplay() {
         broker.createQueue("dead", queue().with(EndpointAttributes.INGRESS_ENABLED, false));
         broker.change("q", EndpointAttributes.DEAD_MSG_QUEUE, "dead");
         broker.change("q", EndpointAttributes.MAX_REDELIVERY, 1L);
@@ -115,7 +115,7 @@ class ReplayProgressTest {
     }
 
     @Test
-    void preparedCopiesDoNotFillTheWindow() {
+    void messagesInPreparedTransactionsDoNotStallTheReplay() {
         assertAllArriveWithoutAcknowledgement((session, delivery) -> broker.vpn
                 .prepare(
                         new BranchId(1, new byte[] {Byte.parseByte(text(delivery))}, new byte[] {1}),
@@ -212,7 +212,7 @@ class ReplayProgressTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"idle", "selector", "unbound", "restart"})
-    void theRateHoldsAfterAPause(String pause) {
+    void rateLimitAllowsNoBurstAfterAPause(String pause) {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 10_000L);
         log(600, ReplayProgressTest::numbered);
         DeliverySession session = consume(pause.equals("selector") ? "n >= 0" : "");
@@ -235,7 +235,7 @@ class ReplayProgressTest {
     }
 
     @Test
-    void aQuotaFullOfUnselectedCopiesRaisesAnAlarmUntilThereIsRoom() {
+    void aQueueFullOfUnmatchedReplayedMessagesRaisesAnAlarmUntilThereIsRoom() {
         log(6, n -> numbered(n).bytes(new byte[300_000]));
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
         DeliverySession session = consume("n = 5");
@@ -270,7 +270,7 @@ class ReplayProgressTest {
     }
 
     @Test
-    void spaceReservedForHeldBackMessagesEvictsNoCopy() {
+    void spaceReservedForLiveMessagesEvictsNoReplayedMessage() {
         log(6, n -> numbered(n).bytes(new byte[300_000]));
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
         start(0);

@@ -315,7 +315,7 @@ class AdmissionTest {
     }
 
     @Test
-    void rejectedUnitIsNotCountedAsDiscarded() {
+    void rejectedTransactionIsNotCountedAsDiscarded() {
         broker.createQueue(
                 "silent",
                 queue().with(EndpointAttributes.MAX_MSG_SIZE, 1L)

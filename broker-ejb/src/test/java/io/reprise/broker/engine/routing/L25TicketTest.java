@@ -80,7 +80,7 @@ class L25TicketTest {
     }
 
     @Test
-    void anEvictedCommitIsUnknownButALaterOneCanStillBeCancelled() {
+    void outcomeOfAForgottenCommitIsUnknownButALaterOneCanStillBeCancelled() {
         commit(TICKET).await().orThrow();
 
         LongStream.range(0, TicketDecider.MAX_CHANNELS + 50)

@@ -103,7 +103,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_commitOfARecentlyPreparedBranchNeedsNoRead() {
+    void commitOfARecentlyPreparedBranchNeedsNoRead() {
         prepareReceiveAndSend("result");
         broker.rows().failNext(InMemoryVpnStore.Call.READ, InMemoryVpnStore.Fault.NOT_DONE);
 
@@ -112,7 +112,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_aReusedBranchIdCommitsItsNewBody() {
+    void aReusedBranchIdCommitsItsNewBody() {
         String uploaded = "x".repeat(300_000);
         prepareReceiveAndSend("rolled back");
         broker.vpn.rollbackPrepared(BRANCH).orThrow();
@@ -127,7 +127,7 @@ class L26PreparedBranchTest {
 
     @ParameterizedTest
     @EnumSource
-    void l26_commitAppliesTheWholeBranchAfterAnyInterruption(Interruption interruption) {
+    void commitAppliesTheWholeBranchAfterAnyInterruption(Interruption interruption) {
         prepareReceiveAndSend("result");
         simulate(interruption);
         assertThat(broker.vpn.preparedBranches()).isEqualTo(List.of(BRANCH));
@@ -148,7 +148,7 @@ class L26PreparedBranchTest {
 
     @ParameterizedTest
     @EnumSource
-    void l26_rollbackDiscardsTheBranchAfterAnyInterruption(Interruption interruption) {
+    void rollbackDiscardsTheBranchAfterAnyInterruption(Interruption interruption) {
         prepareReceiveAndSend("result");
         simulate(interruption);
 
@@ -164,7 +164,7 @@ class L26PreparedBranchTest {
 
     @ParameterizedTest
     @EnumSource
-    void l26_largeBodiesAreCommittedIntactAfterAnyInterruption(Interruption interruption) {
+    void largeBodiesAreCommittedIntactAfterAnyInterruption(Interruption interruption) {
         byte[] large = new byte[700_000];
         new Random(3).nextBytes(large);
         WorkUnit unit = new WorkUnit()
@@ -181,7 +181,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_commitIgnoresLimitsChangedAfterPrepare() {
+    void commitIgnoresLimitsChangedAfterPrepare() {
         broker.vpn
                 .prepare(BRANCH, new WorkUnit().publish(message("out", "0123456789")))
                 .orThrow();
@@ -194,7 +194,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_commitSkipsDeletedEndpointsAndDeliversToTheOthers() {
+    void commitSkipsDeletedEndpointsAndDeliversToTheOthers() {
         broker.createQueue("also", "out");
         broker.publish("in", "work");
         broker.vpn
@@ -213,7 +213,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_withEveryEndpointDeletedACommitSucceedsToo() {
+    void withEveryEndpointDeletedACommitSucceedsToo() {
         broker.vpn
                 .prepare(BRANCH, new WorkUnit().publish(message("out", "x".repeat(400_000))))
                 .orThrow();
@@ -225,7 +225,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_preparedMessagesGetTheirIdsAndPositionAtCommit() {
+    void preparedMessagesGetTheirIdsAndPositionAtCommit() {
         broker.vpn
                 .prepare(BRANCH, new WorkUnit().publish(message("out", "prepared")))
                 .orThrow();
@@ -237,7 +237,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_rejectedPrepareStoresNothingAndLeavesDeliveriesInFlight() {
+    void rejectedPrepareStoresNothingAndLeavesDeliveriesInFlight() {
         broker.publish("in", "work");
         Delivery work = next(broker.consume("in"));
 
@@ -251,7 +251,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_aPrepareThatTheDatabaseRefusesLeavesNothing() {
+    void aPrepareThatTheDatabaseRefusesLeavesNothing() {
         broker.rows().refuseNextAppend("disk full");
 
         assertThat(broker.vpn.prepare(BRANCH, new WorkUnit().publish(message("out", "x"))))
@@ -262,7 +262,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_aDecisionThatTheDatabaseRefusesLeavesTheBranchPrepared() {
+    void aDecisionThatTheDatabaseRefusesLeavesTheBranchPrepared() {
         prepareReceiveAndSend("result");
         broker.rows().refuseNextAppend("disk full");
         assertThat(broker.vpn.commitPrepared(BRANCH))
@@ -275,7 +275,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_completedBranchIsReportedAsUnknown() {
+    void completedBranchIsReportedAsUnknown() {
         prepareReceiveAndSend("result");
         broker.vpn.commitPrepared(BRANCH).orThrow();
 
@@ -288,7 +288,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_secondPrepareOfABranchIsRejected() {
+    void secondPrepareOfABranchIsRejected() {
         broker.vpn.prepare(BRANCH, new WorkUnit().publish(message("out", "1"))).orThrow();
 
         assertThat(broker.vpn.prepare(BRANCH, new WorkUnit().publish(message("out", "2"))))
@@ -304,7 +304,7 @@ class L26PreparedBranchTest {
      * doubt.
      */
     @Test
-    void l26_rollbackInTheSameBatchAsItsPrepareSucceeds() throws Exception {
+    void rollbackInTheSameBatchAsItsPrepareSucceeds() throws Exception {
         ScriptedStore.Gate gate = broker.holdCommitter();
         Future<CommitOutcome> prepare =
                 broker.inBackground(() -> broker.vpn.prepare(BRANCH, new WorkUnit().publish(message("out", "x"))));
@@ -320,7 +320,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_concurrentRollbacksTakeEffectOnce() throws Exception {
+    void concurrentRollbacksTakeEffectOnce() throws Exception {
         prepareReceiveAndSend("result");
         ScriptedStore.Gate gate = broker.holdCommitter();
         Future<CommitOutcome> first = broker.inBackground(() -> broker.vpn.rollbackPrepared(BRANCH));
@@ -336,7 +336,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_retryOfAStoredCommitWithALostAnswerHasNoSecondEffect() {
+    void retryOfAStoredCommitWithALostAnswerHasNoSecondEffect() {
         prepareReceiveAndSend("result");
         broker.script.interceptNextAppend(ScriptedStore.Script.THROW_AFTER_STORING);
         assertThat(broker.vpn.commitPrepared(BRANCH)).isInstanceOf(Unknown.class);
@@ -350,7 +350,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_purgeAndLastValueReplacementSkipPreparedMessages() {
+    void purgeAndLastValueReplacementSkipPreparedMessages() {
         broker.createQueue("last", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "last");
         broker.publish("in", "work");
         broker.vpn
@@ -367,7 +367,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_timeToLiveCountsFromThePrepare() {
+    void timeToLiveCountsFromThePrepare() {
         broker.vpn
                 .prepare(
                         BRANCH,
@@ -385,7 +385,7 @@ class L26PreparedBranchTest {
     }
 
     @Test
-    void l26_commitFailsWhileTheDatabaseIsUnavailableAndSucceedsOnRetry() {
+    void commitFailsWhileTheDatabaseIsUnavailableAndSucceedsOnRetry() {
         prepareReceiveAndSend("x".repeat(300_000));
         broker.rows().failNext(InMemoryVpnStore.Call.READ, InMemoryVpnStore.Fault.NOT_DONE);
         assertThat(broker.vpn.commitPrepared(BRANCH))

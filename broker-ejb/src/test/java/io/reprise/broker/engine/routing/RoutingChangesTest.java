@@ -227,7 +227,7 @@ class RoutingChangesTest {
     }
 
     @Test
-    void workUnitsStayAtomicWhileATargetQueueIsDeleted() throws Exception {
+    void transactionsStayAtomicWhileATargetQueueIsDeleted() throws Exception {
         broker.createQueue("unchanged", "t");
         AtomicBoolean running = new AtomicBoolean(true);
         AtomicInteger stored = new AtomicInteger();

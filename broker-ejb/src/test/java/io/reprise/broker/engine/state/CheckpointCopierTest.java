@@ -47,7 +47,7 @@ class CheckpointCopierTest {
     }
 
     @Test
-    void tailStartsAtTheFirstEntryUntilAnIndexBlockIsWritten() {
+    void recoveryStartsAtTheFirstEntryUntilAnIndexBlockIsWritten() {
         fixture.commitEmpty(IndexBlock.ENTRIES - 3);
 
         assertThat(fixture.checkpointCopier().copy().checkpoint().tailFrom()).isEqualTo(1);
@@ -58,7 +58,7 @@ class CheckpointCopierTest {
     }
 
     @Test
-    void rowsThatDoNotFitTheBatchHoldTheTailBack() {
+    void recoveryStartDoesNotAdvancePastRowsThatDoNotFitTheBatch() {
         for (long queue = 1; queue <= 5; queue++) {
             fixture.commit(new EndpointCreated(queue));
         }
@@ -122,7 +122,7 @@ class CheckpointCopierTest {
     }
 
     @Test
-    void batchStoresAMovedMessagesOriginalIdAndEndpointHorizons() {
+    void batchStoresAMovedMessagesOriginalIdAndTheEndpointsDeliveryProgress() {
         fixture.commit(new EndpointCreated(QUEUE));
         fixture.commit(new EndpointCreated(2));
         fixture.publish(QUEUE, 1);

@@ -36,7 +36,7 @@ class EntryIndexTest {
     }
 
     @Test
-    void unreferencedEntryIsReclaimableOnceAndOnlyBelowTheTail() {
+    void unreferencedEntryIsReclaimableOnceAndOnlyBelowTheCheckpoint() {
         index.append(1, 1, 2, BODY_BYTES, 2, 0, LoggedPart.NONE);
         index.release(1);
         assertThat(index.unreferenced(Long.MAX_VALUE, 10)).isEmpty();

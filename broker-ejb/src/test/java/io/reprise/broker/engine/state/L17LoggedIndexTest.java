@@ -50,7 +50,7 @@ class L17LoggedIndexTest {
     }
 
     @Test
-    void l17_findsAnyOfTenMillionMessagesInFewStepsUntilTrimmed() {
+    void findsAnyOfTenMillionMessagesInFewStepsUntilTrimmed() {
         appendTenMillionMessages();
 
         assertAllAreFound();
@@ -89,7 +89,7 @@ class L17LoggedIndexTest {
 
     /** Covers a broker that is idle for months, and a clock that stands still. */
     @Test
-    void l17_findsEqualAndWidelySpacedTimesExactly() {
+    void findsEqualAndWidelySpacedTimesExactly() {
         long[] times = {5, 5, 5, 6, 40 * DAY_MILLIS, 41 * DAY_MILLIS, 41 * DAY_MILLIS, 4_000 * DAY_MILLIS};
         for (int i = 0; i < times.length; i++) {
             index.append(i + 1, i + 1, 1, 1, 1, IndexBlock.LOGGED, new LoggedPart(1, 1L << 33, times[i], i + 1));
@@ -104,9 +104,9 @@ class L17LoggedIndexTest {
         assertThat(log.sizeBytes()).isEqualTo(8L << 33);
     }
 
-    /** Otherwise logged messages that every endpoint has consumed would be rewritten repeatedly. */
+    /** Otherwise logged messages that every endpoint has consumed would be rewritten repeatedly [LOG.md L16]. */
     @Test
-    void l16_entryOfLoggedMessagesIsNotCompactedUntilTrimmed() {
+    void entryOfLoggedMessagesIsNotCompactedUntilTrimmed() {
         index.append(1, 1, 100, 100_000, 100, IndexBlock.LOGGED, new LoggedPart(100, 100_000, 1, 1));
 
         assertThat(index.dueForCompaction(0, 2, 10)).isEmpty();

@@ -64,7 +64,7 @@ class SessionTableTest {
     }
 
     @Test
-    void aRejectedUnitChangesNoRecord() {
+    void aRejectedTransactionChangesNoRecord() {
         try (InMemoryBroker broker = InMemoryBroker.start()) {
             WorkUnit unit = WorkUnit.publishing(
                             Message.to(TopicName.queueTopic("missing")).build())

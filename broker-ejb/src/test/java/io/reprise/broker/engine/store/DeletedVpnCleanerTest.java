@@ -43,8 +43,9 @@ class DeletedVpnCleanerTest {
         }
     }
 
+    /** See LOG.md L7. */
     @Test
-    void l7_aFormerOwnerStaysFencedFromALaterVpnOfTheSameName() {
+    void aFormerOwnerStaysFencedFromALaterVpnOfTheSameName() {
         try (VpnStore former = database.openVpn(vpn, "former")) {
             long last = TestDatabase.appendEntries(former, former.openingCommitNo() + 1, 3);
             TestDatabase.loseLivenessLock(vpn);

@@ -32,7 +32,7 @@ class L16ReclaimTest {
     }
 
     @Test
-    void readsHeadsInOrderWithoutBodies() {
+    void readsEntryMetadataInOrderWithoutBodies() {
         TestDatabase.appendEntries(store, first, 5);
 
         List<LogEntry> heads = store.readHeads(first + 1, first + 3);
@@ -46,7 +46,7 @@ class L16ReclaimTest {
     }
 
     @Test
-    void readsTheRequestedHeadsInTheRequestedOrder() {
+    void readsTheMetadataOfTheRequestedEntriesInTheRequestedOrder() {
         TestDatabase.appendEntries(store, first, 9);
 
         assertThat(store.readHeads(List.of(first + 7, first + 100, first + 2), 1_000_000))

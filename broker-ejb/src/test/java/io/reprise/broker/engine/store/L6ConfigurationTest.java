@@ -71,7 +71,7 @@ class L6ConfigurationTest {
     }
 
     @Test
-    void rollsEverythingBackAndClosesTheSlotWhenTheChangeThrows() {
+    void rollsEverythingBackAndWritesAnEmptyEntryWhenTheChangeThrows() {
         AppendResult result = store.appendWithConfiguration(TestDatabase.entry(store, slot), session -> {
             session.insert(Rows.queue(vpn, 1, "q"));
             throw new IllegalStateException("changed its mind");

@@ -73,7 +73,7 @@ class L9RollbackTest {
     }
 
     @Test
-    void anEntryThatTheNextOwnerReclaimedIsNoLoss() {
+    void anEntryThatTheNextOwnerReclaimedIsNotReportedAsLost() {
         TestDatabase.loseLivenessLock(vpn);
 
         try (VpnStore next = open()) {

@@ -35,7 +35,7 @@ class L10OwnershipTest {
     private final String schema = BrokerNode.newSchema(server);
 
     @Test
-    void aBlackHoledOwnerPresentsNothingOnceAStandbyHasTakenOver() throws IOException {
+    void anIsolatedOwnerDeliversNothingOnceAStandbyHasTakenOver() throws IOException {
         try (FaultyProxy proxy = new FaultyProxy(server.port(), "unused");
                 BrokerNode owner = new BrokerNode(server.url(schema, proxy.port()), SHORT_LEASE).withQueue()) {
             DeliverySession session = sessionWithTwoMessages(owner);
@@ -123,7 +123,7 @@ class L10OwnershipTest {
     }
 
     @Test
-    void theOtherVpnsFollowTheDefaultVpn() throws SQLException {
+    void brokerThatTakesOverTheDefaultVpnTakesOverTheOthers() throws SQLException {
         try (BrokerNode first = new BrokerNode(server.url(schema)).awaitReady()) {
             first.broker.createVpn(VpnName.of(ORDERS), VpnSettings.DEFAULTS);
             // Its request for the lock stays queued, so it gets the lock before the first broker can reconnect.

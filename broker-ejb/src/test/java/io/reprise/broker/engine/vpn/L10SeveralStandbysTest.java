@@ -46,7 +46,7 @@ class L10SeveralStandbysTest {
     }
 
     @Test
-    void l10_onlyOneTakeoverAttemptAtATimeWaitsForAnOwner() throws Exception {
+    void onlyOneTakeoverAttemptAtATimeWaitsForAnOwner() throws Exception {
         scheduler.holdRetries();
         for (int i = 0; i < 3; i++) {
             standby("vpn" + i).tryOpen();

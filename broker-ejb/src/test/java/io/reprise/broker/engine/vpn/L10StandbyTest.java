@@ -37,7 +37,7 @@ class L10StandbyTest {
     }
 
     @Test
-    void l10_servesTheVpnAgainWhenTheOtherOwnerIsGone() throws Exception {
+    void servesTheVpnAgainWhenTheOtherOwnerIsGone() throws Exception {
         fence();
         broker.backgroundTasks.runNextRetry();
         assertThat(broker.supervisor.status()).isEqualTo(VpnStatus.FENCED);
@@ -54,7 +54,7 @@ class L10StandbyTest {
     }
 
     @Test
-    void l10_retriesTheTakeoverEverySecondWhileTheOtherOwnerIsAlive() throws Exception {
+    void retriesTheTakeoverEverySecondWhileTheOtherOwnerIsAlive() throws Exception {
         fence();
         List<Duration> delays = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
@@ -71,7 +71,7 @@ class L10StandbyTest {
     }
 
     @Test
-    void l10_aBrokerThatFindsAnotherOwnerWhenItRecoversStandsBy() throws Exception {
+    void aBrokerThatFindsAnotherOwnerWhenItRecoversStandsBy() throws Exception {
         broker.createQueue("q", "q");
         broker.backgroundTasks.holdRetries();
         broker.simulateTakeover();
@@ -87,7 +87,7 @@ class L10StandbyTest {
     }
 
     @Test
-    void l10_stopWhileStandingByEndsTheTakeoverAttempts() throws Exception {
+    void stopWhileStandingByEndsTheTakeoverAttempts() throws Exception {
         fence();
         broker.supervisor.stop(SOON);
         broker.stopOtherOwner();
@@ -101,7 +101,7 @@ class L10StandbyTest {
     }
 
     @Test
-    void l10_fencedBrokerServesAgainAfterTheNewOwnerStops() {
+    void fencedBrokerServesAgainAfterTheNewOwnerStops() {
         try (TestBroker paused = TestBroker.withoutLivenessChecks()) {
             paused.createQueue("q", "q");
             try (TestBroker other = paused.startSecondBroker()) {

@@ -33,7 +33,7 @@ class L20ConfirmedClockTest {
     }
 
     @Test
-    void l20_elapsedTimeIsNotTreatedAsAJump() {
+    void elapsedTimeIsNotTreatedAsAJump() {
         for (int i = 0; i < 100; i++) {
             advanceAllClocks(Duration.ofMinutes(10));
             assertThat(clock.millis()).isEqualTo(wall.millis());
@@ -44,7 +44,7 @@ class L20ConfirmedClockTest {
     }
 
     @Test
-    void l20_aSmallCorrectionIsFollowedEitherWay() {
+    void aSmallCorrectionIsFollowedEitherWay() {
         for (long seconds : new long[] {60, -60, 59, -1}) {
             wall.advance(Duration.ofSeconds(seconds));
             assertThat(clock.millis()).isEqualTo(wall.millis());
@@ -56,7 +56,7 @@ class L20ConfirmedClockTest {
     }
 
     @Test
-    void l20_aJumpThatTheDatabaseConfirmsIsFollowed() {
+    void aJumpThatTheDatabaseConfirmsIsFollowed() {
         wall.advance(Duration.ofHours(3));
         database.advance(Duration.ofHours(3).plusSeconds(20));
 
@@ -65,7 +65,7 @@ class L20ConfirmedClockTest {
     }
 
     @Test
-    void l20_unconfirmedForwardJumpIsIgnoredAndTimeKeepsAdvancing() {
+    void unconfirmedForwardJumpIsIgnoredAndTimeKeepsAdvancing() {
         wall.advance(Duration.ofSeconds(61));
 
         assertThat(clock.millis()).isEqualTo(start);
@@ -75,14 +75,14 @@ class L20ConfirmedClockTest {
     }
 
     @Test
-    void l20_unconfirmedBackwardJumpIsIgnored() {
+    void unconfirmedBackwardJumpIsIgnored() {
         wall.advance(Duration.ofHours(-1));
 
         assertThat(clock.millis()).isEqualTo(start);
     }
 
     @Test
-    void l20_correctedWallClockIsFollowedAgain() {
+    void correctedWallClockIsFollowedAgain() {
         wall.advance(Duration.ofHours(1));
         assertThat(clock.millis()).isEqualTo(start);
         advanceAllClocks(Duration.ofSeconds(30));
@@ -93,7 +93,7 @@ class L20ConfirmedClockTest {
     }
 
     @Test
-    void l20_ignoredJumpIsRecheckedOnlyEveryTenSeconds() {
+    void ignoredJumpIsRecheckedOnlyEveryTenSeconds() {
         wall.advance(Duration.ofHours(1));
         for (int i = 0; i < 1_000; i++) {
             clock.millis();
@@ -106,7 +106,7 @@ class L20ConfirmedClockTest {
     }
 
     @Test
-    void l20_jumpIsIgnoredWhileTheDatabaseIsUnavailable() {
+    void jumpIsIgnoredWhileTheDatabaseIsUnavailable() {
         databaseUnavailable = true;
         wall.advance(Duration.ofHours(1));
         database.advance(Duration.ofHours(1));
@@ -118,7 +118,7 @@ class L20ConfirmedClockTest {
     }
 
     @Test
-    void l20_wallClockThatIsWrongAtStartupIsIgnored() {
+    void wallClockThatIsWrongAtStartupIsIgnored() {
         wall.advance(Duration.ofDays(365));
 
         ConfirmedClock late = new ConfirmedClock(wall, () -> nanos, this::queryDatabaseClock);

@@ -42,7 +42,7 @@ class L29StopTest {
     }
 
     @Test
-    void l29_drainStopsNewDeliveriesAndWaitsForPresentedOnes() throws Exception {
+    void drainStopsNewDeliveriesAndWaitsForThoseInProgress() throws Exception {
         Flow flow = broker.bind("q");
         DeliverySession session = flow.openSession();
         Delivery delivery = next(session);
@@ -63,7 +63,7 @@ class L29StopTest {
     }
 
     @Test
-    void l29_drainReturnsAtItsTimeout() {
+    void drainReturnsAtItsTimeout() {
         Delivery inFlight = next(broker.consume("q"));
 
         broker.supervisor.drain(Duration.ofMillis(20));
@@ -74,7 +74,7 @@ class L29StopTest {
     }
 
     @Test
-    void l29_bindDuringADrainIsRejectedAsStopping() {
+    void bindDuringADrainIsRejectedAsStopping() {
         broker.supervisor.drain(Duration.ZERO);
 
         assertThatThrownBy(() -> broker.bind("q"))
@@ -84,7 +84,7 @@ class L29StopTest {
     }
 
     @Test
-    void l29_stopStoresQueuedSettlementsAndRejectsQueuedPublishes() throws Exception {
+    void stopStoresQueuedSettlementsAndRejectsQueuedPublishes() throws Exception {
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
         ScriptedStore.Gate gate = broker.holdCommitter();
@@ -107,7 +107,7 @@ class L29StopTest {
     }
 
     @Test
-    void l29_stopDuringADatabaseOutageReportsThePendingWriteAsUnknown() throws Exception {
+    void stopDuringADatabaseOutageReportsThePendingWriteAsUnknown() throws Exception {
         broker.rows().beginOutage();
         Future<CommitOutcome> publish = broker.inBackground(() -> broker.publish("q", "x"));
         broker.awaitWriting();
@@ -120,7 +120,7 @@ class L29StopTest {
     }
 
     @Test
-    void l29_aSecondStopDoesNothing() {
+    void aSecondStopDoesNothing() {
         broker.supervisor.stop(SOON);
         broker.supervisor.stop(SOON);
 
@@ -131,7 +131,7 @@ class L29StopTest {
     }
 
     @Test
-    void l29_interruptDoesNotAbortAPublishAndIsRestored() throws Exception {
+    void interruptDoesNotAbortAPublishAndIsRestored() throws Exception {
         ScriptedStore.Gate gate = broker.script.holdAppends();
         Future<Boolean> publishing = broker.inBackground(() -> {
             Thread.currentThread().interrupt();
@@ -145,7 +145,7 @@ class L29StopTest {
     }
 
     @Test
-    void l29_anInterruptOfTheCommitterIsIgnored() {
+    void anInterruptOfTheCommitterIsIgnored() {
         broker.interruptCommitter();
 
         assertThat(broker.publish("q", "x")).isInstanceOf(Stored.class);

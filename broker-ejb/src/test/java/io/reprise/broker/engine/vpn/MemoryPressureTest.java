@@ -120,7 +120,7 @@ class MemoryPressureTest {
     }
 
     @Test
-    void aSlowTapLosesMessagesAndStaysOpen() {
+    void aSlowBestEffortSubscriberLosesMessagesAndStaysOpen() {
         LiveTap slow = engine.vpn().live().openTap("slow", () -> {});
         slow.change(filters("t/>"), List.of(), List.of());
 
@@ -156,7 +156,7 @@ class MemoryPressureTest {
     }
 
     @Test
-    void publishersWaitWhenTheIntakesHoldHalfOfTheBudget() throws InterruptedException {
+    void publishersWaitWhenQueuedPublishesUseHalfOfTheBudget() throws InterruptedException {
         engine.store("default").beginOutage();
         Thread publisher = new Thread(() -> IntStream.range(0, 100)
                 .forEach(i -> engine.vpn()

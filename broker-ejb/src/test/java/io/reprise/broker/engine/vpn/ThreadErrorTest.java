@@ -120,7 +120,7 @@ class ThreadErrorTest {
     }
 
     @Test
-    void theBrokerIsNotAliveIfAnEpochCannotBeEnded() {
+    void livenessCheckFailsIfAVpnCannotBeShutDown() {
         AtomicBoolean armed = new AtomicBoolean();
         LiveSubscription subscriber = subscribe(() -> {
             if (armed.get()) {

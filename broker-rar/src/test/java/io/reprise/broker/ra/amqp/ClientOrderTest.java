@@ -113,7 +113,7 @@ class ClientOrderTest extends AmqpFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1000})
-    void aKeyWaitsForTheMessageThatARemoteClientRolledBack(int prefetch) {
+    void messageRolledBackByARemoteClientBlocksItsPartitionKey(int prefetch) {
         Queue keyed = createQueue(
                 "keyed",
                 Map.of(

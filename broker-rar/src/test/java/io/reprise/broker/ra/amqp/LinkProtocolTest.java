@@ -194,7 +194,7 @@ class LinkProtocolTest extends AmqpFixture {
     }
 
     @Test
-    void anAcceptanceThatCrossesTheBrokersDetachFailsItsTransaction() throws IOException {
+    void anAcceptanceSentAfterTheBrokersDetachFailsItsTransaction() throws IOException {
         put("small", "x".repeat(2000));
         RawPeer peer = peer();
         peer.send(RawPeer.producerAttach("").setTarget(new Coordinator())).expect(Flow.class);

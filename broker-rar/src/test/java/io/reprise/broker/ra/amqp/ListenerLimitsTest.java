@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ListenerLimitsTest extends AmqpFixture {
     @ParameterizedTest
     @ValueSource(strings = {"414d515000000901", "474554202f204854"})
-    void anotherProtocolIsAnsweredWithOurHeader(String header) throws IOException {
+    void anotherProtocolIsAnsweredWithTheSupportedProtocolHeader(String header) throws IOException {
         assertThat(socket().write(HexFormat.of().parseHex(header)).header()).isEqualTo("414d515003010000");
         awaitClosed(CloseReason.PROTOCOL_ERROR);
     }

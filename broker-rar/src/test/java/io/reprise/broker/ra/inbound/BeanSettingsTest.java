@@ -75,7 +75,7 @@ class BeanSettingsTest {
         "useDLQ=false dLQMaxResent=3, useDLQ is false",
         "dLQPassword=secret, ***"
     })
-    void runsWithAWarningWhereArtemisRuns(String properties, String warning) throws Exception {
+    void settingsThatArtemisToleratesCauseOnlyAWarning(String properties, String warning) throws Exception {
         ActivationSettings settings =
                 deploy("destinationLookup=java:/orders " + properties).settings();
 
@@ -110,7 +110,7 @@ class BeanSettingsTest {
     }
 
     @Test
-    void showsAStandbyUntilAccessTypeSharesTheQueue() throws Exception {
+    void secondBeanStandsByUntilTheQueueBecomesNonExclusive() throws Exception {
         deploy("destination=java:/orders autoCreate=true messageSelector=k='a'");
         deploy("destination=java:/orders messageSelector=k='b'");
         assertThat(states()).containsExactly(ActivationState.RUNNING, ActivationState.STANDBY);

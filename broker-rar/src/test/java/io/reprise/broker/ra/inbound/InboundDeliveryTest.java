@@ -272,8 +272,9 @@ class InboundDeliveryTest {
         assertThat(bean.openEndpoints()).isZero();
     }
 
+    /** See WILDFLY.md 11. */
     @Test
-    void trap11ActivationAndDeactivationAreRepeatableWithTheSameObjects() throws Exception {
+    void activationAndDeactivationAreRepeatableWithTheSameObjects() throws Exception {
         RepriseActivationSpec spec = spec("q");
         vpn.createQueue("q");
         engine.open();
@@ -288,8 +289,9 @@ class InboundDeliveryTest {
         }
     }
 
+    /** See WILDFLY.md 10. */
     @Test
-    void trap10DistinguishesActivationsWithEqualConfiguration() throws Exception {
+    void distinguishesActivationsWithEqualConfiguration() throws Exception {
         vpn.createQueue("q");
         engine.open();
         RepriseActivationSpec first = spec("q");

@@ -75,8 +75,9 @@ class SessionDeliveryTest {
         assertThat(registry.size()).isZero();
     }
 
+    /** See WILDFLY.md 1. */
     @Test
-    void trap1DeliversEachMessageBetweenBeforeAndAfter() {
+    void callsTheListenerBetweenBeforeDeliveryAndAfterDelivery() {
         vpn.put("q", "a");
         vpn.put("q", "b");
 
@@ -87,8 +88,9 @@ class SessionDeliveryTest {
         assertThat(vpn.acknowledged()).containsExactly(1L, 2L);
     }
 
+    /** See WILDFLY.md 9. */
     @Test
-    void trap9CommitsInOnePhaseWhenAlone() {
+    void commitsInOnePhaseWhenItIsTheOnlyResource() {
         vpn.put("q", "a");
 
         deliver();
@@ -96,8 +98,9 @@ class SessionDeliveryTest {
         assertThat(vpn.calls()).containsExactly("commit");
     }
 
+    /** See WILDFLY.md 2. */
     @Test
-    void trap2RollsBackWhenTheListenerThrowsThoughTheContainerCommits() {
+    void rollsBackWhenTheListenerThrowsThoughTheContainerCommits() {
         vpn.put("q", "a");
         listener = failingOnce(new IllegalStateException("bean"));
 
@@ -108,8 +111,9 @@ class SessionDeliveryTest {
         assertThat(queue.failures()).isEqualTo(1);
     }
 
+    /** See WILDFLY.md 2. */
     @Test
-    void trap2RollsBackOnAnErrorToo() {
+    void rollsBackOnAnErrorToo() {
         vpn.put("q", "a");
         listener = message -> {
             if (received.size() == 1) {
@@ -122,8 +126,9 @@ class SessionDeliveryTest {
         assertThat(received).containsExactly("a", "a redelivered 2");
     }
 
+    /** See WILDFLY.md 3. */
     @Test
-    void trap3RollsBackWhenTheBeanMarkedTheTransactionAndBothCallsReturn() {
+    void rollsBackWhenTheBeanMarkedTheTransactionAndBothCallsReturn() {
         vpn.put("q", "a");
         listener = message -> {
             if (received.size() == 1) {
@@ -137,8 +142,9 @@ class SessionDeliveryTest {
         assertThat(vpn.acknowledged()).containsExactly(1L);
     }
 
+    /** See WILDFLY.md 3. */
     @Test
-    void trap3RedeliversWhenTheCommitIsRejected() {
+    void redeliversWhenTheCommitIsRejected() {
         vpn.put("q", "a");
         vpn.script(new CommitOutcome.Rejected(ErrorCode.NOT_STORED, "the database said no"));
 
@@ -148,8 +154,9 @@ class SessionDeliveryTest {
         assertThat(queue.inFlightCount()).isZero();
     }
 
+    /** See WILDFLY.md 4. */
     @Test
-    void trap4ClearsTheThreadWhenBeforeDeliveryFailsHalfWay() {
+    void clearsTheThreadWhenBeforeDeliveryFailsHalfWay() {
         vpn.put("q", "a");
         container.failBeforeDelivery(new IllegalStateException("enlisting failed"));
 
@@ -167,8 +174,9 @@ class SessionDeliveryTest {
         assertThat(received).containsExactly("a");
     }
 
+    /** See WILDFLY.md 5. */
     @Test
-    void trap5ReturnsTheMessageUncountedDuringUndeployment() {
+    void returnsTheMessageUncountedDuringUndeployment() {
         vpn.put("q", "a");
         container = new TestContainer(manager, new UndeployingBean());
 
@@ -180,8 +188,9 @@ class SessionDeliveryTest {
         assertThat(vpn.acknowledged()).isEmpty();
     }
 
+    /** See WILDFLY.md 5. */
     @Test
-    void trap5CountsAnAttemptWhenTheBeanItselfCalledAnUndeployedOne() {
+    void countsAnAttemptWhenTheBeanItselfCalledAnUndeployedOne() {
         vpn.put("q", "a");
         container = new TestContainer(manager, new BeanCallingAnUndeployedBean());
 
@@ -192,8 +201,9 @@ class SessionDeliveryTest {
         assertThat(queue.releases()).isZero();
     }
 
+    /** See WILDFLY.md 5. */
     @Test
-    void trap5BacksOffExponentiallyWhileEndpointsAreUnavailable() {
+    void backsOffExponentiallyWhileEndpointsAreUnavailable() {
         vpn.put("q", "a");
         container.refuseEndpoints(new UnavailableException("not yet"));
         start();
@@ -248,8 +258,9 @@ class SessionDeliveryTest {
         assertThat(received).as("it returns to its old place").containsExactly("a", "a redelivered 2", "b");
     }
 
+    /** See WILDFLY.md 7. */
     @Test
-    void trap7DoesNotRedeliverAfterATimeoutUntilTheBeanReturns() {
+    void doesNotRedeliverAfterATimeoutUntilTheBeanReturns() {
         vpn.put("q", "a");
         transactionTimeout = Duration.ofSeconds(1);
         listener = message -> {
@@ -268,8 +279,9 @@ class SessionDeliveryTest {
         assertThat(vpn.acknowledged()).containsExactly(1L);
     }
 
+    /** See WILDFLY.md 8. */
     @Test
-    void trap8ResetsTheThreadsTransactionTimeout() throws Exception {
+    void resetsTheThreadsTransactionTimeout() throws Exception {
         vpn.put("q", "a");
         transactionTimeout = Duration.ofSeconds(77);
 
@@ -281,8 +293,9 @@ class SessionDeliveryTest {
                         real -> assertThat(unchecked(real::getTimeout)).isNotEqualTo(77));
     }
 
+    /** See WILDFLY.md 13. */
     @Test
-    void trap13RestoresTheThreadsClassLoader() {
+    void restoresTheThreadsClassLoader() {
         vpn.put("q", "a");
         ClassLoader original = Thread.currentThread().getContextClassLoader();
         listener = message -> Thread.currentThread()
@@ -293,8 +306,9 @@ class SessionDeliveryTest {
         assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(original);
     }
 
+    /** See WILDFLY.md 14. */
     @Test
-    void trap14ReleasesTheEndpointOnceAfterTheDelivery() {
+    void releasesTheEndpointOnceAfterTheDelivery() {
         vpn.put("q", "a");
         SessionDelivery session = start();
         listener = message -> session.stop();

@@ -179,7 +179,7 @@ final class SendingTest extends ClientFixture {
     }
 
     @Test
-    void publisherPropertiesBecomeThePublisherStamp() throws JMSException {
+    void publisherIdAndSequenceAreStoredOutsideTheProperties() throws JMSException {
         producer.send(withPublisherStamp(session.createTextMessage("a")));
 
         assertThat(stored().publisher()).isEqualTo(new PublisherStamp("gauge-7", 42));
@@ -237,7 +237,7 @@ final class SendingTest extends ClientFixture {
     }
 
     @Test
-    void forwardedMessageDoesNotRepeatItsPublisherStamp() throws JMSException {
+    void forwardedMessageDoesNotRepeatItsPublisherIdAndSequence() throws JMSException {
         TextMessage message = session.createTextMessage("a");
         message.setStringProperty("JMS_Reprise_PublisherId", "gauge-7");
         message.setLongProperty("JMS_Reprise_PublisherSequence", 42);

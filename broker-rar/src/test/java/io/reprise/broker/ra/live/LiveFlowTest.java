@@ -174,7 +174,7 @@ class LiveFlowTest {
     }
 
     @Test
-    void reopenedFlowResumesBeforeTheFirstUnpresentedMessage() {
+    void reopenedFlowResumesAtTheFirstMessageThatTheApplicationHasNotSeen() {
         LiveFlow flow = open("");
         ConsumerSession session = flow.openSession();
         live.stream().add(new LiveEvent.Begun(0));

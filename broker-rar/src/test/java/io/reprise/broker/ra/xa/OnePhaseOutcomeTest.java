@@ -62,7 +62,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
     }
 
     @Test
-    void reportsTheRecordWhenTheOutageOutlastsTheTransactionTimeout() {
+    void reportsAHeuristicOutcomeWhenTheOutageOutlastsTheTransactionTimeout() {
         try (InMemoryBroker broker = brokerWithShortPublishTimeout()) {
             assertThat(commitInOutage(broker, 1).join()).isEqualTo(HEURISTIC);
 

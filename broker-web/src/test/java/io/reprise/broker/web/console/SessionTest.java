@@ -31,7 +31,7 @@ class SessionTest {
     }
 
     @Test
-    void changesNeedTheSessionsOwnToken() {
+    void changesRequireTheSessionsOwnCsrfToken() {
         TestResponse own = signIn();
         String otherToken = signIn().json().getString("csrfToken");
 

@@ -42,7 +42,7 @@ class ErrorContentTest {
     }
 
     @Test
-    void boundsEveryError() {
+    void errorResponsesStaySmallForHugeInput() {
         HttpCalls admin = server.as("admin");
         String attributes =
                 IntStream.range(0, 5_000).mapToObj(n -> "'a" + n + "':1").collect(Collectors.joining(",", "{", "}"));

@@ -29,7 +29,7 @@ class ConsumeTest {
     private final Subjects subjects = new Subjects(server.engine());
 
     @Test
-    void returnsTheSnapshotWithItsPositionAndTheSubjectsHead() {
+    void returnsTheSnapshotWithItsOwnAndTheLatestPosition() {
         String snapshot = subjects.publishSnapshotBehindHead();
 
         TestResponse answer = server.as("client").get(CONSUME);

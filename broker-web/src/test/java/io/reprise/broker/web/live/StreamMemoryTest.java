@@ -70,7 +70,7 @@ class StreamMemoryTest {
     }
 
     @Test
-    void anIncompleteFrameIsChargedAndShed() {
+    void anIncompleteFrameCountsAgainstTheBudgetAndIsDroppedUnderPressure() {
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.sendPart("x".repeat(100_000));
 

@@ -65,7 +65,7 @@ class SempClientsTest {
     }
 
     @Test
-    void aDisabledVpnIsDownOnlyAtTheRoot() {
+    void aDisabledVpnHasStateDownOnlyInTheApiAtTheServerRoot() {
         ok("PATCH", CONFIG, "{'enabled':false}");
 
         assertThat(get("SEMP/v2/monitor/msgVpns?where=state==down").column("msgVpnName"))

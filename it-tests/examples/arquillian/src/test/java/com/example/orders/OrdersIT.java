@@ -28,7 +28,7 @@ class OrdersIT {
     }
 
     @Test
-    void dealsWithEveryOrder() {
+    void beanAcknowledgesAPublishedOrder() {
         RepriseClient broker = RepriseServerSetup.client();
         broker.awaitConsumers("orders", 1, SOON);
 
@@ -39,7 +39,7 @@ class OrdersIT {
     }
 
     @Test
-    void purgesWhatNobodyReceives() {
+    void purgeRemovesUnconsumedMessages() {
         RepriseClient broker = RepriseServerSetup.client();
         broker.createQueue("archive", Map.of("maxMsgSize", 100));
         broker.subscribe("archive", "old/*/é >");

@@ -123,7 +123,7 @@ class AccessMatrixIT {
     }
 
     @Test
-    void anInventedTemporaryTopicIsNotFound() {
+    void aNonexistentTemporaryTopicIsNotFound() {
         assertThat(Api.as("client")
                         .post("rest/v1/default/TOPIC/%23P2P/TOP/invented", "x")
                         .problem())

@@ -94,7 +94,7 @@ class BesideArtemisIT {
     }
 
     @Test
-    void namesEveryRouteToArtemis() {
+    void alarmNamesEveryFactoryThatStillUsesArtemis() {
         assertThat(application.get("send?do=work&artemis=true")).isEqualTo("sent");
 
         await().atMost(TIMEOUT)

@@ -113,7 +113,7 @@ class ReplayIT {
     }
 
     @Test
-    void voidedDeliveryCommitsInTwoPhases() throws SQLException {
+    void deliveryFromBeforeTheReplayCommitsInTwoPhases() throws SQLException {
         Instant from = Instant.now();
         publish("it/replayed/a", "v1 send=1 xa=1 gate=v1");
         application.awaitRecorded("replayed", 1);
@@ -131,7 +131,7 @@ class ReplayIT {
     }
 
     @Test
-    void rollbackRedeliversAReplayedCopyButNotAVoidedDelivery() {
+    void rollbackRedeliversAReplayedCopyButNotADeliveryFromBeforeTheReplay() {
         Instant from = Instant.now();
         publish("it/replayed/a", "r1 throw=1 gate=r1");
         application.awaitRecorded("replayed", 1);

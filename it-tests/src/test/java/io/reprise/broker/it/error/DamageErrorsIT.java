@@ -73,7 +73,7 @@ class DamageErrorsIT {
     }
 
     @Test
-    void damagedEntryHeadKeepsVpnDownUntilLossIsAccepted() throws SQLException {
+    void damagedEntryMetadataKeepsVpnDownUntilLossIsAccepted() throws SQLException {
         ok(api().json("PUT", CONFIG + "queues/heads", "{'ingressEnabled':true,'egressEnabled':true}"));
         ok(send("heads", "lost"));
         ok(send("heads", "kept"));

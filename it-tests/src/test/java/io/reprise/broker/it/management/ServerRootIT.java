@@ -61,7 +61,7 @@ class ServerRootIT {
     }
 
     @Test
-    void guardsTheRootLikeTheApplication() {
+    void enforcesAuthenticationAndOriginChecksAtTheRoot() {
         assertThat(Stream.of(Api.withCredentials(""), Api.withCredentials("admin:wrong"), as("monitor"))
                         .map(user -> user.atServerRoot()
                                 .json("PUT", Api.QUEUES + "/q", "{}")

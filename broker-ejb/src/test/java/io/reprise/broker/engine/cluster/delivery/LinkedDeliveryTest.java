@@ -104,7 +104,7 @@ class LinkedDeliveryTest {
     }
 
     @Test
-    void endedLinkCountsPresentedDeliveriesAndFlagsUnpresentedOnes() {
+    void lostLinkCountsDeliveriesThatReachedTheApplicationAndFlagsTheOthers() {
         Flow flow = bind(linked);
         Flow standby = bind(owner);
         TemporaryEndpoint temporary = linked.createTemporary(new TemporaryRequest.Queue());
@@ -125,7 +125,7 @@ class LinkedDeliveryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void rejectsUnitsThatDependOnAnEndedLink(boolean ownerDies) {
+    void rejectsTransactionsThatDependOnALostLink(boolean ownerDies) {
         Delivery delivery = requireNonNull(bind(linked).openSession().receiveNow());
         CompletableFuture<Boolean> lost = new CompletableFuture<>();
         LockSpi lock = cluster.node(1)

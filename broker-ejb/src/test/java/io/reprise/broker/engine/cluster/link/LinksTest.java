@@ -186,7 +186,7 @@ class LinksTest {
     }
 
     @Test
-    void aMergeEndsTheLinkAndLeavesOnlySentRequestsUnknown() throws InterruptedException {
+    void aPartitionMergeEndsTheLinkAndOnlySentRequestsHaveAnUnknownOutcome() throws InterruptedException {
         ClusterLink link = open();
         CompletableFuture<WireReader> sent = link.request(ServiceId.SEND, EMPTY);
         requests.take();
@@ -210,7 +210,7 @@ class LinksTest {
     }
 
     @Test
-    void silenceEndsTheLink() {
+    void anUnresponsivePeerEndsTheLink() {
         ClusterLink link = open();
 
         IntStream.range(0, 8).forEach(second -> caller.links().secondPassed());

@@ -87,7 +87,7 @@ class LinkedLiveTest {
     }
 
     @Test
-    void aTapKeepsItsSnapshotsBetweenEarlierAndLaterMessages() throws InterruptedException {
+    void snapshotsForANewFilterArriveBetweenEarlierAndLaterMessages() throws InterruptedException {
         LiveTap tap = live.openTap("c", ready::release);
         tap.change(ALL, List.of(), List.of());
         live.publish(direct("before"));

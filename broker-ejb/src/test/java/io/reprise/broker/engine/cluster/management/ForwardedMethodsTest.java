@@ -29,7 +29,7 @@ class ForwardedMethodsTest {
     }
 
     @Test
-    void exactlyTheMethodsThatReturnAForwardedInterfaceAreHandles() {
+    void methodIsDeclaredAsHandleExactlyIfItReturnsAForwardedInterface() {
         assertThat(ForwardedMethods.all())
                 .allMatch(method -> ForwardedMethods.INTERFACES.contains(method.getReturnType())
                         == (method.getAnnotation(Forwarded.class).value() == Forwarded.Kind.HANDLE));

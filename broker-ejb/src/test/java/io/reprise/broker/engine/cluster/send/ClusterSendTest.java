@@ -119,7 +119,7 @@ class ClusterSendTest {
     }
 
     @Test
-    void anUnansweredSendIsUnknownAndALaterOneWaitsForTheNextOwner() {
+    void anUnansweredSendHasAnUnknownOutcomeAndALaterOneWaitsForTheNextOwner() {
         other.port().hold();
         PendingOutcome unanswered = vpn.submit(unit("sent"));
         soon().until(() -> texts(cluster, "q").contains("sent"));
@@ -170,7 +170,7 @@ class ClusterSendTest {
     }
 
     @Test
-    void aBranchOutlivesItsOwnerAndADeadNodesBranchIsReported() {
+    void aPreparedBranchSurvivesATakeoverAndADeadNodesBranchIsReported() {
         vpn.prepare(xid("node1", 1), unit("survivor")).orThrow();
         owner.vpn().prepare(xid("node0", 2), unit("orphan")).orThrow();
 

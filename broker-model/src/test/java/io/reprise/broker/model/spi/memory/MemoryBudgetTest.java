@@ -77,7 +77,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void anOlderTransactionOutlastsAStalledReader() {
+    void aStalledReaderLosesMessagesBeforeAnOlderTransactionIsAborted() {
         new Client("transaction", MemoryUse.INBOUND, 0, 10);
         advanceTime(Duration.ofMinutes(1));
         new Client("slow", MemoryUse.LIVE, 7, 0);
@@ -89,7 +89,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void aSharedObjectIsChargedOnce() {
+    void aSharedObjectCountsAgainstTheBudgetOnce() {
         SharedBytes message = new SharedBytes(MIB);
         MemoryAccount first = new Client("a", MemoryUse.LIVE, 0, 0).account;
         MemoryAccount second = new Client("b", MemoryUse.LIVE, 0, 0).account;
@@ -117,7 +117,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void queuedWorkDoesNotCostClientsTheirShare() {
+    void queuedWorkDoesNotCauseClientsToLoseMessages() {
         new Client("reader", MemoryUse.LIVE, 8, 0);
         budget.openQueued().add(100 * MIB);
 
@@ -127,7 +127,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void readersThatMakeProgressOnlyDelayOthers() {
+    void aReaderThatMakesProgressIsNotDisconnectedForAWaitingOne() {
         Client busy = new Client("busy", MemoryUse.OUTBOUND, 0, 10);
         assertThat(new Client("next", MemoryUse.OUTBOUND, 0, 0).hasRoom()).isFalse();
 
@@ -141,7 +141,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void aStalledReaderIsShedForOneThatWaits() {
+    void aStalledReaderIsDisconnectedToMakeRoomForAWaitingOne() {
         new Client("stalled", MemoryUse.OUTBOUND, 0, 10);
         assertThat(new Client("next", MemoryUse.OUTBOUND, 0, 0).hasRoom()).isFalse();
 
@@ -152,7 +152,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void aReaderIsNotShedForTheBrokersOwnDelay() {
+    void aReaderIsNotDisconnectedForTheBrokersOwnDelay() {
         new Client("behind a busy event loop", MemoryUse.OUTBOUND, 0, 6).atFault = false;
         new Client("stalled", MemoryUse.OUTBOUND, 0, 3);
         assertThat(new Client("next", MemoryUse.OUTBOUND, 0, 0).hasRoom()).isFalse();
@@ -163,7 +163,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void noClientIsShedForAReaderThatAlreadyHoldsMuchMemory() {
+    void noClientIsDisconnectedForAReaderThatAlreadyHoldsMuchMemory() {
         assertThat(new Client("greedy", MemoryUse.UNSETTLED, 0, 10).hasRoom()).isFalse();
 
         advanceTime(Duration.ofMinutes(5));
@@ -172,7 +172,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void onlyADefaultLimitGrowsForOtherSettings() {
+    void defaultLimitGrowsToFitOtherSettingsButAConfiguredOneDoesNot() {
         MemoryBudget derived = new MemoryBudget(0, task -> {});
         long heapBytes = Runtime.getRuntime().maxMemory();
         assertThat(derived.limitBytes()).isEqualTo(heapBytes / 4);

@@ -106,7 +106,7 @@ public class AcknowledgingTest extends ClientFixture {
     }
 
     @Test
-    void clientAcknowledgesAllThatTheSessionHasReceivedInOneUnit() throws JMSException {
+    void clientAcknowledgesAllThatTheSessionHasReceivedAtomically() throws JMSException {
         put("a", "b", "c");
         MessageConsumer consumer = session(Session.CLIENT_ACKNOWLEDGE).createConsumer(orders);
         receive(consumer);

@@ -110,7 +110,7 @@ public class ListenerTest extends ClientFixture {
     }
 
     @Test
-    void stoppedConnectionPresentsNothing() throws Exception {
+    void stoppedConnectionDeliversNothing() throws Exception {
         connection.stop();
         session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders).setMessageListener(this::recordMessage);
         put("a");

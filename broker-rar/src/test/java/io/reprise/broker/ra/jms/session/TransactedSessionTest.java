@@ -35,7 +35,7 @@ public class TransactedSessionTest extends ClientFixture {
     }
 
     @Test
-    void commitsReceivesAndSendsAsOneWorkUnit() throws JMSException {
+    void commitsReceivesAndSendsAtomically() throws JMSException {
         int before = vpn.committed().size();
         receive(consumer);
         producer.send(session.createTextMessage("c"));
@@ -52,7 +52,7 @@ public class TransactedSessionTest extends ClientFixture {
 
     /** The user is recorded at the send, because another user may commit the work unit. */
     @Test
-    void publisherStampCarriesTheSendersUsername() throws JMSException {
+    void publisherIdIsScopedByTheSendersUsername() throws JMSException {
         broker.shared(Credentials.class, Credentials::new)
                 .setCheck((username, password) -> Optional.of(ClientIdentity.inServer(username)));
         try (var ann = factory.createContext("ann", "secret", Session.SESSION_TRANSACTED)) {
