@@ -3,7 +3,6 @@ package io.reprise.broker.cli;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Converts an option to a number of at least 1. */
 final class Count implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String text) {

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
         description = "Export and import the configuration of all VPNs, or of the one that --vpn names.")
 record DefinitionCommands(Session session) {
 
-    /** The options that {@code plan} and {@code apply} share. */
     static final class Import {
         @Parameters(paramLabel = "FILE", description = "The definitions; - is standard input.")
         private Path file = Path.of("-");

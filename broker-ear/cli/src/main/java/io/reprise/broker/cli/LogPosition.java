@@ -4,12 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A position in the replay log: an age, a time or a message id.
- *
- * @param value the position as the API takes it; the broker validates times and ids
- * @param age set if the position is relative to now
- */
+/** A position in the replay log: an {@code age}, or a time or message id, which the broker validates. */
 record LogPosition(Object value, @Nullable Duration age) {
     static final String FORMS = "an age (1h), a time with an offset, Unix seconds or a message id (rmid1:...)";
 

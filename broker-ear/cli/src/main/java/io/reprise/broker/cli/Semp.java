@@ -34,7 +34,6 @@ record Semp(BrokerHttp http, String vpn) {
         return Fields.child(http.send("PUT", path("action", path), fields), "data");
     }
 
-    /** Runs an action that does not belong to a VPN. */
     JsonObject globalAction(String path) {
         return Fields.child(http.send("PUT", "/SEMP/v2/action" + path, Map.of()), "data");
     }
@@ -48,7 +47,6 @@ record Semp(BrokerHttp http, String vpn) {
         return readPages(path("monitor", collection), where, limit);
     }
 
-    /** Lists a collection that does not belong to a VPN. */
     List<JsonObject> listGlobal(String collection) {
         return readPages("/SEMP/v2/monitor" + collection, null, Long.MAX_VALUE);
     }

@@ -119,7 +119,6 @@ final class Session implements AutoCloseable {
         }
     }
 
-    /** Prints the result as JSON with {@code --json}, and otherwise runs {@code asText}. */
     void print(JsonValue result, Runnable asText) {
         if (json) {
             terminal.line(result.toString());

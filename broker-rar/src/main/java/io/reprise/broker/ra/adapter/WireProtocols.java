@@ -17,7 +17,6 @@ import java.util.function.Function;
 public final class WireProtocols {
     private WireProtocols() {}
 
-    /** Opens the listeners that the settings enable. */
     public static WireServer start(BrokerSpi broker, WireSettings settings, WireHost host) {
         Map<Protocol, Function<WireContext, WireProtocol>> protocols = new EnumMap<>(Protocol.class);
         protocols.put(Protocol.MQTT, MqttProtocol::new);

@@ -186,7 +186,7 @@ final class AmqpConnection {
         wire.disconnect(CloseReason.UNAVAILABLE, String.valueOf(cause.getMessage()));
     }
 
-    /** Whether producers may get credit. If not, the links are resumed when the engine has caught up. */
+    /** Whether producers may get credit. If not, the links are resumed when the broker has caught up. */
     boolean hasRoom() {
         if (!awaitingRoom && !publisher.hasRoom()) {
             awaitingRoom = true;

@@ -68,7 +68,6 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
         reader = new FrameReader(wire, this::onHeader, this::ingest);
     }
 
-    /** Serves AMQP on a new connection. */
     public static WireHandler accept(WireConnection wire) {
         AmqpTransport transport = new AmqpTransport(wire);
         wire.channel().pipeline().addLast(transport.reader, transport);

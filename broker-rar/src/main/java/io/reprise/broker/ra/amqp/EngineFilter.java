@@ -16,7 +16,7 @@ import org.apache.qpid.protonj2.types.transport.Performative;
 import org.apache.qpid.protonj2.types.transport.Transfer;
 import org.jspecify.annotations.Nullable;
 
-/** Adjusts the protonj2 engine's behaviour at the level of decoded frames. */
+/** Adjusts the behaviour of the protonj2 protocol engine at the level of decoded frames. */
 final class EngineFilter implements EngineHandler {
     private final AmqpTransport transport;
     private final AMQPPerformativeEnvelopePool<IncomingAMQPEnvelope> envelopes =

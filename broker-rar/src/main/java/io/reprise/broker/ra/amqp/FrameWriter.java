@@ -36,7 +36,7 @@ final class FrameWriter {
         }
     }
 
-    /** Writes a frame without the engine, which writes nothing once it has failed. Null gives a heartbeat. */
+    /** Writes a frame past protonj2, which writes nothing once it has failed. Null gives a heartbeat. */
     void writeDirectly(@Nullable Performative performative) {
         ProtonBuffer frame = new ProtonByteArrayBuffer().writeInt(0).writeInt(CONNECTION_FRAME);
         if (performative != null) {

@@ -16,11 +16,8 @@ public record ArtemisSnapshot(
         List<String> deploymentsWithFactories) {
 
     /**
-     * A declared queue or topic.
-     *
-     * @param remote whether it is on an external Artemis
-     * @param messages how many wait in a local queue; otherwise 0
-     * @param bridged whether a running {@code jms-bridge} consumes from it
+     * A declared queue or topic. It is {@code remote} on an external Artemis, and {@code bridged} if a running
+     * {@code jms-bridge} consumes from it. {@code messages} is the depth of a local queue, and otherwise 0.
      */
     public record Destination(boolean remote, long messages, boolean bridged) {}
 }

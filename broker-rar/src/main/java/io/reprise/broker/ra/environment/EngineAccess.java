@@ -15,10 +15,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Provides the adapter's reference to the engine. It repeats the JNDI lookup until it succeeds. From then on the engine
- * is used as a plain object, without EJB calls. Thread-safe.
- */
+/** Repeats the JNDI lookup of the engine until it succeeds, and then uses it without EJB calls. Thread-safe. */
 public final class EngineAccess {
     private static final Logger LOG = SafeLogger.of(EngineAccess.class);
     private static final Duration LOOKUP_INTERVAL = Duration.ofMillis(200);
@@ -82,10 +79,7 @@ public final class EngineAccess {
         return current;
     }
 
-    /**
-     * Calls the listener on a server thread once the engine is found. If it has been found already, the listener runs
-     * at once on the calling thread.
-     */
+    /** Calls the listener on a server thread once the engine is found, or on this thread if it already is. */
     public void whenAvailable(Consumer<SharedAdapterState> listener) {
         ConnectedEngine current;
         synchronized (this) {
@@ -103,10 +97,7 @@ public final class EngineAccess {
         return new BrokerVpnAccess(this::broker, () -> sharedState().branches(), name);
     }
 
-    /**
-     * Closes the engine, unless another adapter still uses it. No new deliveries start, and running ones get up to
-     * {@code drain} to settle [LOG.md L29].
-     */
+    /** Closes the engine unless another adapter uses it. Running deliveries get {@code drain} [LOG.md L29]. */
     public void close(Duration drain) {
         if (connected == null) {
             lookUpBeforeClose();

@@ -9,12 +9,7 @@ public record Login(String username, String password) {
     /** The login of a client that gives no credentials. */
     public static final Login NONE = new Login("", "");
 
-    /**
-     * Verifies the credentials and returns the client's identity.
-     *
-     * @throws io.reprise.broker.model.error.BrokerException {@code UNAUTHORIZED} if the password is wrong, {@code
-     *     VPN_STARTING} if it cannot be verified yet
-     */
+    /** Throws {@code UNAUTHORIZED} for a wrong password, and {@code VPN_STARTING} if it cannot be checked yet. */
     public ClientIdentity authenticate(BrokerSpi broker) {
         return broker.shared(Credentials.class, Credentials::new).login(username, password);
     }

@@ -6,10 +6,7 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Looks up names in the server's JNDI. Stateless, but {@code java:comp} and similar namespaces depend on the calling
- * thread [WILDFLY.md 12].
- */
+/** JNDI lookups. Stateless, but namespaces such as {@code java:comp} depend on the thread [WILDFLY.md 12]. */
 public final class ServerNaming {
     /** JCA defines no JNDI name for the transaction manager. These are the names that servers use. */
     private static final List<String> TRANSACTION_MANAGER_NAMES = List.of(
@@ -20,10 +17,7 @@ public final class ServerNaming {
 
     private ServerNaming() {}
 
-    /**
-     * Returns the object bound to a name. JNDI is safe here: names come only from deployments and constants, and the
-     * server's own context resolves them.
-     */
+    /** Safe from JNDI injection: names come only from deployments and constants, and the server resolves them. */
     @SuppressWarnings("BanJNDI")
     public static Object lookup(String name) throws NamingException {
         InitialContext context = new InitialContext();

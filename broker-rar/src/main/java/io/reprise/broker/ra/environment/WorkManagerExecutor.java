@@ -56,7 +56,6 @@ public final class WorkManagerExecutor implements AdapterExecutor {
         return waiting.get();
     }
 
-    /** Cancels the timers, so that no further task is submitted. */
     public void stop() {
         stopped = true;
         submitTimer.cancel();

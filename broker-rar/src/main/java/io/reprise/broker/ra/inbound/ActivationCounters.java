@@ -13,10 +13,8 @@ final class ActivationCounters {
     }
 
     /**
-     * Counts a finished delivery. One that the container refused, that failed as part of a batch, or that is in doubt
-     * counts as neither a success nor a failure.
-     *
-     * @return whether too many consecutive deliveries have failed
+     * Counts a finished delivery, and returns whether too many in a row have failed. One that the container refused,
+     * that failed as part of a batch, or that is in doubt counts as neither a success nor a failure.
      */
     boolean recordOutcome(long msgId, DeliveryOutcome outcome) {
         return switch (outcome) {

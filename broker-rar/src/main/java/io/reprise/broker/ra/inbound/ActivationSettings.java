@@ -163,10 +163,8 @@ public record ActivationSettings(
             DeserializationAllowList allowList) {}
 
     /**
-     * The settings for pausing automatically.
-     *
-     * @param failures the number of consecutive failures that pauses the bean; 0 disables pausing
-     * @param interval the time after which the bean resumes; zero if an administrator must resume it
+     * Pauses the bean after {@code failures} consecutive failures (0: never) for {@code interval} (zero: until an
+     * administrator resumes it).
      */
     public record Pause(int failures, Duration interval) {}
 

@@ -2,10 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import java.time.InstantSource;
 
-/**
- * The limits on the messages in one transaction. The time limit keeps a slow bean's batches from timing out; the size
- * limit bounds the heap.
- */
+/** The limits of one transaction: on time, so that a slow bean does not time out, and on size, for the heap. */
 record BatchLimit(int maxMessages, long maxMillis, InstantSource clock) {
     private static final long MAX_MILLIS = 1_000;
     private static final long MAX_BYTES = 4 << 20;

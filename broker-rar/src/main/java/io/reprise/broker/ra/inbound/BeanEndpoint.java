@@ -171,10 +171,7 @@ final class BeanEndpoint {
         }
     }
 
-    /**
-     * Returns false if the container failed, in which case its endpoint is not used again. The result does not show the
-     * transaction's outcome.
-     */
+    /** Returns false if the container failed, which retires its endpoint. This is not the transaction's outcome. */
     private static boolean afterDelivery(MessageEndpoint target) {
         try {
             target.afterDelivery();

@@ -20,11 +20,7 @@ final class ContainerRefusals {
 
     private ContainerRefusals() {}
 
-    /**
-     * Returns whether the container refused the delivery.
-     *
-     * @param bean the bean's class; if it appears in the stack trace, the application has seen the message
-     */
+    /** If the {@code bean} class is in the stack trace, the application saw the message, so it is no refusal. */
     static boolean isRefusal(Throwable thrown, @Nullable Class<?> bean) {
         Throwable current = thrown;
         for (int depth = 0; current != null && depth < MAX_DEPTH; depth++) {

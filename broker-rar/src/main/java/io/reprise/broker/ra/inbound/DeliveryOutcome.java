@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.inbound;
 
-/** The outcome of one delivery to a bean. */
 enum DeliveryOutcome {
     /** The message was acknowledged, or will be as part of a batch. */
     DONE,

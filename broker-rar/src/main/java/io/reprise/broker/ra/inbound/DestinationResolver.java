@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Resolves an activation's destination, VPN and client id from its settings and JNDI. */
 public final class DestinationResolver {
-    /** Replace mode binds these to the default VPN, possibly after a bean is activated. */
+    /** Where Reprise replaces Artemis, these are bound to the default VPN, possibly after a bean is activated. */
     private static final Set<String> STANDARD_FACTORIES = Set.of(
             "java:/JmsXA",
             "java:/ConnectionFactory",
@@ -42,21 +42,15 @@ public final class DestinationResolver {
         this.naming = naming;
     }
 
-    /** Looks up JNDI names. */
     public interface Naming {
         Object lookup(String name) throws NamingException;
     }
 
-    /** A destination's name, with its kind if that is known. */
     record NamedDestination(String name, @Nullable EndpointKind kind, Origin origin) {}
 
-    /** The VPN and client id that an activation uses. */
     private record ClientScope(String vpnName, String clientId) {}
 
-    /**
-     * @throws InvalidPropertyException if the bound object is not a destination, or its kind differs from the
-     *     configured one or is unsupported
-     */
+    /** Throws if the bound object is not a destination, or its kind is unsupported or not the configured one. */
     ResolvedDestination resolve(ActivationSettings settings) throws InvalidPropertyException {
         ClientScope scope = resolveScope(settings.identity());
         ActivationSettings.Destination configured = settings.destination();

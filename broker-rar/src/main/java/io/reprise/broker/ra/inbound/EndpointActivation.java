@@ -159,7 +159,6 @@ public final class EndpointActivation implements Activation {
         }
     }
 
-    /** Clears the alarms for a paused or unbound activation. */
     private void clearAlarms() {
         ALARMS.forEach(this::clearAlarm);
     }
@@ -393,10 +392,7 @@ public final class EndpointActivation implements Activation {
         }
     }
 
-    /**
-     * Retrying cannot fix a rejected replay or a wrong password, and the server locks a user out after repeated failed
-     * logins.
-     */
+    /** A retry cannot fix a rejected replay or a wrong password, and repeated failed logins lock the user out. */
     private static boolean isPermanentFailure(RuntimeException e) {
         return e instanceof ReplayRefusedException
                 || e instanceof BrokerException refusal && refusal.code() == ErrorCode.UNAUTHORIZED;

@@ -29,12 +29,7 @@ final class EndpointBinding {
     private volatile ResolvedDestination destination;
     private volatile @Nullable TemporaryEndpoint temporaryEndpoint;
 
-    /**
-     * Creates a binding to an endpoint or a live stream.
-     *
-     * @param clientName the activation's name, which administrators see on the endpoint
-     * @param livePosition the position from which a live subscriber resumes
-     */
+    /** Administrators see {@code clientName} on the endpoint. A live subscriber resumes at {@code livePosition}. */
     EndpointBinding(
             String clientName,
             ActivationSettings settings,
@@ -143,7 +138,7 @@ final class EndpointBinding {
         return resolver.otherBroker(settings.identity());
     }
 
-    /** Whether the destination was guessed, and its JNDI name has since been bound to something else. Any thread. */
+    /** Whether the destination was derived from an unbound JNDI name that now names something else. Any thread. */
     boolean isGuessWrong() {
         ResolvedDestination current = destination;
         try {

@@ -50,8 +50,8 @@ final class EndpointSetup {
     }
 
     /**
-     * @throws BrokerException if the endpoint is missing and may not be created, conflicts with the settings, or
-     *     accepts no further consumer
+     * Throws if the endpoint is missing and may not be created, conflicts with the settings, or is at its consumer
+     * limit.
      */
     ConsumerFlow bind(String clientName, Optional<String> deadMessageQueue) {
         boolean queue = destination.kind() == EndpointKind.QUEUE;

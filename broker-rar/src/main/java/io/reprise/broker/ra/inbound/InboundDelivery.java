@@ -117,10 +117,7 @@ public final class InboundDelivery {
         remaining.forEach(entry -> entry.activation().stop());
     }
 
-    /**
-     * Returns one recovery resource for each VPN if any of the given activations is active here. The resources need no
-     * closing, so recovery scans leak nothing.
-     */
+    /** Returns a recovery resource for each VPN if one of the activations is active here. None needs closing. */
     public XAResource[] recoveryResources(ActivationSpec[] specs) {
         Collection<String> vpns = new TreeSet<>();
         synchronized (activations) {

@@ -5,9 +5,8 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 
 /**
- * Settles a live subscriber's deliveries. Nothing is acknowledged, and a presented message is never redelivered,
- * whatever the outcome of the bean's transaction (see docs/snapshots.md). A message that the bean has not seen is
- * released.
+ * Settles a live subscriber's deliveries. Nothing is acknowledged or redelivered, whatever the outcome of the bean's
+ * transaction (see docs/snapshots.md). A message that the bean has not seen is released.
  */
 record LiveSettlement(CreditReceiver receiver) implements Settlement {
 

@@ -24,10 +24,7 @@ public class RepriseActivationSpec extends LegacyActivationProperties implements
         return ActivationParser.parse(rawValues());
     }
 
-    /**
-     * Returns a live subscriber's position. It is kept here because the container reuses this object when delivery is
-     * stopped and restarted [WILDFLY.md 11].
-     */
+    /** Kept here because the container reuses this object when delivery is restarted [WILDFLY.md 11]. */
     ResumePosition livePosition() {
         return livePosition;
     }

@@ -24,7 +24,6 @@ public record ResolvedDestination(
         Source source,
         Origin origin) {
 
-    /** Where the name of a destination comes from. */
     enum Origin {
         /** A plain name, or one of this adapter's administered objects. */
         NAMED,
@@ -42,7 +41,6 @@ public record ResolvedDestination(
         return origin == Origin.DECLARED;
     }
 
-    /** The source of an activation's messages. */
     enum Source {
         /** A queue, or the topic endpoint of a durable subscription. */
         ENDPOINT,
@@ -60,12 +58,10 @@ public record ResolvedDestination(
                 && subscriptions.equals(other.subscriptions);
     }
 
-    /** Returns the name that administrators see. */
     String displayName() {
         return endpointName.isEmpty() ? topic().text() : endpointName;
     }
 
-    /** Returns the single topic of a topic destination. */
     TopicFilter topic() {
         return subscriptions.get(0);
     }

@@ -11,10 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tracks the client ids in use on one broker or cluster. Within a VPN, only one connection at a time may use a client
- * id [JMS 3.1 §6.1.2]. Thread-safe.
- */
+/** The client ids in use. Only one connection per VPN may use each, cluster-wide [JMS 3.1 §6.1.2]. Thread-safe. */
 public final class ClientIds {
     private final BrokerSpi broker;
     private final Set<Key> inUse = ConcurrentHashMap.newKeySet();

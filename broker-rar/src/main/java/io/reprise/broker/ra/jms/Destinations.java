@@ -8,19 +8,11 @@ import io.reprise.broker.ra.jms.options.DestinationOptions;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsTemporaryDestination;
 
-/**
- * Converts between Jakarta Messaging destinations and topics. A queue is addressed through the reserved topic {@code
- * #P2P/QUE/<name>}.
- */
+/** Converts between Jakarta Messaging destinations and topics. A queue's topic is {@code #P2P/QUE/<name>}. */
 public final class Destinations {
     private Destinations() {}
 
-    /**
-     * Returns the topic to publish to.
-     *
-     * @throws io.reprise.broker.model.error.BrokerException INVALID_TOPIC if the name is invalid; INVALID_PARAMETER if
-     *     the destination has options, which only consumers may use
-     */
+    /** Returns the topic to publish to. Throws INVALID_TOPIC for a bad name, INVALID_PARAMETER if it has options. */
     public static TopicName topicOf(JmsDestination destination) {
         DestinationOptions.requireNone(destination, ErrorCode.INVALID_PARAMETER, "sending to");
         return destination.isQueue()
@@ -28,15 +20,11 @@ public final class Destinations {
                 : TopicName.of(destination.getAddress());
     }
 
-    /** Returns whether the address of a queue or topic has options after the name. */
     public static boolean hasOptions(boolean queue, String address) {
         return DestinationOptions.optionsIndex(queue, address) >= 0;
     }
 
-    /**
-     * Returns the queue that a reserved queue topic addresses, or otherwise the topic. A temporary destination is equal
-     * to the instance that its owner created.
-     */
+    /** Returns the queue or topic that a topic addresses. A temporary one equals its owner's instance. */
     public static JmsDestination of(TopicName topic) {
         if (topic.isQueueTopic()) {
             String queue = topic.queueName();

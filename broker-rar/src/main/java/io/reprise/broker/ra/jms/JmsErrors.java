@@ -12,10 +12,7 @@ import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.TransactionRolledBackException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts broker errors to Jakarta Messaging exceptions. The error code of the result is the {@link ErrorCode}'s slug,
- * its message is the full reason, and its cause is the broker's exception.
- */
+/** Converts broker errors to Jakarta Messaging exceptions, keeping the error code's slug, the reason and the cause. */
 public final class JmsErrors {
     private JmsErrors() {}
 
@@ -23,7 +20,7 @@ public final class JmsErrors {
         return of(e.code(), e.getMessage(), e);
     }
 
-    /** Returns the exception for a work unit that was rejected or whose outcome is unknown. */
+    /** Returns the exception for a write that was rejected or whose outcome is unknown. */
     static JMSException of(CommitOutcome outcome) {
         return outcome instanceof CommitOutcome.Rejected rejected
                 ? of(rejected.code(), rejected.text(), null)

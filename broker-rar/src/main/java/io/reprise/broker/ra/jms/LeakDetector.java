@@ -26,10 +26,8 @@ public final class LeakDetector {
     }
 
     /**
-     * Runs {@code release} on the detector's thread once {@code owner} has been garbage collected.
-     *
-     * @param description names the owner at the start of the warning
-     * @param release must not reference the owner
+     * Runs {@code release}, which must not reference {@code owner}, on the detector's thread once the owner has been
+     * garbage collected. The warning starts with {@code description}.
      */
     public Watch watch(Object owner, String description, Runnable release) {
         AtomicBoolean cancelled = new AtomicBoolean();

@@ -29,11 +29,8 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
     private final Executor executor;
 
     /**
-     * Creates a factory.
-     *
-     * @param broker called for each new connection
-     * @param executor runs listener wake-ups and the completions of asynchronous sends and acknowledgements, which are
-     *     short, non-blocking tasks; it must keep running while connections are open
+     * Calls {@code broker} for each new connection. The executor runs short, non-blocking tasks (listener wake-ups and
+     * asynchronous completions), and must keep running while connections are open.
      */
     public RepriseConnectionFactory(
             Supplier<? extends BrokerSpi> broker, String vpnName, ConnectionSettings settings, Executor executor) {

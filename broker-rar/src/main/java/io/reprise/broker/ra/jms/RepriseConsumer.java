@@ -82,7 +82,6 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
         checkMessageListener();
     }
 
-    /** The consumer of an unshared durable subscription. */
     static final class Durable extends RepriseConsumer {
         Durable(RepriseSession session, JmsDestination topic, String name, @Nullable String selector, boolean noLocal)
                 throws JMSException {

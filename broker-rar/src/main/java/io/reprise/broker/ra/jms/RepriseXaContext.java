@@ -7,7 +7,6 @@ import jakarta.jms.XASession;
 import javax.transaction.xa.XAResource;
 import org.apache.qpid.jms.JmsSession;
 
-/** A context over an XA session. */
 final class RepriseXaContext extends RepriseContext implements XAJMSContext {
     RepriseXaContext(RepriseXaConnection connection) {
         super(connection, SESSION_TRANSACTED);

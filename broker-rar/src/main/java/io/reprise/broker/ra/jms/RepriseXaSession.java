@@ -10,10 +10,7 @@ import jakarta.jms.XATopicSession;
 import javax.transaction.xa.XAResource;
 import org.apache.qpid.jms.meta.JmsSessionId;
 
-/**
- * A session whose transactions are controlled through its XAResource [JMS 3.1 §11.2]. Outside a transaction branch it
- * sends and acknowledges each message immediately.
- */
+/** A session that its XAResource controls [JMS 3.1 §11.2]. Outside a branch, it commits each message at once. */
 final class RepriseXaSession extends RepriseSession implements XAQueueSession, XATopicSession {
     private final XAResource resource;
 

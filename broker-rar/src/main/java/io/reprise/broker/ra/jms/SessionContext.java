@@ -30,20 +30,15 @@ import org.apache.qpid.jms.JmsSession;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Implements the simplified API ({@link JMSContext}) on a connection and one session. Subclasses decide when these are
- * opened and closed. Not thread-safe.
- */
+/** The simplified API on a connection and one session, which subclasses open and close. Not thread-safe. */
 public abstract class SessionContext implements JMSContext {
     private @Nullable JmsMessageProducer sharedProducer;
     private boolean autoStart = true;
 
-    /** A call of the classic API that has a result. */
     protected interface Call<T> {
         T run() throws JMSException;
     }
 
-    /** A call of the classic API that has no result. */
     protected interface Action {
         void run() throws JMSException;
     }

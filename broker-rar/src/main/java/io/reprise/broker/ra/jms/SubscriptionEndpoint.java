@@ -16,12 +16,7 @@ public final class SubscriptionEndpoint {
 
     private SubscriptionEndpoint() {}
 
-    /**
-     * Returns the endpoint's name.
-     *
-     * @throws io.reprise.broker.model.error.BrokerException INVALID_PARAMETER if the result is not a valid endpoint
-     *     name
-     */
+    /** Throws INVALID_PARAMETER if the result is not a valid endpoint name. */
     public static String nameOf(@Nullable String clientId, String subscriptionName) {
         String name = clientId == null || clientId.isEmpty()
                 ? escaped(subscriptionName)

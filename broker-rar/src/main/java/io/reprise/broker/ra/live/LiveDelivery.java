@@ -37,7 +37,7 @@ public final class LiveDelivery implements Delivery {
         return received.type();
     }
 
-    /** Returns the message with its position on its subject. */
+    /** Returns the message with its epoch and sequence number on its topic. */
     public LiveMessage live() {
         return received.message();
     }

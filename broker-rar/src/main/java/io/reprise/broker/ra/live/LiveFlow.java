@@ -42,7 +42,7 @@ public final class LiveFlow implements ConsumerFlow {
     private long lastDeliveryNumber;
     private long discarded;
     private boolean receivedSinceSubscribe;
-    /** The last message id taken. This flow still presents those events, so a new subscription starts after it. */
+    /** The last message id read. This flow still delivers up to it, so a new subscription starts after it. */
     private OptionalLong takenThrough = OptionalLong.empty();
 
     /** The result of a recovery, to be reported with the next message. */
@@ -140,7 +140,7 @@ public final class LiveFlow implements ConsumerFlow {
         return closed || !endReason.isEmpty();
     }
 
-    /** Takes the next message without presenting it. Returns null if none is available. */
+    /** Takes the next message, or null, without advancing the resume position. */
     @Nullable
     LiveDelivery take() {
         synchronized (pollLock) {
@@ -184,10 +184,7 @@ public final class LiveFlow implements ConsumerFlow {
         return tracker.track(throughMsgId);
     }
 
-    /**
-     * Subscribes again if the stream has ended, and returns whether to poll again. Ends the flow instead if the last
-     * subscription produced no events.
-     */
+    /** Returns whether to poll again. Ends the flow instead if the last subscription produced no events. */
     private boolean resubscribeIfEnded() {
         if (!subscription.isEnded()) {
             return false;
@@ -221,7 +218,7 @@ public final class LiveFlow implements ConsumerFlow {
         tracker.markDone(delivery.trackedEvent());
     }
 
-    /** Puts back a delivery that was not presented. It is taken again before any later message. */
+    /** Puts back a delivery that the application has not seen. It is taken again before any later message. */
     void release(LiveDelivery delivery) {
         synchronized (pollLock) {
             ArrayDeque<LiveDelivery> later = new ArrayDeque<>();

@@ -13,7 +13,7 @@ final class LiveSession implements ConsumerSession {
     /** The flow's signal count before the last take. */
     private long lastSignalCount;
 
-    /** Only the latest delivery can be presented or released by token; earlier ones count as consumed. */
+    /** Only the latest delivery can be handed over or released by token; earlier ones count as consumed. */
     private volatile @Nullable Delivery latest;
 
     LiveSession(LiveFlow flow) {

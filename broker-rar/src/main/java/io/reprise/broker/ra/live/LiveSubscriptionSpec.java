@@ -4,10 +4,8 @@ import io.reprise.broker.model.live.LiveStart;
 import java.time.Duration;
 
 /**
- * The options with which a consumer or message-driven bean subscribes to a topic as a live subscriber. Immutable.
- *
- * @param start selects the messages that are delivered before the live ones
- * @param conflation if positive, only the newest message of each subject is delivered in each such interval
+ * The options of a live subscriber. {@code start} selects the messages that precede the live ones. A positive
+ * {@code conflation} delivers only the newest message of each topic in each such interval. Immutable.
  */
 public record LiveSubscriptionSpec(LiveStart start, Duration conflation) {
     /** The option names, which are used both as activation properties and as destination options. */

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.OptionalLong;
 
 /**
- * Advances a subscriber's resume position as messages are presented. Several sessions may present out of order, so the
- * position never passes a message that is not presented yet. Thread-safe.
+ * Advances a subscriber's resume position as messages reach the application. Several sessions may deliver out of order,
+ * so the position never passes a message that has not reached it yet. Thread-safe.
  */
 final class PositionTracker {
     private final ResumePosition position;
@@ -15,7 +15,6 @@ final class PositionTracker {
         this.position = position;
     }
 
-    /** The progress of one event of the stream. */
     static final class TrackedEvent {
         private final OptionalLong throughMsgId;
         private boolean done;
@@ -25,14 +24,13 @@ final class PositionTracker {
         }
     }
 
-    /** Registers the next event taken from the stream. */
     synchronized TrackedEvent track(OptionalLong throughMsgId) {
         TrackedEvent event = new TrackedEvent(throughMsgId);
         pending.add(event);
         return event;
     }
 
-    /** Marks an event as presented, or as needing no presentation, and advances the position if possible. */
+    /** Marks an event as delivered or skipped, and advances the position if possible. */
     synchronized void markDone(TrackedEvent event) {
         event.done = true;
         for (TrackedEvent first = pending.peek(); first != null && first.done; first = pending.peek()) {

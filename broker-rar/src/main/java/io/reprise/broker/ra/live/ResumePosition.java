@@ -7,12 +7,12 @@ import java.util.OptionalLong;
 public final class ResumePosition {
     private OptionalLong throughMsgId = OptionalLong.empty();
 
-    /** Records that all messages up to and including this id were presented. */
+    /** Records that the application has received all messages up to and including this id. */
     synchronized void advanceTo(long msgId) {
         throughMsgId = OptionalLong.of(msgId);
     }
 
-    /** Returns the start after the last presented message, or {@code initialStart} if there is none yet. */
+    /** Returns the start after the last delivered message, or {@code initialStart} if there is none yet. */
     synchronized LiveStart start(LiveStart initialStart) {
         return throughMsgId.isPresent() ? new LiveStart.AfterMessage(throughMsgId.getAsLong()) : initialStart;
     }

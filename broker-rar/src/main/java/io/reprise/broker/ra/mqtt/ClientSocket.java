@@ -62,7 +62,7 @@ final class ClientSocket {
         return queuedBytes < MAX_QUEUED_BYTES && wire.isOpen() && wire.channel().isWritable();
     }
 
-    /** Returns the memory account for outgoing data. {@link #send} takes over the charge of its packet. */
+    /** Returns the memory account for outgoing data. {@link #send} takes over the bytes reserved for its packet. */
     MemoryAccount memory() {
         return wire.outbound();
     }

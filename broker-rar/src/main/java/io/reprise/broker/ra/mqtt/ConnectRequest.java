@@ -11,10 +11,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session parameters of a CONNECT packet.
- *
- * @param assignedId whether the broker chose the client id
- * @param expirySeconds as requested, before the broker's limit applies
+ * The session parameters of a CONNECT. {@code assignedId} is set if the broker chose the client id, and
+ * {@code expirySeconds} is as requested, before the broker's limit applies.
  */
 record ConnectRequest(
         String clientId,

@@ -29,10 +29,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts between MQTT application messages and the broker's. The message's {@link Envelope} holds only the MQTT data
- * that the protocol-neutral fields cannot.
- */
+/** Converts between MQTT and broker messages. The {@link Envelope} holds only what the common fields cannot. */
 final class MessageMapping {
     private static final int MAX_FIELD_BYTES = 65_535;
     private static final long MAX_EXPIRY_SECONDS = 0xFFFF_FFFFL;

@@ -9,7 +9,6 @@ import io.reprise.broker.ra.wire.WireProtocol;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Serves MQTT 3.1.1 and 5 on the connections of a listener. */
 public final class MqttProtocol implements WireProtocol {
     private final Sessions sessions;
     private final Future<?> reviews;

@@ -10,17 +10,11 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.OptionalLong;
 
-/**
- * Publishes the will of a disconnected session and expires the session. Uses only the stored records, so it also works
- * after a restart.
- */
+/** Publishes a disconnected session's will and expires it. Uses only stored records, so it survives a restart. */
 record OfflineSession(SessionStore store, SessionQueues queues) {
     private static final System.Logger LOG = SafeLogger.of(OfflineSession.class);
 
-    /**
-     * Reviews the session: publishes its will and expires it if these are due. Returns the next due time in epoch
-     * milliseconds, or empty if the session is gone.
-     */
+    /** Publishes the will and expires the session if due. Returns the next due time (epoch ms), or empty if gone. */
     OptionalLong review(long nowMillis) {
         SessionHeader header = store.header().orElse(null);
         if (header == null

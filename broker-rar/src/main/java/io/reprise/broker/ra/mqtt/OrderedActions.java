@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** Runs actions in the order of their reserved slots, even if they complete out of order. Not thread-safe. */
+/** Runs actions in the order in which they were reserved, even if they complete out of order. Not thread-safe. */
 final class OrderedActions {
     private final Deque<Slot> slots = new ArrayDeque<>(1);
 

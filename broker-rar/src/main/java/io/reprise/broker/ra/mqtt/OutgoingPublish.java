@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A message prepared for delivery to one client. */
 record OutgoingPublish(Message message, int qos, boolean retain, MqttProperties properties, int packetBytes) {
     /** The alias property, and one more byte in each of two length fields. */
     private static final int ALIAS_BYTES = 5;

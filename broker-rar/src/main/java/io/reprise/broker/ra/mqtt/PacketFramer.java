@@ -7,7 +7,7 @@ import io.reprise.broker.ra.wire.WireConnection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Passes only complete, checked packets to Netty's decoder, and charges received bytes to the buffer budget. Event loop only. */
+/** Passes only complete, checked packets to Netty's decoder, and counts their bytes as buffered. Event loop only. */
 final class PacketFramer extends ByteToMessageDecoder {
     private static final int MAX_LENGTH_BYTES = 4;
 
@@ -31,7 +31,6 @@ final class PacketFramer extends ByteToMessageDecoder {
         return syntax.isVersion5();
     }
 
-    /** Discards all further input. */
     void stop() {
         stopped = true;
     }

@@ -18,7 +18,6 @@ import io.netty.handler.codec.mqtt.MqttProperties.UserProperties;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Typed access to the properties of a packet. */
 record PacketProperties(MqttProperties all) {
     boolean has(int id) {
         return all.getProperty(id) != null;

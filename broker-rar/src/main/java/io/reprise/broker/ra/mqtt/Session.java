@@ -150,10 +150,7 @@ final class Session implements Executor {
         }
     }
 
-    /**
-     * Acquires the lock for a connecting client. Checks its rights first, because a client that will be rejected must
-     * not disconnect the current one.
-     */
+    /** Checks the client's rights before locking, so that a rejected client cannot disconnect the current one. */
     private boolean lockFor(Client client) {
         Will will = client.request().will();
         if (will != null) {

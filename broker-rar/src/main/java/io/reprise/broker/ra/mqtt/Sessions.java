@@ -57,7 +57,6 @@ final class Sessions {
         return queues;
     }
 
-    /** Returns the permits that limit how many sessions may block on a commit at once. */
     Permits blockingPermits() {
         return blockingPermits;
     }

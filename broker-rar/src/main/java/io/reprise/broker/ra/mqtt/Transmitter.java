@@ -98,7 +98,6 @@ final class Transmitter {
         }
     }
 
-    /** Sends at QoS 0. */
     void sendAtMostOnce(OutgoingPublish publish) {
         write(publish.packet(0, false, client.packets(), aliases), publish.packetBytes(), false);
     }

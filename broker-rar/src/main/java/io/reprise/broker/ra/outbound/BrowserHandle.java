@@ -6,10 +6,7 @@ import jakarta.jms.QueueBrowser;
 import java.util.Enumeration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A QueueBrowser in a container. It and its enumerations keep the connection reachable, so that it is not closed as
- * leaked. Not thread-safe.
- */
+/** A QueueBrowser in a container. It and its enumerations keep the connection from looking leaked. Not thread-safe. */
 final class BrowserHandle implements QueueBrowser {
     private final ConnectionHandle parent;
     private final QueueBrowser browser;

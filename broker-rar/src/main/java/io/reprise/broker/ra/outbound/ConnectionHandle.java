@@ -70,7 +70,6 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
         void run() throws JMSException;
     }
 
-    /** {@code login} holds the credentials that the application supplied. */
     ConnectionHandle(ConnectionSource source, Login login) {
         this.source = source;
         this.login = login;
@@ -85,7 +84,6 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
         }
     }
 
-    /** Like {@link #call}, without a result. */
     void run(Action action) throws JMSException {
         try {
             action.run();

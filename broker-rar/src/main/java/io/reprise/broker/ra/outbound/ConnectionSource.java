@@ -32,7 +32,6 @@ final class ConnectionSource {
         this.startup = startup;
     }
 
-    /** One of the methods of an unmanaged factory. */
     interface Unmanaged<T> {
         T open(RepriseConnectionFactory factory, String user, String password) throws JMSException;
     }

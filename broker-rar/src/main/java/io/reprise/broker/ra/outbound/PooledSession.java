@@ -70,10 +70,7 @@ public final class PooledSession implements AutoCloseable {
         }
     }
 
-    /**
-     * Closes a session that the application dropped. Also closes the underlying connection and its thread, because the
-     * pool grew only as a result of the leak.
-     */
+    /** Closes a leaked session, and its connection and thread too, because only the leak made the pool grow. */
     void closeLeaked() {
         Quietly.close(() -> {
             connection().disconnectAtCleanup();

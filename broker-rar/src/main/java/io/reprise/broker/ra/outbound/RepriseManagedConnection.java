@@ -119,7 +119,6 @@ final class RepriseManagedConnection implements ManagedConnection {
         disconnect();
     }
 
-    /** Returns whether the pool may reuse this connection. */
     synchronized boolean isValid() {
         return !destroyed && !broken;
     }
@@ -192,7 +191,6 @@ final class RepriseManagedConnection implements ManagedConnection {
         }
     }
 
-    /** Notifies the container that the application closed the handle. */
     void handleClosed(PooledSession handle) {
         synchronized (this) {
             handles.remove(handle);
@@ -202,7 +200,6 @@ final class RepriseManagedConnection implements ManagedConnection {
         listeners.forEach(listener -> listener.connectionClosed(event));
     }
 
-    /** Notifies the container that the application committed or rolled back its session's local transaction. */
     void localTransactionEnded(PooledSession handle, boolean committed) {
         ConnectionEvent event = new ConnectionEvent(
                 this,

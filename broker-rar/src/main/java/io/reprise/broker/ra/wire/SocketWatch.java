@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts a connection's bytes, and disconnects a peer that does not log in, stays idle or stops reading. */
 final class SocketWatch extends ChannelDuplexHandler {
-    /** Smaller writes are charged together, once they have filled the channel up to its high-water mark. */
+    /** Smaller writes are counted against the budget together, once the channel is at its high-water mark. */
     private static final int SMALL_WRITE_BYTES = 16 * 1024;
 
     private static final int WRITE_OVERHEAD_BYTES = 128;

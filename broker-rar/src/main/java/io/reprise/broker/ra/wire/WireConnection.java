@@ -209,7 +209,7 @@ public final class WireConnection {
         }
     }
 
-    /** Charges received bytes until {@link #release} or the close. On false, the caller must disconnect. */
+    /** Counts received bytes against the budget until {@link #release} or the close. On false, disconnect. */
     public boolean reserve(long bytes) {
         inbound.add(bytes);
         inbound.relieve();
@@ -248,10 +248,7 @@ public final class WireConnection {
         disconnect(CloseReason.LIMIT_EXCEEDED, reason);
     }
 
-    /**
-     * Closes the connection to free memory. A client that is not reading would not receive the reason, and its unsent
-     * data must be freed now.
-     */
+    /** Closes at once to free memory. A client that is not reading would not receive the reason anyway. */
     private void shed(String reason) {
         inbound.close();
         outbound.close();

@@ -10,10 +10,8 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
 /**
- * The services that the listeners need from the process that runs them.
- *
- * @param sslContexts finds a TLS context by name, or throws a {@code BrokerException}
- * @param suspended whether the server currently refuses work; may block
+ * What the listeners need from their process. {@code sslContexts} finds a TLS context by name or throws a
+ * {@code BrokerException}. {@code suspended} tells whether the server refuses work, and may block.
  */
 public record WireHost(
         ThreadFactory threads,

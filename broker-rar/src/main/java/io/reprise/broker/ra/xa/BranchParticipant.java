@@ -6,10 +6,7 @@ package io.reprise.broker.ra.xa;
  * including the transaction reaper after a timeout [WILDFLY.md 7].
  */
 public interface BranchParticipant {
-    /**
-     * Directs further work into the branch (XA start, including TMJOIN and TMRESUME). Throws {@code
-     * IllegalStateException} if another branch is joined.
-     */
+    /** Directs further work into the branch (XA start). Throws {@code IllegalStateException} if one is joined. */
     void join(Branch branch);
 
     /** Stops adding work to the branch (XA end, including TMSUSPEND). Does nothing if no branch is joined. */

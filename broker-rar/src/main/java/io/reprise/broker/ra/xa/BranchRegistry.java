@@ -25,7 +25,6 @@ public final class BranchRegistry {
         this.onePhaseCommits = onePhaseCommits;
     }
 
-    /** Returns the broker's registry, creating it on first use. */
     public static BranchRegistry of(BrokerSpi broker) {
         VpnEndListeners endListeners = broker.shared(VpnEndListeners.class, VpnEndListeners::new);
         return broker.shared(

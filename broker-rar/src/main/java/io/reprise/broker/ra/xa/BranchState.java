@@ -2,9 +2,7 @@ package io.reprise.broker.ra.xa;
 
 /** The in-memory state of a branch in the adapter. The engine keeps the durable state. */
 public enum BranchState {
-    /** The branch accepts work. */
     ACTIVE,
-    /** The branch can only be rolled back. */
     ROLLBACK_ONLY,
     /** A prepare, commit or rollback is in progress in the engine, and no other may start. */
     DECIDING,

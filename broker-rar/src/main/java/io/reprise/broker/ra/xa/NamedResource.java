@@ -23,7 +23,6 @@ public final class NamedResource implements XAResourceWrapper {
     private final XAResource resource;
     private final String jndiName;
 
-    /** {@code jndiName} names the connection factory that recovery uses. */
     public NamedResource(XAResource resource, String jndiName) {
         this.resource = resource;
         this.jndiName = jndiName;

@@ -120,10 +120,7 @@ public final class OnePhaseCommits {
         return answer;
     }
 
-    /**
-     * Returns whether the answer determines the commit's outcome. Other rejections mean that the query failed, not the
-     * commit. A deleted VPN keeps no commits.
-     */
+    /** Other rejections mean that the query failed, not the commit. A deleted VPN keeps no commits. */
     private static boolean isDefinite(CommitOutcome answer) {
         return answer instanceof Stored
                 || BranchCompleter.isUnknownBranch(answer)

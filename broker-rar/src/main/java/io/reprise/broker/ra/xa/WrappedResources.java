@@ -27,7 +27,6 @@ final class WrappedResources {
 
     private WrappedResources() {}
 
-    /** Returns the innermost wrapped resource, or the argument if it is not a wrapper. */
     static @Nullable XAResource innermost(@Nullable XAResource resource) {
         XAResource current = resource;
         for (int depth = 0; current != null && depth < MAX_WRAPPERS; depth++) {

@@ -55,15 +55,11 @@ import jakarta.ws.rs.core.Application;
 import java.time.InstantSource;
 import java.util.Set;
 
-/**
- * The JAX-RS application under {@code /reprise}. Its resources are stateless and are created here once, so they run the
- * same way in the server and in tests without one.
- */
+/** The JAX-RS application under {@code /reprise}. It creates its stateless resources, so tests need no server. */
 @ApplicationPath("/")
 public final class RepriseApplication extends Application {
     private final Set<Object> singletons;
 
-    /** The constructor that the server calls. */
     public RepriseApplication() {
         this(new JndiBrokerSource(), InstantSource.system());
         EngineResource.inject(singletons);

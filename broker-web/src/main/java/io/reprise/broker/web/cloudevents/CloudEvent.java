@@ -8,12 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The context attributes of a CloudEvent [CloudEvents 1.0.2 §2]. {@code datacontenttype} is omitted, because it is the
- * message's content type, and the event's data is the message's body. Each attribute is stored as the text property
+ * The valid context attributes of a CloudEvent, in the order given [CloudEvents 1.0.2 §2]. {@code datacontenttype} is
+ * the message's content type instead, and the data is its body. Each attribute is stored as the text property
  * {@code cloudEvents_<name>}, which selectors can use; this is the AMQP binding's form for Jakarta Messaging clients.
  * An event yields the same message in binary and structured mode. Immutable.
- *
- * @param attributes the valid attributes by name, in the order given
  */
 public record CloudEvent(Map<String, String> attributes) {
     public static final String PROPERTY_PREFIX = "cloudEvents_";

@@ -6,10 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Marks a resource method that evaluates {@code If-Match} and {@code If-None-Match} with {@link Preconditions}. {@link
- * ConditionalHeaders} rejects these headers on all other methods.
- */
+/** Marks a resource method that evaluates {@link Preconditions}. {@link ConditionalHeaders} guards all others. */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

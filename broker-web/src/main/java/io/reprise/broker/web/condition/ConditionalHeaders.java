@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Ensures that no conditional header is silently ignored. Rejects malformed ones, and any that is sent to a method
- * without {@link Conditional}. Stateless.
- */
+/** Rejects conditional headers that are malformed or sent to a method without {@link Conditional}. Stateless. */
 public final class ConditionalHeaders implements ContainerRequestFilter {
     private static final List<String> HEADERS = List.of(HttpHeaders.IF_MATCH, HttpHeaders.IF_NONE_MATCH);
 

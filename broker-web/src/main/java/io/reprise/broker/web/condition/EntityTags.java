@@ -51,12 +51,10 @@ record EntityTags(boolean any, List<EntityTag> tags) {
         return any || tags.contains(new EntityTag(version.getValue()));
     }
 
-    /** Returns whether the version matches by weak comparison [RFC 9110 §8.8.3.2]. */
     boolean matchWeakly(EntityTag version) {
         return any || tags.stream().anyMatch(tag -> tag.getValue().equals(version.getValue()));
     }
 
-    /** Returns the tags in header syntax. */
     String text() {
         return any
                 ? "*"

@@ -5,7 +5,6 @@ import io.reprise.broker.model.logging.SafeLogger;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 
-/** Converts a {@link BrokerException} to an error response with its error code and message. */
 public final class BrokerExceptionMapper extends ErrorMapper implements ExceptionMapper<BrokerException> {
     private static final System.Logger LOG = SafeLogger.of(BrokerExceptionMapper.class);
 

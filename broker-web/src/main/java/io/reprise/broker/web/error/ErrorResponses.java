@@ -10,10 +10,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Builds error responses: a SEMP envelope under {@code /SEMP/}, and an RFC 9457 problem document elsewhere. They never
- * contain a stack trace. Stateless.
- */
+/** Builds errors, without stack traces: SEMP envelopes under {@code /SEMP/}, RFC 9457 documents elsewhere. */
 public final class ErrorResponses {
     /** The media type of a problem document [RFC 9457 §3]. */
     public static final String PROBLEM_JSON = "application/problem+json";

@@ -6,10 +6,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 
-/**
- * Converts errors of the HTTP layer to the broker's error format. The original messages are hidden, because they name
- * classes and URL patterns.
- */
+/** Converts HTTP-layer errors to the broker's format, hiding their messages, which name classes and URL patterns. */
 public final class HttpExceptionMapper extends ErrorMapper implements ExceptionMapper<WebApplicationException> {
 
     @Override

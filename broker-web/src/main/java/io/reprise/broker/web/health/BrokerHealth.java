@@ -25,10 +25,7 @@ final class BrokerHealth {
         this.source = source;
     }
 
-    /**
-     * Returns the checks of all components, with a failed check for each missing one. Returns a single failed check if
-     * the broker is not running.
-     */
+    /** Adds a failed check for each missing component. A broker that is not running yields one failed check. */
     List<HealthCheck> checks() {
         try {
             BrokerSpi broker = source.broker();
@@ -73,10 +70,7 @@ final class BrokerHealth {
         return !check.vpns().isEmpty() && check.vpns().stream().allMatch(vpns);
     }
 
-    /**
-     * Returns the checks that one VPN needs to be ready. Throws {@code NOT_FOUND} if the server has loaded its VPNs and
-     * this is not one of them.
-     */
+    /** Returns the checks that a VPN needs to be ready. Throws {@code NOT_FOUND} once it is known not to exist. */
     List<HealthCheck> checksOf(String vpn) {
         List<HealthCheck> checks = checks().stream()
                 .filter(check -> check.name().startsWith(COMMITTER)

@@ -4,10 +4,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
 
-/**
- * A CDI extension that registers the broker's health checks if the server has MicroProfile Health, and otherwise does
- * nothing. The server calls it once per deployment, before the deployment starts.
- */
+/** A CDI extension that registers the broker's health checks if the server has MicroProfile Health. */
 public final class MicroProfileHealth implements Extension {
     /** Visible to applications only if the server has the subsystem. */
     private static final String API = "org.eclipse.microprofile.health.HealthCheck";

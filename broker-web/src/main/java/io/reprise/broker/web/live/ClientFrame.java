@@ -16,12 +16,8 @@ import org.jspecify.annotations.Nullable;
 sealed interface ClientFrame {
 
     /**
-     * Subscribes to a subject or a filter.
-     *
-     * @param subject the subject or filter as the client wrote it
-     * @param history the number of recent messages to send first; 0 for snapshots
-     * @param position the message id after which to resume, or null
-     * @param subjectPosition the epoch and sequence number after which to resume, or null
+     * Subscribes to a subject (topic) or filter, as the client wrote it. Starts with {@code history} recent messages (0
+     * for last values), or resumes after a message id or after an epoch and sequence number.
      */
     record Subscribe(
             String subject,
@@ -42,7 +38,7 @@ sealed interface ClientFrame {
 
     record Unsubscribe(String subject) implements ClientFrame {}
 
-    /** Publishes a message. The subject is as the client wrote it. A null closure means the time of receipt. */
+    /** The subject is as the client wrote it. The closure is a correlation tag; null means the time of receipt. */
     record Publish(
             String subject,
             TopicName topic,

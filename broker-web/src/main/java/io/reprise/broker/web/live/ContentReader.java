@@ -9,7 +9,7 @@ import io.reprise.broker.model.live.LiveSubscription;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Reads a subject's current content from a short-lived subscription. Blocks the request thread. */
+/** Reads a subject's (topic's) current messages from a short-lived subscription. Blocks the request thread. */
 final class ContentReader {
     private static final long TIMEOUT_SECONDS = 30;
 

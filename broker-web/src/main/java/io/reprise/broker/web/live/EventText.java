@@ -33,7 +33,6 @@ final class EventText {
         return (": " + reason.slug() + "\nretry: 1000\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns a comment line, which serves as a heartbeat. */
     static byte[] heartbeat() {
         return HEARTBEAT;
     }

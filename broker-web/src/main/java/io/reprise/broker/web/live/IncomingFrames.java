@@ -6,7 +6,7 @@ import io.reprise.broker.web.undertow.SocketBackPressure;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.MessageHandler;
 
-/** Assembles a WebSocket client's frames, and charges an incomplete one to the memory budget. The container passes one part at a time. */
+/** Assembles a WebSocket client's frames, one part at a time, and counts the parts against the memory budget. */
 final class IncomingFrames implements MessageHandler.Partial<String> {
     /** Larger messages are published by {@code POST /rest/produce}. */
     static final int MAX_CHARACTERS = 1 << 20;

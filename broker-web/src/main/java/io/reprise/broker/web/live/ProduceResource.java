@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Publishes a message on a subject. See docs/live-http.md. */
+/** Publishes a message on a subject, which is this API's word for a topic. See docs/live-http.md. */
 @Path("rest/produce")
 public final class ProduceResource extends EngineResource {
     private static final Set<String> PARAMETERS = Set.of("closure", "retained", "qos");

@@ -7,11 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response to a publish on a subject. Immutable.
- *
- * @param subject the subject as the client wrote it
- * @param closure the message's closure, which correlates it with this response
- * @param refusal the error, or null if the status is OK
+ * The response to a publish. {@code subject} is the topic as the client wrote it, {@code closure} the message's
+ * correlation tag, and {@code refusal} null if the status is OK. Immutable.
  */
 record ProduceResult(
         String subject,

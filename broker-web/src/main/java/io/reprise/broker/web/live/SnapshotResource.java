@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Deletes the snapshot of a subject. Status 200 means that the deletion is durable, or that there was no snapshot. */
+/** Deletes a topic's last value (snapshot). Status 200 means that this is durable, or that there was none. */
 @Path("rest/snapshot")
 public final class SnapshotResource extends EngineResource {
 

@@ -210,7 +210,6 @@ final class SocketConnection implements LiveConnection {
         }
     }
 
-    /** Cleans up after the socket has closed. */
     void onDisconnected() {
         markClosed();
         memory.sent();

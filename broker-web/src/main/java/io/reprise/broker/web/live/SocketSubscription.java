@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /** One subscription of a WebSocket client, with its subject or filter as the client wrote it. */
 record SocketSubscription(String subject, LiveSubscription events, StreamFrames frames) {
 
-    /** Returns the text of the next frame, or null if none is available. */
     @Nullable
     String next() {
         StreamFrame frame = frames.next(events);

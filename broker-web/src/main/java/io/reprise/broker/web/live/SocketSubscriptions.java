@@ -44,7 +44,6 @@ final class SocketSubscriptions {
         subscriptions.clear();
     }
 
-    /** Returns the next frame in round-robin order, or null if no subscription has one. */
     @Nullable
     String next() {
         for (int remaining = subscriptions.size(); remaining > 0; remaining--) {

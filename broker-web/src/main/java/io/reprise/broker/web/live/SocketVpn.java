@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  */
 record SocketVpn(BrokerSource source, String name, ClientIdentity client, String id) {
 
-    /** Returns the VPN's origin, which is part of the positions in a subscription's frames. */
+    /** Returns the VPN's origin: the prefix of its message ids, and so of the positions in frames. */
     long origin() {
         return source.broker().administration(name).vpn().origin();
     }

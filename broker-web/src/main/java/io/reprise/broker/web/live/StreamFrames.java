@@ -7,10 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts a subscription's events to frames. One status frame follows the initial messages, whether or not they were a
- * recovery. Not thread-safe.
- */
+/** Converts a subscription's events to frames. One status frame follows the initial messages. Not thread-safe. */
 final class StreamFrames {
     private final long origin;
     private StartStatus status;

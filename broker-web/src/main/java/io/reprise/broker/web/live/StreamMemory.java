@@ -6,7 +6,7 @@ import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.web.undertow.ClientConnection;
 import java.util.function.Consumer;
 
-/** Charges the frames that an event stream or a WebSocket has not sent yet to the memory budget. Thread-safe. */
+/** Counts the unsent frames of an event stream or a WebSocket against the memory budget. Thread-safe. */
 final class StreamMemory {
     private final MemoryAccount account;
     private final Runnable resume;
@@ -30,12 +30,12 @@ final class StreamMemory {
         return account.hasRoom(resume);
     }
 
-    /** Returns the account, to which data queued behind the current frame is charged. */
+    /** Returns the memory account for data that is queued behind the current frame. */
     MemoryAccount account() {
         return account;
     }
 
-    /** Charges a frame that is being passed to the connection. The caller must hold no lock. */
+    /** Reserves memory for a frame that is being passed to the connection. The caller must hold no lock. */
     void sending(long bytes) {
         synchronized (this) {
             frameBytes += bytes;
@@ -44,7 +44,7 @@ final class StreamMemory {
         account.relieve();
     }
 
-    /** Releases the charge of the frame that was sent. */
+    /** Releases the memory of the frame that was sent. */
     synchronized void sent() {
         if (ended) {
             account.close();
@@ -54,10 +54,7 @@ final class StreamMemory {
         frameBytes = 0;
     }
 
-    /**
-     * Marks the stream as ended. A frame that the connection still holds stays charged until it is {@link #sent}, or
-     * the connection is dropped to free memory.
-     */
+    /** A frame that the connection still holds stays counted until it is {@link #sent} or the connection dropped. */
     synchronized void end() {
         ended = true;
         account.set(frameBytes);

@@ -89,7 +89,6 @@ final class SubjectSocket extends Endpoint {
         throw new BrokerException(ErrorCode.UNAUTHORIZED, "the WebSocket has no user");
     }
 
-    /** Sends through the session's asynchronous endpoint. */
     private record AsyncSessionSender(Session session) implements WebSocketSender {
         private static final int MAX_REASON_CHARACTERS = 40;
 

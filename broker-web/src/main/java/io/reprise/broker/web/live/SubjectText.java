@@ -5,7 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 
-/** Parses subjects and filters. Rejects the reserved topics that address queues with INVALID_TOPIC. */
+/** Parses subjects (topics) and filters. Rejects the reserved topics that address queues with INVALID_TOPIC. */
 final class SubjectText {
     private SubjectText() {}
 

@@ -50,7 +50,6 @@ public class VpnCall {
         return new Preconditions(Objects.requireNonNull(headers, "not injected"), description);
     }
 
-    /** Returns the URL of a resource in this VPN. */
     public final String link(String api, String... segments) {
         return semp().link(path(api, segments));
     }

@@ -18,19 +18,12 @@ import org.jspecify.annotations.Nullable;
 sealed interface MessageContent {
     boolean isEvent();
 
-    /**
-     * Adds the content to the message.
-     *
-     * @throws BrokerException MESSAGE_TOO_BIG, PARSE_ERROR, or INVALID_PARAMETER if the text is not valid in its
-     *     charset
-     */
+    /** Throws MESSAGE_TOO_BIG, PARSE_ERROR, or INVALID_PARAMETER if the text is not valid in its charset. */
     void applyTo(MessageBuilder message);
 
     /**
-     * Determines the kind of content from the headers, and adds validation errors to {@code problems}.
-     *
-     * @throws BrokerException MESSAGE_TOO_BIG or PARSE_ERROR for an event in structured mode, whose body is read
-     *     immediately
+     * Determines the kind of content from the headers, and adds errors to {@code problems}. A structured event is read
+     * at once, and may throw MESSAGE_TOO_BIG or PARSE_ERROR.
      */
     static MessageContent read(HttpHeaders request, InputStream body, Problems problems) {
         MultivaluedMap<String, String> headers = request.getRequestHeaders();
@@ -75,7 +68,6 @@ sealed interface MessageContent {
         }
     }
 
-    /** A request body that contains both a CloudEvent and its data. */
     record Structured(StructuredEvent event) implements MessageContent {
         @Override
         public boolean isEvent() {

@@ -108,7 +108,7 @@ final class Binding implements ConsumerHandler {
         lastReason = reason;
     }
 
-    /** Returns the next message, not yet presented. After a null the credit remains, so that the next message wakes the delivery point. */
+    /** Returns the next message. After a null the credit remains, so that the next one wakes the delivery point. */
     @Nullable
     Delivery take() {
         if (bound && receiver().credit() == 0) {

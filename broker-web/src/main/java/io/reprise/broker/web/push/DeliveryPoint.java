@@ -67,7 +67,7 @@ final class DeliveryPoint {
         return MemoryBudget.of(broker).open(MemoryUse.UNSETTLED, reason -> submit(this::freeMemory));
     }
 
-    /** Aborts all requests to free memory, and opens a new account. The messages are released uncounted. */
+    /** Aborts all requests to free memory, and opens a new memory account. No delivery attempt is counted. */
     private void freeMemory() {
         posts.forEach(InFlightPost::abortForMemory);
         memory = openAccount(broker);

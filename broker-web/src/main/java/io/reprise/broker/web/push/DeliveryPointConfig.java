@@ -9,14 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The configuration of a REST delivery point, with its consumers and bindings in name order. Equal configurations
- * behave identically. Immutable.
- */
+/** A REST delivery point's configuration, with consumers and bindings in name order, for comparison. Immutable. */
 record DeliveryPointConfig(String vpn, ObjectView point, List<ObjectView> consumers, List<ObjectView> bindings) {
     private static final int PAGE_SIZE = 1_000;
 
-    /** Reads the configurations of all delivery points in a VPN. */
     static List<DeliveryPointConfig> of(String vpn, VpnObjects objects) {
         return readAll(objects, ObjectKind.REST_DELIVERY_POINT, "").stream()
                 .map(point -> new DeliveryPointConfig(
@@ -46,7 +42,6 @@ record DeliveryPointConfig(String vpn, ObjectView point, List<ObjectView> consum
         return point.values().get(RestDeliveryPointAttributes.ENABLED);
     }
 
-    /** Returns the names of the delivery point and its child objects. */
     Stream<ObjectName> names() {
         return Stream.concat(Stream.of(point), Stream.concat(consumers.stream(), bindings.stream()))
                 .map(ObjectView::name);

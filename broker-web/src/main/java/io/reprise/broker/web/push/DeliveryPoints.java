@@ -89,7 +89,6 @@ final class DeliveryPoints {
         return config.vpn() + "/" + config.name().name();
     }
 
-    /** Stops all delivery points immediately. */
     synchronized void stop() {
         stopped = true;
         running.forEach(DeliveryPoint::stop);

@@ -55,9 +55,7 @@ final class HttpPoster implements AutoCloseable {
     private final CloseableHttpAsyncClient client;
     private volatile @Nullable Error failure;
 
-    /**
-     * @param threads the server's thread factory; one I/O thread serves all connections
-     */
+    /** {@code threads} is the server's factory. One I/O thread serves all connections. */
     HttpPoster(ThreadFactory threads) {
         client = HttpAsyncClientBuilder.create()
                 .setThreadFactory(work -> threads.newThread(() -> runRecordingError(work)))
@@ -121,12 +119,7 @@ final class HttpPoster implements AutoCloseable {
         chain.proceed(request, body, scope, callback);
     }
 
-    /**
-     * Sends a request.
-     *
-     * @param onComplete called once, on a thread that must not be blocked
-     * @return an action that aborts the request if it has not completed
-     */
+    /** Sends a request, and returns an action that aborts it. {@code onComplete} runs once and must not block. */
     Runnable post(PostRequest request, Consumer<PostOutcome> onComplete) {
         HttpHost host =
                 new HttpHost(request.tls() ? "https" : "http", request.address(), request.host(), request.port());

@@ -1,6 +1,5 @@
 package io.reprise.broker.web.push;
 
-/** The outcome of a webhook request. */
 sealed interface PostOutcome {
     /** The target accepted the message with a 2xx status. */
     record Accepted() implements PostOutcome {}

@@ -5,12 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The HTTP request for one message.
- *
- * @param host the target's host name, for the request and for certificate validation
- * @param address the address to connect to, already checked against the allowed targets
- * @param path the URL-encoded path and query
- * @param headers the values contain no control characters, and are sent as UTF-8
+ * The HTTP request for one message. It connects to {@code address}, which has passed the allow list, and uses
+ * {@code host} in the request and for certificate validation. {@code path} is URL-encoded and includes the query.
+ * Header values contain no control characters, and are sent as UTF-8.
  */
 record PostRequest(
         boolean tls,

@@ -23,10 +23,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the REST delivery points on the broker's executors while the web application is deployed. They run only while
- * the broker is started. Registered in {@code web.xml}.
- */
+/** Runs the REST delivery points on the broker's executors while it is started. Registered in {@code web.xml}. */
 public final class Pushing implements ServletContextListener {
     private static final System.Logger LOG = SafeLogger.of(Pushing.class);
 
@@ -53,7 +50,6 @@ public final class Pushing implements ServletContextListener {
                         InstantSource.system()));
     }
 
-    /** The services that the server provides. */
     public record Dependencies(
             Executor executor,
             ScheduledExecutorService scheduler,

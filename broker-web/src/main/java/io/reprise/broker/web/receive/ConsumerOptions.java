@@ -18,11 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The options with which a client creates a consumer. An option with the name of an endpoint attribute overrides that
- * attribute for this consumer.
- *
- * @param clientName a display name; empty if not given
- * @param idleTimeout the consumer is closed after this time without a request
+ * The options of a new consumer. One with the name of an endpoint attribute overrides it for this consumer. The display
+ * name may be empty. The consumer is closed after {@code idleTimeout} without a request.
  */
 record ConsumerOptions(
         String clientName, String selector, Prefetch prefetch, RedeliveryOverride redelivery, Duration idleTimeout) {
@@ -34,11 +31,7 @@ record ConsumerOptions(
     private static final String SELECTOR = "selector";
     private static final String IDLE_TIMEOUT = "idleTimeout";
 
-    /**
-     * Parses the options from an optional JSON body.
-     *
-     * @throws BrokerException INVALID_PARAMETER listing all validation errors
-     */
+    /** Parses an optional JSON body, or throws INVALID_PARAMETER with all validation errors. */
     static ConsumerOptions read(UriInfo uri, InputStream json, EndpointKind kind) {
         JsonFields fields = JsonFields.ofBody(uri, json, names(kind));
         ConsumerOptions options = new ConsumerOptions(

@@ -54,11 +54,8 @@ final class HttpConsumers {
     }
 
     /**
-     * Creates and registers a consumer.
-     *
-     * @param bind binds the consumer's flow
-     * @throws BrokerException any error from binding, TOO_MANY_CONSUMERS, or VPN_DOWN while the application is
-     *     stopping; no consumer is created in these cases
+     * Creates and registers a consumer, or throws and creates none: an error of {@code bind}, TOO_MANY_CONSUMERS, or
+     * VPN_DOWN while the application is stopping.
      */
     HttpConsumer open(
             ConsumerKey key,
@@ -115,12 +112,7 @@ final class HttpConsumers {
         }
     }
 
-    /**
-     * Returns the consumer with this key.
-     *
-     * @throws BrokerException NOT_FOUND if it does not exist, or belongs to another user or endpoint; the error does
-     *     not reveal which
-     */
+    /** Throws the same NOT_FOUND whether the consumer is missing or belongs to another user or endpoint. */
     synchronized HttpConsumer get(ConsumerKey key) {
         HttpConsumer found = consumersById.get(key.id());
         if (found == null || !found.key().equals(key)) {

@@ -7,7 +7,6 @@ import jakarta.ws.rs.container.AsyncResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A consumer on this node. */
 record LocalConsumer(HttpConsumers consumers, RoutingSpi routing, ConsumerKey key) implements ConsumerHandle {
     @Override
     public void delete() {

@@ -46,9 +46,7 @@ public final class Receiving implements ServletContextListener {
         tickTask = scheduler.scheduleAtFixedRate(consumers::tick, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
     }
 
-    /**
-     * @throws BrokerException VPN_DOWN if the web application is not running
-     */
+    /** Throws VPN_DOWN if the web application is not running. */
     static HttpConsumers of(ServletContext context) {
         if (context.getAttribute(ATTRIBUTE) instanceof HttpConsumers consumers) {
             return consumers;

@@ -30,11 +30,8 @@ final class SettleOperation {
     }
 
     /**
-     * Settles the messages.
-     *
-     * @return the result for each token
-     * @throws BrokerException if the acknowledgement was rejected, in which case all messages remain unsettled;
-     *     OUTCOME_UNKNOWN if the result for some messages is unknown
+     * Returns the result for each token. Throws if the acknowledgement was rejected, in which case all messages remain
+     * unsettled, and OUTCOME_UNKNOWN if the result for some is unknown.
      */
     Map<String, Settlement> run(SettleRequest request) {
         request.settlements()

@@ -21,12 +21,7 @@ record SettleRequest(Map<String, Settlement> settlements) {
         FIELDS.put("reject", Settlement.REJECTED);
     }
 
-    /**
-     * Parses a JSON body.
-     *
-     * @throws BrokerException INVALID_PARAMETER listing all validation errors; MISSING_PARAMETER if the body has no
-     *     tokens
-     */
+    /** Throws INVALID_PARAMETER with all validation errors, or MISSING_PARAMETER if the body has no tokens. */
     static SettleRequest read(UriInfo uri, InputStream json) {
         JsonFields fields = JsonFields.ofBody(uri, json, Set.copyOf(FIELDS.keySet()));
         Map<String, Settlement> settlements = new LinkedHashMap<>();

@@ -35,7 +35,6 @@ final class UnsettledMessages {
         return bytes >= limitBytes ? 0 : Math.max(0, limitMessages - count());
     }
 
-    /** Describes the current usage for error messages. */
     synchronized String describeUsage() {
         return count() + " unsettled messages of " + bytes + " bytes";
     }
@@ -72,7 +71,6 @@ final class UnsettledMessages {
         return Optional.of(message);
     }
 
-    /** Returns the result of settling the message with this token. */
     synchronized Settlement outcome(String token) {
         if (settling.containsKey(token)) {
             return Settlement.BUSY;

@@ -10,10 +10,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Rejects media types with a malformed quality value, such as {@code text/plain;q="}, before resource matching.
- * RESTEasy would report them as an internal error. Stateless.
- */
+/** Rejects malformed quality values, such as {@code text/plain;q="}, which RESTEasy reports as an internal error. */
 @PreMatching
 public final class MediaTypeWeights implements ContainerRequestFilter {
     private static final List<String> HEADERS = List.of(HttpHeaders.ACCEPT, HttpHeaders.CONTENT_TYPE);

@@ -20,12 +20,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines how a request body becomes a message body: text for {@code text/*}, JSON and XML, bytes for other types,
- * and no body if the request has neither a body nor a type. Text is decoded with its declared charset, by default
- * UTF-8, and stored as UTF-8. Immutable.
- *
- * @param contentType the content type as sent
- * @param charset the charset of text; null for bytes
+ * Determines how a request body becomes a message body: text for {@code text/*}, JSON and XML, bytes (a null
+ * {@code charset}) for other types, and no body if the request has neither a body nor a type. Text is decoded with its
+ * declared charset, by default UTF-8, and stored as UTF-8. Immutable.
  */
 public record PayloadType(
         @Nullable String contentType, @Nullable Charset charset) {
@@ -34,7 +31,6 @@ public record PayloadType(
 
     private static final String HEADER = "header Content-Type";
 
-    /** Parses the headers, and adds any errors to {@code problems}. */
     public static PayloadType read(MultivaluedMap<String, String> headers, Problems problems) {
         rejectContentEncoding(headers, problems);
         String type = headers.getFirst(HttpHeaders.CONTENT_TYPE);
@@ -68,10 +64,7 @@ public record PayloadType(
         return type == null ? new PayloadType(null, null) : ofContentType(description, type, problems);
     }
 
-    /**
-     * Like {@link #read}, but treats the content as text unless its type says otherwise. The form type that browsers
-     * and curl send by default is ignored.
-     */
+    /** Like {@link #read}, but text is the default, also for the form type that browsers and curl send. */
     public static PayloadType readTextByDefault(MultivaluedMap<String, String> headers, Problems problems) {
         PayloadType declared = read(headers, problems);
         String type = declared.contentType();
@@ -117,13 +110,7 @@ public record PayloadType(
                 && isJson(MediaType.valueOf(contentType).getSubtype().toLowerCase(Locale.ROOT));
     }
 
-    /**
-     * Reads the body into the message.
-     *
-     * @param contentLength the Content-Length header, or null if the request has none
-     * @throws BrokerException MESSAGE_TOO_BIG as soon as the limit is known to be exceeded, or INVALID_PARAMETER if the
-     *     text is not valid in its charset
-     */
+    /** Reads the body into the message. Throws like {@link #readBytes} and {@link #putInto}. */
     public void readInto(MessageBuilder builder, InputStream body, @Nullable String contentLength) {
         putInto(builder, readBytes(body, contentLength));
     }
@@ -164,12 +151,7 @@ public record PayloadType(
         }
     }
 
-    /**
-     * Reads the whole request body.
-     *
-     * @param contentLength the Content-Length header, or null if the request has none
-     * @throws BrokerException MESSAGE_TOO_BIG as soon as the limit is known to be exceeded
-     */
+    /** Throws MESSAGE_TOO_BIG as soon as the limit is known to be exceeded. {@code contentLength} may be null. */
     public static byte[] readBytes(InputStream body, @Nullable String contentLength) {
         if (contentLength != null && new BigInteger(contentLength).compareTo(BigInteger.valueOf(MAX_BYTES)) > 0) {
             throw tooBig(contentLength + " bytes");

@@ -25,11 +25,8 @@ public final class Callers {
     }
 
     /**
-     * Connects to a VPN under the caller's access rules. Publishes are counted for a client named after the user and
-     * address.
-     *
-     * @throws io.reprise.broker.model.error.BrokerException as {@link io.reprise.broker.model.vpn.Broker#vpn(String,
-     *     ClientIdentity)}
+     * Connects to a VPN under the caller's access rules, or throws a {@code BrokerException}. Publishes are counted for
+     * a client named after the user and address.
      */
     public static VpnSpi vpn(BrokerSource source, String vpnName, HttpServletRequest request) {
         return vpn(source.broker().routing(), vpnName, request);

@@ -54,7 +54,6 @@ public final class ListQuery {
         Listing open(QueryParameters parameters, Problems problems);
     }
 
-    /** Responds with the requested page of the collection. */
     public static Response respond(SempCall call, Listing listing) {
         return respond(call, Set.of(), (parameters, problems) -> listing);
     }

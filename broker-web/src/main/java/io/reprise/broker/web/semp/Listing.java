@@ -24,15 +24,11 @@ public interface Listing {
     /** Returns the rows after {@code afterName}, which is empty for the first batch. The limit is at least 1. */
     Batch readAfter(String afterName, int limit);
 
-    /** Returns the current size of the collection. */
     int total();
 
     /**
-     * A batch of consecutive rows.
-     *
-     * @param rows the rows, without objects that were deleted while being read
-     * @param lastName the name of the last object examined; empty if there was none
-     * @param atEnd whether this is the last batch
+     * Consecutive rows, without objects that were deleted while being read. {@code lastName} names the last object
+     * examined, and is empty if there was none.
      */
     record Batch(List<Row> rows, String lastName, boolean atEnd) {
         /** Returns the batch of a read that skipped no object. Fewer rows than {@code limit} mean the end. */

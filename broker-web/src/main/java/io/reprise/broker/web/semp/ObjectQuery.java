@@ -19,7 +19,6 @@ public final class ObjectQuery {
         this.select = select;
     }
 
-    /** Parses the query, and adds any errors to {@code problems}. */
     public static ObjectQuery read(SempCall call, Columns columns, Problems problems) {
         String text = QueryParameters.read(call.parameters(), KNOWN, problems).get(SELECT);
         return new ObjectQuery(call, text == null ? Select.everything(columns) : Select.read(text, columns, problems));
@@ -33,7 +32,6 @@ public final class ObjectQuery {
         return query;
     }
 
-    /** Builds the response with the selected attributes of an object. */
     public Response.ResponseBuilder respond(Row row) {
         Map<String, Object> data = select.applyTo(row.attributes());
         Map<String, Object> collections = CollectionCounts.takeFrom(data);

@@ -21,7 +21,6 @@ final class Select {
         return new Select(columns.names());
     }
 
-    /** Parses the parameter, and adds any errors to {@code problems}. */
     static Select read(String text, Columns columns, Problems problems) {
         if (text.isEmpty()) {
             return everything(columns);

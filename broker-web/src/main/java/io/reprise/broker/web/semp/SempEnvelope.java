@@ -13,7 +13,6 @@ public final class SempEnvelope {
 
     private SempEnvelope() {}
 
-    /** Returns the envelope of an error response. */
     public static Map<String, Object> error(String method, String uri, ErrorCode code, int status, String text) {
         Map<String, Object> error = new LinkedHashMap<>();
         error.put("code", code.semp().code());

@@ -28,7 +28,6 @@ final class Where {
 
     private record Comparison(String attribute, String operator, String operand) {}
 
-    /** Parses the parameter, and adds any errors to {@code problems}. */
     static Where read(String text, Columns columns, Problems problems) {
         List<Comparison> result = new ArrayList<>();
         for (String part : split(text)) {

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 
 /** The foreign origins [RFC 6454] whose pages may call the HTTP API. */
 public record AllowedOrigins(Set<String> origins) {
-    /** The system property. */
     public static final String NAME = "reprise.web.allowedOrigins";
 
     private static final Pattern ORIGIN = Pattern.compile("[a-z][a-z0-9+.-]*://([\\w.-]+|\\[[0-9a-f:.]+])(:\\d{1,5})?");

@@ -18,10 +18,8 @@ import org.jspecify.annotations.Nullable;
  * address that is actually connected to, so a later DNS change cannot bypass it. Immutable.
  */
 public final class AllowedTargets {
-    /** The system property. */
     public static final String NAME = "reprise.web.push.allowedTargets";
 
-    /** Allows no target. */
     public static final AllowedTargets NONE = new AllowedTargets(List.of());
 
     private static final String SYNTAX =
@@ -41,12 +39,7 @@ public final class AllowedTargets {
         this.entries = entries;
     }
 
-    /**
-     * One entry of the list.
-     *
-     * @param range the address range; null if the entry is a host name
-     * @param host the name in lower case, or the range as configured
-     */
+    /** A host name in lower case with a null {@code range}, or a range with its configured text as {@code host}. */
     private record Entry(@Nullable AddressRange range, String host, int firstPort, int lastPort) {
         boolean allows(String name, InetAddress address, int port) {
             if (port < firstPort || port > lastPort) {

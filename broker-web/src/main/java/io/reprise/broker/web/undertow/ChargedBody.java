@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a publish request, charged to the memory budget from when it is read until it is closed. If the budget
- * reclaims the memory, the next read throws {@code BACK_PRESSURE}. Used by the request's thread.
+ * The body of a publish request, counted against the memory budget from when it is read until it is closed. If the
+ * budget reclaims the memory, the next read throws {@code BACK_PRESSURE}. Used by the request's thread.
  */
 public final class ChargedBody extends FilterInputStream {
     /** The body is copied when it is complete. */

@@ -7,7 +7,7 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
 import org.jspecify.annotations.Nullable;
 
-/** Charges a response with messages to the memory budget until it is written. Created on the request's thread; thread-safe. */
+/** Counts a response against the memory budget until it is written. Created on the request's thread; thread-safe. */
 public final class ResponseMemory {
     private final ClientConnection connection = ClientConnection.current();
     private final MemoryAccount account;
@@ -26,7 +26,7 @@ public final class ResponseMemory {
         }
     }
 
-    /** Charges the messages of the response. Throws BACK_PRESSURE if the budget has reclaimed its memory. */
+    /** Reserves memory for the messages. Throws BACK_PRESSURE if the budget has reclaimed the response's memory. */
     public void chargeMessages(long bytes) {
         account.add(bytes);
         account.relieve();
@@ -35,7 +35,7 @@ public final class ResponseMemory {
         }
     }
 
-    /** Charges the finished body and returns it. From now on, reclaiming the memory closes the connection. */
+    /** Reserves memory for the finished body and returns it. From now on, reclaiming it closes the connection. */
     public byte[] chargeBody(byte[] body) {
         writing = true;
         account.add(body.length);

@@ -33,7 +33,6 @@ final class UndertowHost {
         host.getClass().getMethod("unregisterHandler", String.class).invoke(host, path);
     }
 
-    /** Returns the interface that a filter must implement. */
     Class<?> filterType() throws ClassNotFoundException {
         return host.getClass().getClassLoader().loadClass("org.wildfly.extension.undertow.UndertowFilter");
     }

@@ -20,10 +20,8 @@ public final class AmqpDecoder {
     private AmqpDecoder() {}
 
     /**
-     * Decodes a message.
-     *
-     * @param target the link's target, or null to route by the message's {@code to}
-     * @throws BrokerException {@code PARSE_ERROR} for malformed bytes, or the code for an invalid address or property
+     * Decodes a message. With a null {@code target} it is routed by its {@code to}. Throws {@code PARSE_ERROR} for
+     * malformed bytes, or the code for an invalid address or property.
      */
     public static Message decode(byte[] encoded, @Nullable TopicName target, String origin, long nowMillis) {
         Sections message = parse(() -> new Sections(encoded));

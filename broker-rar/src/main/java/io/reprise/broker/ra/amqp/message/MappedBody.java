@@ -19,11 +19,7 @@ import java.util.regex.Pattern;
 import org.apache.qpid.protonj2.codec.DecodeException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An AMQP body as other protocols see it.
- *
- * @param shared the parts of the AMQP message that also occur in {@code bytes}, in order
- */
+/** An AMQP body as other protocols see it. {@code shared} lists, in order, its ranges of the AMQP message. */
 record MappedBody(BodyKind kind, byte[] bytes, @Nullable String contentType, List<Span> shared) {
     /** The content type of a body without a Jakarta Messaging form, whose bytes are its encoded sections. */
     static final String ENCODED = "application/vnd.reprise.amqp-body";

@@ -12,7 +12,6 @@ public interface MessageContext {
 
     TopicName topicOf(JmsDestination destination);
 
-    /** Returns the equivalent Reprise destination. */
     JmsDestination canonical(JmsDestination destination);
 
     ObjectInputFilter objectFilter();

@@ -11,9 +11,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes, on demand, the properties that the broker adds to a received message. If the message is sent again, only
- * those that describe the message itself are kept: retained, closure, content type and dead message queue eligibility.
- * In particular, the publisher id and sequence are not kept, because the copy would be dropped as a duplicate.
+ * Computes, on demand, the properties that the broker adds to a received message. If the message is sent again, it
+ * keeps only retained, closure (the publisher's correlation tag), content type and dead message queue eligibility. With
+ * the publisher id and sequence, the copy would be dropped as a duplicate.
  */
 public final class ReceivedProperties {
     private final StoredMessage delivery;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public enum VendorProperty {
     /** Set to {@code DIRECT} to send a direct message. On a received message, the mode of its delivery. */
     DELIVERY_MODE("JMS_Reprise_DeliveryMode", String.class, true, message -> null),
-    /** Whether the message becomes its subject's snapshot. */
+    /** Whether the message is kept as its topic's last value (snapshot). */
     RETAINED("JMS_Reprise_Retained", Boolean.class, true, message -> message.retained() ? true : null),
     CLOSURE("JMS_Reprise_Closure", String.class, true, Message::closure),
     CONTENT_TYPE("JMS_Reprise_ContentType", String.class, true, VendorProperty::contentType),

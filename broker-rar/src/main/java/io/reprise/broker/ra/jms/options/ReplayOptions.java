@@ -10,12 +10,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * The replay that a consumer requests when it binds. The id ensures that the replay runs only once, however often the
- * consumer binds. See docs/replay.md. Immutable.
- *
- * @param text the start location as the client wrote it
- * @param from the parsed start location
- * @param id identifies the request; 1–200 characters
+ * The replay that a consumer requests when it binds; see docs/replay.md. The {@code id} (1–200 characters) makes it run
+ * only once, however often the consumer binds. {@code text} is {@code from} as the client wrote it. Immutable.
  */
 public record ReplayOptions(String text, ReplayLocation from, String id) {
     /** The option names that applications use for the start location and the id. */

@@ -10,7 +10,6 @@ public final class AsyncSends {
     private int pending;
     private volatile @Nullable Thread callbackThread;
 
-    /** Hands a message to the client library. */
     public interface Send {
         void run(@Nullable CompletionListener listener) throws JMSException;
     }

@@ -3,18 +3,14 @@ package io.reprise.broker.ra.jms.session;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.ra.live.LiveDelivery;
 
-/**
- * Tracks one delivery in the client. It is buffered, presented, optionally acknowledged in a work unit, and finally
- * settled. A delivery is settled only once; later calls have no effect. Thread-safe.
- */
+/** Tracks one delivery in the client, from buffered to settled. It is settled only once. Thread-safe. */
 public final class ClientDelivery {
-    /** The stages of a delivery, in order. */
     enum State {
         /** Buffered in the client and not yet passed to the application. */
         BUFFERED,
         /** Handed to the application, not acknowledged. */
         PRESENTED,
-        /** Acknowledged in a work unit that is not committed yet. */
+        /** Acknowledged in a transaction that is not committed yet. */
         IN_UNIT,
         /** Acknowledged, failed or released. */
         SETTLED;
@@ -55,7 +51,7 @@ public final class ClientDelivery {
         return transitionTo(State.PRESENTED);
     }
 
-    /** Marks the delivery as acknowledged in a work unit. Returns false if it is already at or past that state. */
+    /** Marks the delivery as acknowledged in a transaction. Returns false if it is already that far. */
     boolean markInUnit() {
         return transitionTo(State.IN_UNIT);
     }
@@ -84,7 +80,6 @@ public final class ClientDelivery {
         }
     }
 
-    /** Marks the delivery as settled and returns its previous state. */
     private synchronized State markSettled() {
         State before = state;
         state = State.SETTLED;

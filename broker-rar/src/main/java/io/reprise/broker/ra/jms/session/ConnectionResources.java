@@ -22,7 +22,6 @@ public final class ConnectionResources {
         ifLeaked.add(release);
     }
 
-    /** Undoes {@link #addIfLeaked}. */
     public void remove(Runnable release) {
         ifLeaked.remove(release);
     }

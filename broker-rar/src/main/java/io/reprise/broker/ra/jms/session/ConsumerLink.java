@@ -23,16 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects one client consumer to the engine. It holds the flow, the delivery session and the unsettled deliveries.
- * After the client closes it, it presents no more messages, but presented ones can still be settled. The delivery
- * session closes when the last of them is. Thread-safe, but only one thread may receive.
+ * After the client closes it, messages that the application has seen can still be settled, and the delivery session
+ * closes with the last of them. Thread-safe, but only one thread may receive.
  */
 public final class ConsumerLink {
     /** The longest single wait in the engine. A receive without a timeout repeats the wait. */
     private static final Duration LONG_WAIT = Duration.ofHours(1);
 
-    /**
-     * How long {@code receiveNoWait} waits for a failed message, which is available again once its attempt is stored.
-     */
+    /** How long {@code receiveNoWait} waits for a failed message, which returns once its attempt is stored. */
     private static final Duration REDELIVERY_WAIT = Duration.ofSeconds(1);
 
     private final JmsConsumerInfo info;
@@ -159,7 +157,7 @@ public final class ConsumerLink {
         unsettledMatching(delivery -> delivery.is(State.BUFFERED)).forEach(ClientDelivery::returnToEndpoint);
     }
 
-    /** Closes the consumer, so that no more messages are presented. */
+    /** Closes the consumer, so that the application gets no more messages. */
     public void close() {
         synchronized (this) {
             if (closing) {

@@ -45,7 +45,6 @@ public final class ListenerDelivery implements ConsumerHandler {
         this.receiver = opener.apply(this);
     }
 
-    /** Requests one message for the listener. */
     void request() {
         synchronized (this) {
             requested = true;

@@ -226,7 +226,7 @@ public final class SessionWork {
         });
     }
 
-    /** Acknowledges all presented deliveries. If the broker rejects this, the call can usually be retried. */
+    /** Acknowledges all that the application has received. If the broker rejects this, a retry usually works. */
     public void acknowledgeAll() {
         List<ClientDelivery> all = copyPresented();
         if (all.isEmpty()) {
@@ -289,10 +289,7 @@ public final class SessionWork {
         rollback();
     }
 
-    /**
-     * Rolls back the local transaction. Buffered messages of the consumers that took part are returned too, because the
-     * client library discards them.
-     */
+    /** Also returns the buffered messages of the consumers that took part, because the library discards them. */
     public void rollback() {
         List<ClientDelivery> deliveries;
         List<ConsumerLink> live;

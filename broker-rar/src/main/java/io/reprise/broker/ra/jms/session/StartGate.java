@@ -9,14 +9,12 @@ import org.jspecify.annotations.Nullable;
  * timeout [JMS 3.1 §6.1.5]. The client library in pull mode would return null immediately instead. Thread-safe.
  */
 public final class StartGate {
-    /** A receive call of the client library. */
     public interface Receive<T> {
         /** Does not wait if the timeout is 0, and waits indefinitely if it is negative. */
         @Nullable
         T receive(long timeoutMillis) throws JMSException;
     }
 
-    /** A check that throws if the consumer cannot receive. */
     public interface Check {
         void run() throws JMSException;
     }
@@ -54,10 +52,7 @@ public final class StartGate {
     private static final long ABORTED = -1;
 
     private boolean open;
-    /**
-     * The number of times that the gate has closed. If it changes during a receive, a null result may be due to the
-     * stop, so the receive is repeated.
-     */
+    /** If this changes during a receive, a null result may be due to the stop, so the receive is repeated. */
     private long closeCount;
 
     /** Creates the receiver for one consumer. {@code usableCheck} throws if it is closed or has a listener. */
@@ -75,10 +70,7 @@ public final class StartGate {
         notifyAll();
     }
 
-    /**
-     * Receives while the gate is open; a negative timeout waits indefinitely. Returns null if no message arrived in
-     * time, the consumer was closed or the thread was interrupted.
-     */
+    /** Returns null after the timeout (negative for none), a close of the consumer or an interrupt. */
     private <T> @Nullable T receive(long timeoutMillis, BooleanSupplier consumerClosed, Receive<T> receive)
             throws JMSException {
         long startNanos = System.nanoTime();
@@ -107,10 +99,7 @@ public final class StartGate {
         return closeCount;
     }
 
-    /**
-     * Waits for the gate to open and returns {@link #closeCount}, or {@link #ABORTED} if the timeout passed, the
-     * consumer was closed or the thread was interrupted.
-     */
+    /** Waits for the gate to open. Returns {@link #ABORTED} after a timeout, a close or an interrupt. */
     private synchronized long await(long timeoutMillis, BooleanSupplier consumerClosed) {
         long startNanos = System.nanoTime();
         while (!open) {

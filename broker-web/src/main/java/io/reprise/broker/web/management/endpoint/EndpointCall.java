@@ -29,12 +29,10 @@ public final class EndpointCall extends VpnCall {
         return collection().kind();
     }
 
-    /** Returns the decoded endpoint name from the path. */
     public String name() {
         return name;
     }
 
-    /** Describes the endpoint for error messages. */
     public String description() {
         return kind().text() + " '" + name + "' of VPN '" + vpn() + "'";
     }
@@ -48,7 +46,6 @@ public final class EndpointCall extends VpnCall {
         return new BrokerException(ErrorCode.NOT_FOUND, description() + " does not exist");
     }
 
-    /** Returns the links of an endpoint in this collection. */
     public Map<String, String> links(String api, String objectName) {
         List<String> childCollections =
                 api.equals("monitor") ? List.of("subscriptions", "msgs", "txFlows") : List.of("subscriptions");

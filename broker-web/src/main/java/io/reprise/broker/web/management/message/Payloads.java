@@ -25,8 +25,6 @@ public final class Payloads {
     /**
      * Returns the body as a download, with map and stream messages as JSON. The publisher's content type is never used,
      * because a browser would run an HTML payload in the console's origin.
-     *
-     * @param description names the message in the error if it does not exist
      */
     public static Response respond(VpnCall call, String description, Supplier<Optional<Message>> lookup) {
         requireAccess(call);
@@ -47,7 +45,6 @@ public final class Payloads {
                 .build();
     }
 
-    /** Returns the links of the message at the given URI. */
     public static Map<String, String> links(String uri) {
         return Map.of("uri", uri, "payloadUri", uri + "/payload");
     }

@@ -25,7 +25,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 
-/** Lists, reads and deletes the snapshots of a VPN's subjects. */
+/** Lists, reads and deletes snapshots: the last values of a VPN's topics. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class Snapshots extends EngineResource {

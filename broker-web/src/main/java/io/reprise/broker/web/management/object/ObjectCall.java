@@ -49,7 +49,6 @@ public final class ObjectCall extends VpnCall {
         return owner == null ? "" : owner;
     }
 
-    /** Returns the name of the object in the path. */
     ObjectName name() {
         String name = segment == null ? "" : segment;
         if (kind().syntaxAttribute().isEmpty()) {

@@ -22,12 +22,10 @@ public final class ReplayLogCall extends VpnCall {
     @PathParam("name")
     private String name = "";
 
-    /** Returns the decoded log name from the path. */
     public String name() {
         return name;
     }
 
-    /** Describes the log for error messages. */
     public String description() {
         return "replay log '" + name + "' of VPN '" + vpn() + "'";
     }
@@ -40,7 +38,6 @@ public final class ReplayLogCall extends VpnCall {
                 .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, description() + " does not exist"));
     }
 
-    /** Returns the links of a log and its child collections. */
     public Map<String, String> logLinks(List<String> collections, String api, String logName) {
         return links(collections, api, SEGMENT, logName);
     }
@@ -61,7 +58,6 @@ public final class ReplayLogCall extends VpnCall {
         return result;
     }
 
-    /** Returns the URL of a log or of a resource below it. */
     String logLink(String api, String logName, String... segments) {
         return link(
                 api,

@@ -25,11 +25,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
     private static final String DRY_RUN = "dryRun";
     private static final Set<String> FIELDS = Set.of(LOG_NAME, FROM_TIME, AFTER_MSG, TO_TIME, TO_MSG, RATE, DRY_RUN);
 
-    /**
-     * Parses the body. Relative times count back from the current time of {@code clock}.
-     *
-     * @throws BrokerException {@code INVALID_PARAMETER} listing all validation errors
-     */
+    /** Relative times count back from {@code clock}. Throws {@code INVALID_PARAMETER} listing all errors. */
     static StartReplayBody read(SempCall call, InputStream json, InstantSource clock) {
         JsonFields fields = JsonFields.ofBody(call.uri(), json, FIELDS);
         Optional<Instant> from = fields.time(FROM_TIME, clock);
@@ -46,10 +42,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
         return new StartReplayBody(request, dryRun, logName);
     }
 
-    /**
-     * Listed times are rounded down to seconds, so a start time equal to the log's listed creation time is replaced by
-     * the exact creation time.
-     */
+    /** Listed times are rounded down, so a start at the log's listed creation time becomes the exact time. */
     StartReplayBody alignedWith(ReplayLogView log) {
         if (!request.from().equals(new ReplayStart.FromTime(Instant.ofEpochSecond(log.createdMillis() / 1_000)))) {
             return this;

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration of a queue or topic endpoint. */
 record EndpointSpool(EndpointCall call, VpnEndpoints vpn) implements Spool<EndpointSettings> {
     @Override
     public Listing list() {

@@ -13,7 +13,6 @@ interface Spool<S> {
     /** One version of its configuration. */
     record Stored<S>(Row row, S settings, long version, List<TopicFilter> filters) {}
 
-    /** Lists all objects of this kind in the VPN. */
     Listing list();
 
     Optional<Stored<S>> find();

@@ -9,11 +9,7 @@ final class DataFolder {
 
     private DataFolder() {}
 
-    /**
-     * Initializes a new folder, or validates an existing one.
-     *
-     * @throws DatabaseFailure if the folder is not writable, is in use or holds no valid MariaDB data
-     */
+    /** Initializes or validates a folder. Fails if it is not writable, is in use or holds no valid MariaDB data. */
     static void prepare(Path folder, MariaDbBinaries binaries) {
         try {
             Files.createDirectories(folder.resolve("tmp"));

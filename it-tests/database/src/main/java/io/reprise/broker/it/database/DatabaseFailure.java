@@ -1,9 +1,6 @@
 package io.reprise.broker.it.database;
 
-/**
- * Thrown when the embedded database cannot be started or used. The one-line message gives the cause and, if possible, a
- * remedy.
- */
+/** The embedded database cannot be started or used. The one-line message gives the cause and any remedy. */
 public final class DatabaseFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -73,7 +73,6 @@ final class GaleraInstallation {
         return command;
     }
 
-    /** Gives a folder to the user that the servers run as. */
     static void changeOwnerToServerUser(Path folder) throws IOException {
         if (!isRoot()) {
             return;

@@ -37,12 +37,7 @@ final class MariaDbBinaries {
         this.folder = folder;
     }
 
-    /**
-     * Unpacks the binaries if necessary, and checks that the server program runs.
-     *
-     * @throws DatabaseFailure if it does not run on this machine; the message names the missing library or the required
-     *     platform
-     */
+    /** Unpacks the binaries if necessary. If the server cannot run, names the missing library or platform. */
     static MariaDbBinaries locate() {
         String installed = System.getProperty(INSTALLED_PROPERTY);
         MariaDbBinaries binaries = new MariaDbBinaries(installed == null ? unpack() : Path.of(installed));

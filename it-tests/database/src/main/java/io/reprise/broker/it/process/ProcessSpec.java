@@ -6,14 +6,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Describes a process to start, and how to detect that it is ready.
- *
- * @param name the name used in messages
- * @param command the program and its arguments
- * @param directory the working directory; created if missing
- * @param environment variables to add to those of this process
- * @param log the file to which output is appended
- * @param ready matches the output line that signals readiness
+ * A process to start. Its {@code directory} is created if missing, {@code environment} adds to that of this process,
+ * and output is appended to {@code log}. {@code ready} matches the line that signals readiness.
  */
 public record ProcessSpec(
         String name,

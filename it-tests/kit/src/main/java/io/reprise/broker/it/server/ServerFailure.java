@@ -1,8 +1,6 @@
 package io.reprise.broker.it.server;
 
-/**
- * Thrown when the server cannot start, or rejects a deployment or an operation. The one-line message gives the cause.
- */
+/** The server cannot start, or rejects a deployment or an operation. The one-line message gives the cause. */
 public final class ServerFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

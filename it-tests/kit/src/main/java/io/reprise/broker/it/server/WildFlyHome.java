@@ -4,11 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An unpacked WildFly distribution. It is never modified, because every server has its own base directory.
- *
- * @param folder the folder that contains {@code jboss-modules.jar}
- */
+/** The folder of {@code jboss-modules.jar}. It is never modified, because each server has its own base directory. */
 public record WildFlyHome(Path folder) {
 
     /** The system property that names the folder. The build sets it to the distribution that it unpacked. */

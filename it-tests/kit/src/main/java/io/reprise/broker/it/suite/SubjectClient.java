@@ -29,13 +29,7 @@ public final class SubjectClient {
     private final URI root;
     private final String authorization;
 
-    /**
-     * Creates a client without sending a request.
-     *
-     * @param server the server's base URI, {@code http://host:port}
-     * @param user a user with the role {@code reprise-client}
-     * @param password the user's password
-     */
+    /** Sends no request. {@code server} is {@code http://host:port}; the user needs {@code reprise-client}. */
     public SubjectClient(URI server, String user, String password) {
         this.root = server.resolve("/reprise/rest/");
         this.authorization =

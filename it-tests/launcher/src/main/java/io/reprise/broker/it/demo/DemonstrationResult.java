@@ -22,12 +22,10 @@ public record DemonstrationResult(int published, int all, int strong, boolean in
 
     public static final int STRONG = 39;
 
-    /** Returns whether a line of output holds a result rather than a message. */
     public static boolean isResult(String line) {
         return LINE.matcher(line).matches();
     }
 
-    /** Parses the output of {@link #line}. */
     public static DemonstrationResult parse(String line) {
         Matcher matcher = LINE.matcher(line);
         if (!matcher.matches()) {

@@ -14,7 +14,6 @@ public record LateResult(int received, boolean inOrder, int ofEarlierRuns) {
 
     private static final Pattern LINE = Pattern.compile("result: received=(\\d+) inOrder=(\\w+) ofEarlierRuns=(\\d+)");
 
-    /** Parses the output of {@link #line}. */
     public static LateResult parse(String line) {
         Matcher matcher = LINE.matcher(line);
         if (!matcher.matches()) {

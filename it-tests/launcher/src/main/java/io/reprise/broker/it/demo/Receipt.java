@@ -14,7 +14,6 @@ record Receipt(String queue, String run, int number, String topic, Earthquake ev
         this(queue, run, number, topic, event, "");
     }
 
-    /** Formats this receipt for display. */
     String line() {
         return String.format(
                         Locale.ROOT,

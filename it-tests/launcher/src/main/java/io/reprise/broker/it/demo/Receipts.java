@@ -58,7 +58,6 @@ public class Receipts {
         return committed.poll(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
-    /** Discards unread receipts. */
     void clear() {
         committed.clear();
     }

@@ -22,7 +22,6 @@ final class Counts {
         counts.add(new Count(label, counted, expected));
     }
 
-    /** Records whether a step's messages arrived in publish order. */
     void recordOrder(boolean asPublished) {
         inOrder &= asPublished;
     }

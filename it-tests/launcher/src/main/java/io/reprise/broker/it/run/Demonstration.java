@@ -31,7 +31,6 @@ final class Demonstration {
         this.stocks = new StockTicker(subjects, out);
     }
 
-    /** Runs all steps, and returns whether every count matched. */
     boolean runAndVerify(@Nullable Failover failover) {
         Counts counts = new Counts();
         Step.run("create the replay log", log::enable);

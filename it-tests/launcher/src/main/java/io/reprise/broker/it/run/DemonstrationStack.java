@@ -74,7 +74,6 @@ final class DemonstrationStack {
         return new Demonstration(startedServer, client, subjects, out).runAndVerify(failover);
     }
 
-    /** Prints the URLs, the credentials and example commands. */
     void printConnectionDetails() {
         WildFlyServer running = server;
         EmbeddedMariaDb runningDatabase = database;

@@ -42,16 +42,11 @@ record RunOptions(
         return properties;
     }
 
-    /** Returns all options for the server's JVM. */
     String[] serverOptions() {
         return ("-Xmx" + heapMb + "m " + jvmArgs).strip().split("\\s+", -1);
     }
 
-    /**
-     * Parses the options.
-     *
-     * @throws IllegalArgumentException with a one-line message that gives the option, its value and the allowed values
-     */
+    /** Throws a one-line {@link IllegalArgumentException} with a bad option, its value and the allowed values. */
     static RunOptions of(Properties properties) {
         String home = properties.getProperty("user.home", ".");
         String data = properties.getProperty("run.data", "");

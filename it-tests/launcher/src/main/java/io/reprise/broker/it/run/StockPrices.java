@@ -11,12 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Ten years of monthly stock prices in file order, which is grouped by symbol.
- *
- * @param earlier all prices except the newest of each symbol
- * @param newest the newest price of each symbol
- */
+/** Ten years of monthly stock prices, grouped by symbol. {@code newest} has each symbol's last price. */
 record StockPrices(List<Price> earlier, List<Price> newest) {
 
     private static final String FILE = "/io/reprise/broker/it/demo/stocks.csv";
