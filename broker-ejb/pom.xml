@@ -22,6 +22,7 @@
     <campaign.replay>150</campaign.replay>
     <campaign.replay.kills>8</campaign.replay.kills>
     <campaign.snapshot.kills>4</campaign.snapshot.kills>
+    <fold.runs>300</fold.runs>
   </properties>
 
   <dependencies>
@@ -130,6 +131,7 @@
         <campaign.replay>10000</campaign.replay>
         <campaign.replay.kills>50</campaign.replay.kills>
         <campaign.snapshot.kills>50</campaign.snapshot.kills>
+        <fold.runs>2000</fold.runs>
       </properties>
     </profile>
     <profile>
@@ -182,6 +184,7 @@
             <campaign.replay>${campaign.replay}</campaign.replay>
             <campaign.replay.kills>${campaign.replay.kills}</campaign.replay.kills>
             <campaign.snapshot.kills>${campaign.snapshot.kills}</campaign.snapshot.kills>
+            <fold.runs>${fold.runs}</fold.runs>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -20,7 +20,7 @@ class CrashRecoveryTest {
     @Test
     @Tag("system")
     void recoversWithManyMoreSeeds() {
-        run(QUICK_RUNS, Long.getLong("fold.runs", 2_000));
+        run(QUICK_RUNS, Long.getLong("fold.runs", 300));
     }
 
     private static void run(long firstRun, long runs) {
