@@ -166,7 +166,9 @@ class CostScalingTest {
     @Test
     void aPriorityBacklogBeyondTheCache() throws SQLException {
         // Compaction would add its own reads, depending on how long the drain takes.
-        broker.configure(TestSettings.defaults("scaling").withCacheBytes(1 << 20).withBackgroundTaskInterval(Duration.ofHours(1)));
+        broker.configure(TestSettings.defaults("scaling")
+                .withCacheBytes(1 << 20)
+                .withBackgroundTaskInterval(Duration.ofHours(1)));
         broker.engine().createQueue("q", EndpointSettings.standard(EndpointKind.QUEUE));
         drainPriorityBacklog(4_000); // warm-up
 

@@ -1,6 +1,5 @@
 package io.reprise.broker.web.messaging;
 
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.web.cloudevents.BinaryEvent;
 import io.reprise.broker.web.cloudevents.CloudEvent;

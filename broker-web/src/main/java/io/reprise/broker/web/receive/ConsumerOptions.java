@@ -6,7 +6,6 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.web.request.JsonFields;
 import jakarta.ws.rs.core.UriInfo;

@@ -1,6 +1,5 @@
 package io.reprise.broker.web.management.replay;
 
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayEnd;
