@@ -4,8 +4,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * An application's datasource, bound as {@code java:jboss/datasources/<name>}. The name has only letters and digits,
- * and the MariaDB URL includes its options.
+ * A datasource for applications, separate from the broker's, bound as {@code java:jboss/datasources/<name>}.
+ *
+ * @param name a name of letters and digits
+ * @param kind how it takes part in transactions
+ * @param url the URL of a MariaDB database, with options
+ * @param user the database user
+ * @param password the user's password
  */
 public record ApplicationDatasource(String name, Kind kind, String url, String user, String password) {
 

@@ -8,7 +8,13 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 
-/** A user in the server's application realm, with a clear-text password and roles such as {@code reprise-admin}. */
+/**
+ * A user in the server's application realm.
+ *
+ * @param name the user name
+ * @param password the password in clear text
+ * @param roles role names such as {@code reprise-admin}
+ */
 public record ApplicationUser(String name, String password, List<String> roles) {
 
     private static final String REALM = "ApplicationRealm";

@@ -1,6 +1,8 @@
 package io.reprise.broker.it.server;
 
-/** The server cannot start, or rejects a deployment or an operation. The one-line message gives the cause. */
+/**
+ * Thrown when the server cannot start, or rejects a deployment or an operation. The one-line message gives the cause.
+ */
 public final class ServerFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -42,7 +42,9 @@ public final class ServerManagement implements AutoCloseable {
         return new ServerManagement(client);
     }
 
-    /** Deploys a file under its own name, replacing any deployment of that name even if others depend on it. */
+    /**
+     * Deploys a file under its own name. An existing deployment of that name is replaced, even if others depend on it.
+     */
     public void deploy(Path file) {
         try (Deployment deployment = Deployment.of(file)) {
             deploy(deployment);
@@ -64,7 +66,11 @@ public final class ServerManagement implements AutoCloseable {
         }
     }
 
-    /** Stops and removes a deployment. Deployments that depend on it stop until it is deployed again. */
+    /**
+     * Stops and removes a deployment. Deployments that depend on it stop until it is deployed again.
+     *
+     * @param name the name under which it was deployed
+     */
     public void undeploy(String name) {
         ModelNode address = Operations.createAddress(ClientConstants.DEPLOYMENT, name);
         ModelNode undeploy = Operations.createOperation("undeploy", address);
@@ -81,7 +87,11 @@ public final class ServerManagement implements AutoCloseable {
         }
     }
 
-    /** Executes an operation and returns its result, or throws {@link ServerFailure}. */
+    /**
+     * Executes an operation and returns its result.
+     *
+     * @throws ServerFailure if the operation fails
+     */
     public ModelNode call(ModelNode operation) {
         try {
             ModelNode response = client.execute(operation);

@@ -98,7 +98,9 @@ public record ServerSettings(
         return withProperties(Map.of(name, value));
     }
 
-    /** Sets the pool size for message-driven beans. Sessions wait if the pool is too small (WILDFLY.md 6). */
+    /**
+     * Sets the pool size for message-driven beans. Sessions wait if there are fewer beans than sessions (WILDFLY.md 6).
+     */
     public ServerSettings withMdbPool(int beans) {
         return withProperty("reprise.mdb.pool", Integer.toString(beans));
     }

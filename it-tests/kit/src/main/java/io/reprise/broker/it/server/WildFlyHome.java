@@ -4,7 +4,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The folder of {@code jboss-modules.jar}. It is never modified, because each server has its own base directory. */
+/**
+ * An unpacked WildFly distribution. It is never modified, because every server has its own base directory.
+ *
+ * @param folder the folder that contains {@code jboss-modules.jar}
+ */
 public record WildFlyHome(Path folder) {
 
     /** The system property that names the folder. The build sets it to the distribution that it unpacked. */

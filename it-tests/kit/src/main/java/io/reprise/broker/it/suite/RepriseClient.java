@@ -44,7 +44,13 @@ public final class RepriseClient {
     private final String authorization;
     private final String vpn;
 
-    /** Sends no request. {@code server} is {@code http://host:port}; the user needs all {@code reprise-…} roles. */
+    /**
+     * Creates a client without sending a request.
+     *
+     * @param server the server's base URI, {@code http://host:port}
+     * @param user a user with all the {@code reprise-…} roles
+     * @param password the user's password
+     */
     public RepriseClient(URI server, String user, String password) {
         this(
                 "default",
@@ -298,7 +304,11 @@ public final class RepriseClient {
                 .asLong();
     }
 
-    /** Waits until all health checks are up. On timeout, throws {@link IllegalStateException} with the checks. */
+    /**
+     * Waits until the adapter, the database and the committer are ready.
+     *
+     * @throws IllegalStateException on timeout, with the broker's health checks in the message
+     */
     public void awaitReady(Duration timeout) {
         try {
             Awaitility.await("the broker to be ready")

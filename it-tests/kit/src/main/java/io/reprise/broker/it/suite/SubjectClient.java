@@ -29,7 +29,13 @@ public final class SubjectClient {
     private final URI root;
     private final String authorization;
 
-    /** Sends no request. {@code server} is {@code http://host:port}; the user needs {@code reprise-client}. */
+    /**
+     * Creates a client without sending a request.
+     *
+     * @param server the server's base URI, {@code http://host:port}
+     * @param user a user with the role {@code reprise-client}
+     * @param password the user's password
+     */
     public SubjectClient(URI server, String user, String password) {
         this.root = server.resolve("/reprise/rest/");
         this.authorization =
