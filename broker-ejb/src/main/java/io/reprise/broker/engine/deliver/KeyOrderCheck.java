@@ -10,12 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a session's next message from overtaking an earlier one with the same key ({@link BlockedKeys}). Reads happen
  * outside the {@link DispatchMonitor}. Thread-safe.
  */
-final class KeyOrderCheck {
-    private final DispatchMonitor monitor;
-
-    KeyOrderCheck(DispatchMonitor monitor) {
-        this.monitor = monitor;
-    }
+record KeyOrderCheck(DispatchMonitor monitor) {
 
     /** Returns false if the message must wait for an earlier one of its key, or was taken away. The claim has then ended. */
     boolean admits(EngineSession session, long msgId, Message message) {

@@ -1,12 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 /** Offers delayed messages when they are due. Thread-safe, by means of the {@link DispatchMonitor}. */
-final class OfferTimer {
-    private final DispatchMonitor monitor;
-
-    OfferTimer(DispatchMonitor monitor) {
-        this.monitor = monitor;
-    }
+record OfferTimer(DispatchMonitor monitor) {
 
     /** Sets a timer for the earliest due time, unless an earlier timer is pending. */
     void schedule() {

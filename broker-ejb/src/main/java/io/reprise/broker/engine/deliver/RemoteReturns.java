@@ -3,17 +3,9 @@ package io.reprise.broker.engine.deliver;
 import java.util.function.Consumer;
 
 /** The ways of returning a delivery to its endpoint that only remote consumers need. Thread-safe. */
-final class RemoteReturns {
+record RemoteReturns(DispatchMonitor monitor, OfferTimer timer) {
     private static final int DELAYED_FROM_RELEASE = 3;
     private static final long RELEASE_DELAY_MILLIS = 1_000;
-
-    private final DispatchMonitor monitor;
-    private final OfferTimer timer;
-
-    RemoteReturns(DispatchMonitor monitor, OfferTimer timer) {
-        this.monitor = monitor;
-        this.timer = timer;
-    }
 
     /** Takes back a delivery that was unsettled when its connection ended, and offers it once the log records that. */
     void returnDoubted(EngineDelivery delivery, boolean strike, boolean probe) {

@@ -18,23 +18,13 @@ import org.jspecify.annotations.Nullable;
  * and claims only a match that is still free, so unmatched messages block no consumer. Used only by the session's
  * receiving thread.
  */
-final class SelectiveClaim {
+record SelectiveClaim(EndpointDispatch dispatch, EngineSession session, SelectorScan scan) {
     private static final System.Logger LOG = SafeLogger.of(SelectiveClaim.class);
 
     /**
      * The number of messages that are read regardless of the timeout, so that even the shortest receive makes progress.
      */
     static final int MIN_MESSAGES = 32;
-
-    private final EndpointDispatch dispatch;
-    private final EngineSession session;
-    private final SelectorScan scan;
-
-    SelectiveClaim(EndpointDispatch dispatch, EngineSession session, SelectorScan scan) {
-        this.dispatch = dispatch;
-        this.session = session;
-        this.scan = scan;
-    }
 
     /** Returns the claimed match or {@link FreeMessages#NONE}. After a timeout, the next call resumes the search. */
     long claim(BooleanSupplier timedOut) {

@@ -18,12 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Selects the snapshots (retained messages), recent messages or missed messages that a new subscriber receives first;
  * see docs/snapshots.md. Used only by the live loop. It never reads the database.
  */
-final class InitialMessageSelector {
-    private final Subjects subjects;
-
-    InitialMessageSelector(Subjects subjects) {
-        this.subjects = subjects;
-    }
+record InitialMessageSelector(Subjects subjects) {
 
     /**
      * Selects the initial messages as of the last committed id. For a history or recovery request, the caller must

@@ -21,18 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Turns a stream's buffered items into events for its subscriber, and reads any content that is not in memory. Safe to
  * call from any thread. May block on the database.
  */
-final class LiveEventReader {
+record LiveEventReader(LiveContext context, LiveCounters counters, Supplier<LiveLimits> limits) {
     private static final System.Logger LOG = SafeLogger.of(LiveEventReader.class);
-
-    private final LiveContext context;
-    private final LiveCounters counters;
-    private final Supplier<LiveLimits> limits;
-
-    LiveEventReader(LiveContext context, LiveCounters counters, Supplier<LiveLimits> limits) {
-        this.context = context;
-        this.counters = counters;
-        this.limits = limits;
-    }
 
     @Nullable
     Received read(InitialMessage initial, Predicate<String> hasLaterUpdate) {

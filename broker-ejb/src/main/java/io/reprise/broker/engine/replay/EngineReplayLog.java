@@ -33,14 +33,8 @@ import java.util.function.Supplier;
  * Lets administrators browse and trim a VPN's replay log; see docs/replay.md. Each call uses the VPN's current
  * ownership epoch. Thread-safe.
  */
-final class EngineReplayLog implements ReplayLogSpi {
+record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
     private static final int MAX_LIMIT = 1_000;
-
-    private final CallScope scope;
-
-    EngineReplayLog(CallScope scope) {
-        this.scope = scope;
-    }
 
     /** The objects that one call needs, all from the current ownership epoch. */
     private record LogAccess(VpnCore core, long originBits, ReplayLogConfig config, LogReader reader) {}

@@ -14,12 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Configures a VPN's replay log. Each change and its log entry are one transaction [LOG.md L6]. Thread-safe. */
-final class ReplayLogConfiguration implements ReplayLogAdministration {
-    private final CallScope scope;
-
-    ReplayLogConfiguration(CallScope scope) {
-        this.scope = scope;
-    }
+record ReplayLogConfiguration(CallScope scope) implements ReplayLogAdministration {
 
     @Override
     public Optional<ReplayLogView> replayLogView() {

@@ -35,33 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Prepares, commits and rolls back XA branches [LOG.md L26]. Used only by the committer thread. */
-final class BranchDecider {
-    private final VpnState state;
-    private final PublishAcceptor acceptor;
-    private final ReplayLogQuota log;
-    private final RecentBranches recent;
-    private final RollbackDelays delays;
-
-    BranchDecider(
-            VpnState state,
-            PublishAcceptor acceptor,
-            ReplayLogQuota log,
-            RecentBranches recent,
-            RollbackDelays delays) {
-        this.state = state;
-        this.acceptor = acceptor;
-        this.log = log;
-        this.recent = recent;
-        this.delays = delays;
-    }
-
-    RollbackDelays delays() {
-        return delays;
-    }
-
-    RecentBranches recent() {
-        return recent;
-    }
+record BranchDecider(VpnState state, PublishAcceptor acceptor, ReplayLogQuota log, RecentBranches recent, RollbackDelays delays) {
 
     /** Prepares an XA branch. Returns false if that must wait for the next entry. */
     boolean prepare(PrepareOperation prepare, Draft draft) {

@@ -19,14 +19,7 @@ import java.util.Optional;
  * Applies a caller's access rules to live operations, and passes them to the VPN's current ownership epoch. Stateless
  * and thread-safe.
  */
-final class CallerLiveSubjects implements LiveSpi {
-    private final CallScope scope;
-    private final ClientCounters client;
-
-    CallerLiveSubjects(CallScope scope, ClientCounters client) {
-        this.scope = scope;
-        this.client = client;
-    }
+record CallerLiveSubjects(CallScope scope, ClientCounters client) implements LiveSpi {
 
     @Override
     public LiveSubscription subscribe(LiveRequest request, Runnable onReady) {

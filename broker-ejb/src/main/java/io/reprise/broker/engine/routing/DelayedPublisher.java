@@ -29,22 +29,14 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes delayed messages to live subscribers when they are due. Thread-safe. */
-final class DelayedPublisher {
+record DelayedPublisher(VpnCore core, Executor background) {
     private static final System.Logger LOG = SafeLogger.of(DelayedPublisher.class);
 
     /** Small enough to need no upload, unless one message is larger. */
     private static final int BATCH_BYTES = 128 * 1024;
 
-    private final VpnCore core;
-    private final Executor background;
-
     /** A delayed message; its content is null if it is damaged. */
     private record DueMessage(MessageSlot slot, @Nullable Message message) {}
-
-    DelayedPublisher(VpnCore core, Executor background) {
-        this.core = core;
-        this.background = background;
-    }
 
     /** See {@link LiveStore#publishDelayed}. */
     void publish(List<Long> msgIds, IntConsumer done) {

@@ -24,14 +24,8 @@ import java.util.Optional;
  * recreated when the topic or selector changes, and deleted by unsubscribing. An endpoint that an administrator created
  * under the same name is used as well. Thread-safe.
  */
-final class DurableSubscriptions {
+record DurableSubscriptions(EndpointAdministration endpoints) {
     private static final Logger LOG = SafeLogger.of(DurableSubscriptions.class);
-
-    private final EndpointAdministration endpoints;
-
-    DurableSubscriptions(EndpointAdministration endpoints) {
-        this.endpoints = endpoints;
-    }
 
     /** Creates the subscription, or recreates it if its topic or selector differs. Fails if that would affect another consumer. */
     void subscribe(DurableSubscription request) {

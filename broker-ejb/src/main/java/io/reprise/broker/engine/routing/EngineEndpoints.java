@@ -30,12 +30,7 @@ import java.util.function.Function;
  * A VPN's durable endpoints under a caller's access rules. A client owns what it creates. Each change and its log entry are one
  * transaction [LOG.md L6]. Thread-safe.
  */
-final class EngineEndpoints implements EndpointsSpi {
-    private final CallScope scope;
-
-    EngineEndpoints(CallScope scope) {
-        this.scope = scope;
-    }
+record EngineEndpoints(CallScope scope) implements EndpointsSpi {
 
     @Override
     public EndpointView createEndpoint(

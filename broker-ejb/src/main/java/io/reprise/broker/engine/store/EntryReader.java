@@ -10,19 +10,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads log entries with short statements [LOG.md L11, L18]. May be used from any thread. */
-final class EntryReader {
+record EntryReader(SessionRunner sessions, String vpn) {
     private static final String HEADS = """
             select new LogEntry(e.vpn, e.commitNo, e.epoch, e.nonce, e.firstMsgId, e.lastMsgId,
                 e.firstTime, e.lastTime, e.bodyBytes, e.head)
             from LogEntry e where e.vpn = :vpn and e.commitNo\s""";
-
-    private final SessionRunner sessions;
-    private final String vpn;
-
-    EntryReader(SessionRunner sessions, String vpn) {
-        this.sessions = sessions;
-        this.vpn = vpn;
-    }
 
     List<LogEntry> heads(long fromCommitNo, long toCommitNo) {
         return sessions.call(session -> session.createSelectionQuery(

@@ -12,33 +12,16 @@ import javax.sql.DataSource;
 import org.hibernate.StatelessSession;
 
 /** Reads and claims the rows of {@code vpn_owner}. Thread-safe. */
-final class JpaOwnerTable implements OwnerTable {
+record JpaOwnerTable(DataSource dataSource, VpnOpener opener, Duration ownerSilence, boolean galera) implements OwnerTable {
     private static final String QUERY = """
             SELECT v.name, o.epoch, o.touch, COALESCE(o.node, ''), IF(o.heartbeat_epoch = o.epoch, o.address, ''),
                    o.heartbeat_epoch = o.epoch AND o.released, t.commit_no, o.since
             FROM vpn v LEFT JOIN vpn_owner o ON o.vpn = v.name
                        LEFT JOIN vpn_takeover t ON t.vpn = o.vpn AND t.epoch = o.epoch""";
 
-    private final DataSource dataSource;
-    private final VpnOpener opener;
-    private final Duration ownerSilence;
-    private final boolean galera;
-
-    JpaOwnerTable(DataSource dataSource, VpnOpener opener, Duration ownerSilence, boolean galera) {
-        this.dataSource = dataSource;
-        this.opener = opener;
-        this.ownerSilence = ownerSilence;
-        this.galera = galera;
-    }
-
     @Override
     public boolean requiresHeartbeat() {
         return galera;
-    }
-
-    @Override
-    public Duration ownerSilence() {
-        return ownerSilence;
     }
 
     @Override

@@ -12,9 +12,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /** Reads many ranges with one statement for the log and one for each upload. Only those bytes leave the database. Any thread. */
-final class RangeReader {
-    private final SessionRunner sessions;
-    private final String vpn;
+record RangeReader(SessionRunner sessions, String vpn) {
 
     /** @param filter selects the rows of one upload; empty for the log */
     private record Source(String table, String keyColumn, String dataColumn, String filter) {
@@ -31,11 +29,6 @@ final class RangeReader {
 
     /** @param offset in the row's data */
     private record Piece(ContentRange range, int offset, int length) {}
-
-    RangeReader(SessionRunner sessions, String vpn) {
-        this.sessions = sessions;
-        this.vpn = vpn;
-    }
 
     Map<ContentRange, byte[]> read(List<ContentRange> ranges) {
         Map<Source, Map<Long, List<Piece>>> sources = new HashMap<>();

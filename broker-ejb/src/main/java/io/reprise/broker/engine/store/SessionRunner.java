@@ -11,12 +11,7 @@ import org.hibernate.Transaction;
  * Runs short database operations on pooled connections; only the committer's appends bypass it. Database failures are
  * thrown as {@link StoreUnavailableException}. May be used from any thread.
  */
-final class SessionRunner {
-    private final SessionFactory factory;
-
-    SessionRunner(SessionFactory factory) {
-        this.factory = factory;
-    }
+record SessionRunner(SessionFactory factory) {
 
     /** Runs work in autocommit mode. */
     <T> T call(Function<StatelessSession, T> work) {

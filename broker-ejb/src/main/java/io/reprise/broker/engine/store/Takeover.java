@@ -13,19 +13,9 @@ import org.hibernate.StatelessSession;
  * which takes the only commit number that the former owner could still write. Each instance is used once, by the thread
  * that opens the VPN.
  */
-final class Takeover {
+record Takeover(StatelessSession session, String vpn, String node) {
     private static final String NOW_MILLIS = "CAST(UNIX_TIMESTAMP(NOW(3)) * 1000 AS SIGNED)";
     private static final SecureRandom RANDOM = new SecureRandom();
-
-    private final StatelessSession session;
-    private final String vpn;
-    private final String node;
-
-    Takeover(StatelessSession session, String vpn, String node) {
-        this.session = session;
-        this.vpn = vpn;
-        this.node = node;
-    }
 
     /**
      * Takes over in a transaction that the caller commits. It fails if the former owner appends an entry meanwhile, and

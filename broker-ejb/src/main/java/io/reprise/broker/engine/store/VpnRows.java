@@ -10,12 +10,7 @@ import java.util.Optional;
 import org.hibernate.StatelessSession;
 
 /** Reads and creates the rows of the {@code vpn} table. May be used from any thread. */
-final class VpnRows {
-    private final SessionRunner sessions;
-
-    VpnRows(SessionRunner sessions) {
-        this.sessions = sessions;
-    }
+record VpnRows(SessionRunner sessions) {
 
     /** Returns the names in sorted order. */
     List<String> names() {

@@ -37,10 +37,5 @@ public class BodyChunk extends VpnRow {
         this.data = data;
     }
 
-    /** Returns the ownership epoch in which the chunk was stored. */
-    public long epoch() {
-        return epoch;
-    }
-
     public record Key(String vpn, long epoch, long upload, int chunkNo) implements Serializable {}
 }

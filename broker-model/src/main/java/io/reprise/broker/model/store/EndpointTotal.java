@@ -50,11 +50,6 @@ public class EndpointTotal extends CheckpointRow {
         return endpointId;
     }
 
-    /** Returns the number of the backlog that holds the last replay's messages; 0 if never replayed. */
-    public long generation() {
-        return generation;
-    }
-
     /** Returns the total size of the endpoint's messages. */
     public long sizeBytes() {
         return sizeBytes;

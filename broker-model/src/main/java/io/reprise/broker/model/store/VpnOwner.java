@@ -11,34 +11,15 @@ import jakarta.persistence.Table;
 @Table(name = "vpn_owner")
 public class VpnOwner extends VpnRow {
 
+    /** The ownership epoch, starting at 1. */
     private long epoch;
 
+    /** Every write transaction but a log append increments this, so a decrease reveals lost commits [LOG.md L9]. */
     private long touch;
 
     private String node = "";
 
     private long since;
-
-    /** For the persistence provider. */
-    public VpnOwner() {}
-
-    public VpnOwner(String vpn, long epoch, long touch, String node, long since) {
-        super(vpn);
-        this.epoch = epoch;
-        this.touch = touch;
-        this.node = node;
-        this.since = since;
-    }
-
-    /** Returns the ownership epoch, starting at 1. */
-    public long epoch() {
-        return epoch;
-    }
-
-    /** Every write transaction but a log append increments this, so a decrease reveals lost commits [LOG.md L9]. */
-    public long touch() {
-        return touch;
-    }
 
     /** Returns the owner's display name. */
     public String node() {

@@ -22,6 +22,7 @@ public class VpnTakeover extends VpnRow {
 
     private String node = "";
 
+    /** In Unix milliseconds, by the database's clock. */
     private long since;
 
     /** For the persistence provider. */
@@ -35,24 +36,9 @@ public class VpnTakeover extends VpnRow {
         this.since = since;
     }
 
-    /** Returns the ownership epoch that the takeover began. */
-    public long epoch() {
-        return epoch;
-    }
-
-    /** Returns the commit number of the log entry that the takeover wrote. */
-    public long commitNo() {
-        return commitNo;
-    }
-
     /** Returns the new owner's display name. */
     public String node() {
         return node;
-    }
-
-    /** Returns the takeover time in Unix milliseconds, by the database's clock. */
-    public long since() {
-        return since;
     }
 
     public record Key(String vpn, long epoch) implements Serializable {}

@@ -16,34 +16,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Converts one session's deliveries, passes them to the bean and settles them. Not thread-safe. */
-final class Presenter {
+record Presenter(CreditReceiver receiver, BeanEndpoint endpoint, Settlement settlement, DeserializationAllowList allowList, BatchLimit limit, OutcomeListener outcomes) {
     private static final Logger LOG = SafeLogger.of(Presenter.class);
-
-    private final CreditReceiver receiver;
-    private final BeanEndpoint endpoint;
-    private final Settlement settlement;
-    private final DeserializationAllowList allowList;
-    private final BatchLimit limit;
-    private final OutcomeListener outcomes;
 
     /** Receives the outcome of each delivery, on the delivery thread. */
     interface OutcomeListener {
         void onOutcome(Delivery delivery, DeliveryOutcome outcome);
-    }
-
-    Presenter(
-            CreditReceiver receiver,
-            BeanEndpoint endpoint,
-            Settlement settlement,
-            DeserializationAllowList allowList,
-            BatchLimit limit,
-            OutcomeListener outcomes) {
-        this.receiver = receiver;
-        this.endpoint = endpoint;
-        this.settlement = settlement;
-        this.allowList = allowList;
-        this.limit = limit;
-        this.outcomes = outcomes;
     }
 
     /** Creates the message endpoint. Must be called before a message is requested. */

@@ -13,17 +13,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Computes liveness and readiness, without accessing the database. Thread-safe. */
-final class BrokerHealth {
+record BrokerHealth(BrokerSource source) {
     /** The components that must have reported. A component that never started reports nothing [WILDFLY.md 19]. */
     private static final List<String> REQUIRED = List.of("adapter", "database");
 
     private static final String COMMITTER = "committer.";
-
-    private final BrokerSource source;
-
-    BrokerHealth(BrokerSource source) {
-        this.source = source;
-    }
 
     /** Adds a failed check for each missing component. A broker that is not running yields one failed check. */
     List<HealthCheck> checks() {

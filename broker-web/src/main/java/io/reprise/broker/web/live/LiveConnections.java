@@ -40,10 +40,6 @@ final class LiveConnections {
         open.remove(connection);
     }
 
-    synchronized int count() {
-        return open.size();
-    }
-
     void sendHeartbeats() {
         copyOfOpen().forEach(LiveConnection::sendHeartbeat);
     }
