@@ -117,7 +117,7 @@ record AccessRules(
         }
     }
 
-    /** Returns whether the username can be a literal level. A reserved first level would address queues. */
+    /** Returns whether the username can be a literal topic level. A reserved first level is refused, because it would address queues. */
     private static boolean isLiteral(String username, int level) {
         return !username.isEmpty()
                 && username.chars().noneMatch(c -> c == '/' || c == '*' || c == '>' || c == 0)

@@ -47,7 +47,7 @@ public final class ClientAccess {
     }
 
     /**
-     * Captures the current configuration, so that the committer rechecks messages only if it has changed. Call this
+     * Captures the current configuration, so that the commit thread rechecks messages only if it has changed. Call this
      * before checking the individual messages.
      */
     public PublishRight publishRight(EndpointDirectory directory) {

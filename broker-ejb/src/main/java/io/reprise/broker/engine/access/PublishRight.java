@@ -7,8 +7,8 @@ import io.reprise.broker.model.topic.TopicName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authorisation under which messages were submitted. The committer rechecks it when it stores them, so that a
- * completed change of the access rules also applies to queued messages. The check is only a comparison while the
+ * The authorisation under which messages were submitted. The VPN's commit thread rechecks it when it stores them, so
+ * that a completed change of the access rules also applies to queued messages. The check is only a comparison while the
  * configuration is unchanged. Immutable.
  */
 public interface PublishRight {

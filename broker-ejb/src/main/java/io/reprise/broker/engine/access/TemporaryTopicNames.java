@@ -6,8 +6,8 @@ import io.reprise.broker.model.topic.TopicName;
 import java.util.UUID;
 
 /**
- * Names temporary topics so that the name proves who created the topic. The creator can therefore subscribe again after a change of
- * the VPN's owner, and no other user can.
+ * Names temporary topics so that the name proves who created the topic. The creator can therefore subscribe again after
+ * another server takes the VPN over, and no other user can.
  */
 public final class TemporaryTopicNames {
     private static final int RANDOM_PART_END =

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * A pending change of a VPN's configuration, held as an overlay on the current configuration. The steps of the change
  * read and write the draft. Checks that depend on the final result run after all steps, so the order of the steps does
  * not matter. No change is visible outside the draft until its {@link #plan} is written. An instance is used once, by
- * the committer thread [LOG.md L6].
+ * the committer, the one thread that makes the VPN's durable changes [LOG.md L6].
  */
 public final class ConfigurationDraft {
     private final String vpn;
@@ -165,7 +165,7 @@ public final class ConfigurationDraft {
                 key, new Difference<>(directory.byId(after.id()), after), (old, changed) -> old.withAfter(after));
     }
 
-    /** The endpoint need not be in the directory, which omits temporary endpoints of earlier epochs. */
+    /** The endpoint need not be in the directory, which omits temporary endpoints left over from before the last takeover. */
     void remove(EndpointConfig removed) {
         endpoints.put(new EndpointKey(removed.kind(), removed.name()), new Difference<>(removed, null));
     }

@@ -109,7 +109,7 @@ final class EndpointImport {
         return differences;
     }
 
-    /** A topic endpoint has one topic, so a different one is a change rather than a second subscription. */
+    /** A topic endpoint has one topic, so a different topic replaces its subscription instead of adding a second. */
     private static boolean isTopicChanged(EndpointDefinition endpoint, EndpointConfig existing) {
         return endpoint.kind() == EndpointKind.TOPIC_ENDPOINT
                 && existing.subscriptions().size() == 1

@@ -97,7 +97,7 @@ public final class EndpointSteps {
         return put(before.withSettings(settings));
     }
 
-    /** Messages that a replay has suspended must not return to a queue whose type has changed meanwhile. */
+    /** A replay suspends the old backlog and may restore it, so the queue's type must not change meanwhile. */
     private static void rejectTypeChangeDuringReplay(
             EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
         boolean changesType = after.isLastValueQueue() != before.settings().isLastValueQueue()
@@ -111,7 +111,7 @@ public final class EndpointSteps {
         }
     }
 
-    /** A last-value queue holds one message, and the broker does not choose which of several to keep. */
+    /** A last-value queue holds one message. A queue with several cannot become one: the broker does not choose which to keep. */
     private static void rejectLastValueQueueWithBacklog(
             EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
         boolean becomesLastValueQueue =

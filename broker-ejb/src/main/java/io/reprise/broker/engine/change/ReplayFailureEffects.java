@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the log records (effects) that fail the replays which a configuration change invalidates. They are stored in
- * the change's own entry [LOG.md L6]. Used only by the committer thread.
+ * the same commit as the change [LOG.md L6]. Used only by the committer thread.
  */
 public final class ReplayFailureEffects {
     private ReplayFailureEffects() {}

@@ -7,7 +7,7 @@ import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.forwarding.Forwarded;
 
-/** The steps of an export or import that run at the owner of one VPN. They block for its committer. */
+/** The steps of an export or import that run on the server that owns the VPN. They wait for the VPN's commit thread. */
 public interface VpnDefinitions {
     @Forwarded(QUERY)
     VpnDefinition export();

@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Plans the import of one VPN's definitions on a draft, using the same steps as changes to single objects. The draft's
- * {@link ConfigurationDraft#plan} then writes it in one log entry and one transaction. Planning runs on the committer
- * thread, against the configuration at that time. An instance is used once.
+ * Plans the import of one VPN's definitions on a {@link ConfigurationDraft}, using the same steps as changes to single
+ * objects. The draft's {@link ConfigurationDraft#plan} then writes it in one database transaction. Planning runs on the
+ * committer thread, against the configuration at that time. An instance is used once.
  */
 public final class VpnImport {
     /** Writing this many rows blocks the VPN for a few seconds, and their log entry stays under 1 MB [LOG.md L4]. */

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts one client's activity. Thread-safe and non-blocking, so the committer and lock holders may call it. */
+/** Counts one client's activity. Thread-safe and non-blocking, so the commit thread and lock holders may call it. */
 public final class ClientCounters {
     /** The counters of all clients without a name. They are never displayed. */
     public static final ClientCounters ANONYMOUS = new ClientCounters("", InstantSource.system());
@@ -54,7 +54,7 @@ public final class ClientCounters {
         return username;
     }
 
-    /** Counts stored messages (admitted ones, if their publisher does not wait) and dropped duplicates. */
+    /** Counts stored messages and dropped duplicates. If the publisher does not wait for storage, accepted messages count as stored. */
     public void stored(int messages, int duplicateCount) {
         published.add(messages);
         if (duplicateCount > 0) {
@@ -114,7 +114,7 @@ public final class ClientCounters {
         touch();
     }
 
-    /** Counts a message delivered to a live subscription. A guaranteed one is also counted as {@code demoted}. */
+    /** Counts a message delivered to a subscription without a queue. A guaranteed one is also counted as {@code demoted}. */
     public void deliveredLive(boolean guaranteed) {
         live.increment();
         if (guaranteed) {
@@ -131,7 +131,7 @@ public final class ClientCounters {
         lastActiveMillis.lazySet(clock.millis());
     }
 
-    /** Returns whether the client has no flows and no live subscriptions. */
+    /** Returns whether the client has no flows and no live subscriptions (those without a queue). */
     boolean isIdle() {
         return flows.get() == 0 && subscriptions.get() == 0;
     }

@@ -5,7 +5,7 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.vpn.Caller;
 
-/** Encodes the identity by which the owner checks access. The VPN is always that of the link. */
+/** Encodes a caller's identity, by which the node that owns the VPN checks access. The VPN is omitted: each {@link Link} has one. */
 public final class CallerCodec {
     private CallerCodec() {}
 

@@ -17,7 +17,7 @@ public interface ClusterEngine {
     /** Returns a connection to the local engine without checking access. Each of its calls does that. */
     VpnSpi connection(Caller caller);
 
-    /** Returns null unless this node owns the VPN, and has opened it or found it damaged. */
+    /** Returns this node's ownership of the VPN; null unless this node owns it, and has opened it or found it damaged. */
     @Nullable
     OwnedEpoch owned(String vpnName);
 
@@ -26,7 +26,7 @@ public interface ClusterEngine {
     /** Returns the time without a heartbeat after which any owner is replaced. Valid once the node has joined. */
     Duration ownerSilence();
 
-    /** Returns a test of whether the VPN has been deleted since; null if this node does not know the VPN. */
+    /** Returns a test of whether the VPN has been deleted since this call; null if this node does not know the VPN. */
     @Nullable
     BooleanSupplier deletionOf(String vpnName);
 

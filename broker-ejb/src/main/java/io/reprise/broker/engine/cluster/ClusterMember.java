@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
  *
  * @param transport not yet started; the broker starts and closes it
  * @param transactionNodeId the transaction manager's node identifier, which must be unique in the cluster
- * @param linkWorkers wraps the executor of the links, so that a simulation can wait until the node is idle
+ * @param linkWorkers wraps the executor of the {@link Link}s, so that a simulation can wait until the node is idle
  */
 public record ClusterMember(Transport transport, String transactionNodeId, UnaryOperator<Executor> linkWorkers) {
 

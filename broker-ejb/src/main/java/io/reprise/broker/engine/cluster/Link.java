@@ -6,8 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * One end of a connection between a node and one ownership epoch of a VPN. Frames of any size arrive in the order of the calls, across
- * all services. Only {@link #call} blocks, so each service bounds what it has outstanding. Thread-safe.
+ * One end of a connection from a cluster node to the node that owns a VPN. It lasts at most as long as that ownership.
+ * Frames of any size arrive in the order of the calls, across all services. Only {@link #call} blocks, so each service
+ * bounds what it has outstanding. Thread-safe.
  */
 public interface Link {
     String vpnName();
@@ -38,7 +39,7 @@ public interface Link {
 
     MemoryBudget memory();
 
-    /** Returns an executor whose tasks wait while the link has much unsent data and the budget is short. */
+    /** Returns an executor whose tasks wait while the link has much unsent data and the memory budget is nearly used up. */
     Executor withBackPressure(Executor executor);
 
     /** Ends the link at both ends. */

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.cluster;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 
-/** A service's state at one end of one link. Frames arrive in order on the transport's thread, which must not block. */
+/** A service's state at one end of one {@link Link}. Frames arrive in order on the transport's thread, which must not block. */
 public interface LinkHandler {
     /** For an end that only sends requests. */
     LinkHandler NONE = new LinkHandler() {};

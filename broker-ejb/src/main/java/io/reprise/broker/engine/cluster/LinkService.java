@@ -2,7 +2,7 @@ package io.reprise.broker.engine.cluster;
 
 import io.reprise.broker.model.spi.BrokerSpi;
 
-/** Creates a service's handlers for each new link. Neither method may block or send. */
+/** Creates a service's handlers for each new {@link Link}. Neither method may block or send. */
 public interface LinkService {
     ServiceId id();
 

@@ -5,7 +5,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** A delivery that arrived over a link, and can be settled only over that link. */
+/** A delivery that arrived from another cluster node over a {@link Link}, and can be settled only over that link. */
 public interface LinkedDelivery extends Delivery {
     Link link();
 
@@ -18,12 +18,12 @@ public interface LinkedDelivery extends Delivery {
     /** Implements {@code MessageVpn.reject}. */
     PendingOutcome reject();
 
-    /** Reports the outcome of a unit that acknowledged or prepared this delivery, before its sender learns it. Must not block. */
+    /** Reports the outcome of the work unit that acknowledged or prepared this delivery, before its sender sees it. Must not block. */
     void acknowledged(CommitOutcome outcome);
 
     /** The owner's deliveries on one link, implemented by a {@link LinkHandler}. Thread-safe, and never blocks. */
     interface Table {
-        /** Returns the engine's delivery; null rejects the unit with {@code DELIVERY_LOST}. Called in frame order. */
+        /** Returns the engine's delivery; null rejects the work unit with {@code DELIVERY_LOST}. Called in frame order. */
         @Nullable
         Delivery find(long handle);
 

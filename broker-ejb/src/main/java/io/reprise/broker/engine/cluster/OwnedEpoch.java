@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.cluster;
 
-/** An ownership epoch of a VPN on this node. Equal values denote the same epoch. Thread-safe, and never blocks. */
+/** One period (epoch) in which this node owns a VPN. Equal values denote the same epoch. Thread-safe, and never blocks. */
 public interface OwnedEpoch {
     long epoch();
 

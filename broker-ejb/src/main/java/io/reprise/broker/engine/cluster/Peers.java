@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The other nodes of the cluster, for calls that concern no VPN's owner. Thread-safe, and never blocks. */
+/** The other nodes of the cluster, for calls that go to a given node rather than to a VPN's owner. Thread-safe, and never blocks. */
 public interface Peers {
     record Peer(String node, String address, String transactionNodeId) {}
 
@@ -13,7 +13,7 @@ public interface Peers {
     /** Returns this node and those to which it has a link, sorted by name. */
     List<Peer> members();
 
-    /** Answers the requests on a topic. The handler runs on a worker. */
+    /** Registers the handler for requests of one kind ({@code topic} is not a messaging topic). The handler runs on a worker thread. */
     void serve(String topic, Function<byte[], CompletableFuture<byte[]>> handler);
 
     /** Sends a request to another node. Fails with {@code NOT_FOUND} without such a node or handler, or as {@link Link#request} does. */

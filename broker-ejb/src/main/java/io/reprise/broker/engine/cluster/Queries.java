@@ -38,7 +38,7 @@ public final class Queries {
         return local.get();
     }
 
-    /** Returns whether a request failed because its link or owner was ending. */
+    /** Returns whether a request failed because its {@link Link} ended or the owner was giving the VPN up. */
     public static boolean isUnanswered(BrokerException failure) {
         return failure instanceof NotExecutedException || failure.code() == ErrorCode.OUTCOME_UNKNOWN;
     }

@@ -9,6 +9,6 @@ public interface Reply {
     /** Fails the request. A {@code BrokerException} keeps its code and text; anything else is logged as an internal error. */
     void fail(RuntimeException cause);
 
-    /** Runs blocking work on a worker, and answers with its result or failure. The node's next link waits for it. */
+    /** Runs blocking work on a worker, and answers with its result or failure. The caller's next {@link Link} opens only after it. */
     void answerFromWorker(Supplier<byte[]> work);
 }

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the current owner of each VPN. A handle that asks at every call follows the owner as it moves. Thread-safe. */
+/** Finds the node that owns each VPN. Callers ask at every call, and so follow the VPN from node to node. Thread-safe. */
 public interface Routes {
     /**
      * Runs a call at the owner. Waits at most {@code publishTimeout} for one, and repeats a call that a departing owner did not execute.

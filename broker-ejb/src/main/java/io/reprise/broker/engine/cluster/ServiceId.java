@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.cluster;
 
-/** The services that share a link. The ordinal is part of the protocol. */
+/** The services that share a {@link Link}. The ordinal is part of the protocol. */
 public enum ServiceId {
     SEND,
     DELIVERY,

@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
- * The lowest and highest id of each of many <em>lanes</em>, which are disjoint sets of message ids. It finds the lane
- * of an id quickly if the id is near either end of its lane, which is where messages are added and removed. Not
- * thread-safe.
+ * The lowest and highest id of each of many <em>lanes</em>, which are disjoint sets of message ids, such as one per
+ * priority and partition. It finds the lane of an id quickly if the id is near either end of its lane, which is where
+ * messages are added and removed. Not thread-safe.
  */
 public final class LaneBounds {
     public static final int NONE = -1;

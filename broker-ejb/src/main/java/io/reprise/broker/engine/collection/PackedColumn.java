@@ -125,7 +125,7 @@ public final class PackedColumn {
         }
     }
 
-    /** Always takes a greater width, so that a counter that keeps leaving the range causes only a few copies. */
+    /** Always widens the column, even if a new base would do, so that a counter that keeps leaving the range causes only a few copies. */
     private void widenFor(long value) {
         long min = value;
         long max = value;

@@ -39,7 +39,7 @@ public final class AdmissionCheck {
      * Checks a published message against the limits of the endpoint and the VPN.
      *
      * @param state the endpoint's committed state
-     * @param addedMessages the number of messages that the same entry adds before this one
+     * @param addedMessages the number of messages that the same commit adds before this one
      * @param addedBytes the total size of those messages
      * @param limitBytes the size up to which the endpoint may be filled
      * @param vpnFreeBytes the unused part of the VPN's quota
@@ -104,7 +104,7 @@ public final class AdmissionCheck {
                     "maxMsgSize=" + settings.maxMsgSizeBytes() + " B");
         }
         long usedBytes = state.sizeBytes() + state.reservedBytes() + addedBytes;
-        // The endpoint's quota does not apply while a replay holds back new messages.
+        // The endpoint's quota does not apply while a replay keeps new messages waiting.
         if (!settings.isLastValueQueue() && !state.replay().state().holdsBack() && usedBytes + sizeBytes > limitBytes) {
             return rejection(
                     endpoint,

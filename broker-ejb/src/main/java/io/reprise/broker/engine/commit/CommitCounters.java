@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the committer's results since the broker started. Any thread may read the counters. */
+/** Counts the results of the {@link Committer} since the broker started. Any thread may read the counters. */
 public final class CommitCounters {
     private final Map<Long, Long> rejectedReplaysByEndpoint = new ConcurrentHashMap<>();
     final LongAdder published = new LongAdder();
@@ -42,7 +42,7 @@ public final class CommitCounters {
         }
     }
 
-    /** Counts an entry that has been stored. */
+    /** Counts a log entry (one commit's row) that has been stored. */
     void committed(EntryHead head, int duplicatesInEntry) {
         commits.increment();
         duplicates.add(duplicatesInEntry);

@@ -4,11 +4,11 @@ import io.reprise.broker.engine.log.EntryHead;
 import java.util.function.LongFunction;
 
 /**
- * Receives commit events for metrics and the event log. Called on the committer thread unless stated otherwise, and
- * must not block.
+ * Receives commit events for metrics and the event log. Called on the {@link Committer} thread unless stated otherwise,
+ * and must not block. An entry is the database row of one commit.
  */
 public interface CommitListener {
-    /** Called after an entry was written, with the duration of the write and the size of its head and body. */
+    /** Called after an entry was written, with the duration of the write and the size of its metadata and content. */
     void committed(long nanos, int operations, int messages, int bytes);
 
     /** Called after an entry was stored and applied. {@code endpoints} maps ids to display names. */

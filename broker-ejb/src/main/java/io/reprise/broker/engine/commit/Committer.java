@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The single thread that changes a VPN's durable state. In each cycle it takes the queued operations, decides their
- * outcomes and writes them as one log entry, which is a {@link Draft} until then. Only then does it apply the entry,
- * notify the dispatcher and complete the operations. New operations queue up during the write ({@link GroupCommit}). It
- * runs until its intake is closed or a fatal error occurs.
+ * outcomes and writes them as one log entry (a row of {@code log_entry}), which is a {@link Draft} until then. Only
+ * then does it apply the entry, notify the dispatcher and complete the operations. New operations queue up during the
+ * write ({@link GroupCommit}). It runs until its input queue ({@link Intake}) is closed or a fatal error occurs.
  */
 final class Committer implements Runnable {
     private static final System.Logger LOG = SafeLogger.of(Committer.class);
 
-    /** The size limit of an entry [LOG.md L4]. Larger content is uploaded beforehand. */
+    /** The size limit of an entry [LOG.md L4]. Larger content is stored in separate rows beforehand. */
     static final int MAX_ENTRY_BYTES = 1 << 20;
 
     private static final int MAX_OPERATIONS = 10_000;
@@ -126,7 +126,7 @@ final class Committer implements Runnable {
         }
     }
 
-    /** Sets the feed that receives the committed entries. Must be called before the committer runs. */
+    /** Sets the feed that passes committed messages to subscribers without a queue. Must be called before the committer runs. */
     void setLiveFeed(LiveFeed feed) {
         live = feed;
     }

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.commit;
 
-/** The reason why a committer stopped. */
+/** The reason why a {@link Committer} stopped. */
 public enum CommitterStopReason {
     /** The VPN was closed normally. */
     CLOSED,

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.commit;
 
-/** A short read of state on the committer thread, between two entries. It must not run application code. */
+/** A short read of state on the {@link Committer} thread, between two commits. It must not run application code. */
 final class CommitterTask extends Operation {
     private final Runnable task;
 
@@ -13,7 +13,7 @@ final class CommitterTask extends Operation {
         task.run();
     }
 
-    /** Never shares an entry with other operations. */
+    /** Never shares a commit with other operations. */
     @Override
     protected boolean decide(Draft draft) {
         return false;

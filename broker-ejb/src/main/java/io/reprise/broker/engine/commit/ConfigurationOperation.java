@@ -3,9 +3,7 @@ package io.reprise.broker.engine.commit;
 import io.reprise.broker.engine.state.VpnState;
 import java.util.function.Function;
 
-/**
- * A configuration change. The committer plans it, and writes it in an entry and a transaction of its own [LOG.md L6].
- */
+/** A configuration change. The {@link Committer} plans it, and stores it in a database transaction of its own [LOG.md L6]. */
 final class ConfigurationOperation extends Operation {
     private final Function<VpnState, ConfigurationPlan> planner;
 
@@ -22,7 +20,7 @@ final class ConfigurationOperation extends Operation {
         return planner.apply(state);
     }
 
-    /** Never shares an entry with other operations. */
+    /** Never shares a commit with other operations. */
     @Override
     protected boolean decide(Draft draft) {
         return false;

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /**
  * A validated configuration change that is ready to be written.
  *
- * @param effects the effects to record in the log entry
+ * @param effects the state changes to record in the log entry (the commit's row)
  * @param write writes the entities in the entry's transaction [LOG.md L6]
  * @param apply updates the in-memory configuration on the committer thread, after the entry is stored
  */

@@ -5,7 +5,7 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 
-/** Bounds the topic messages that await their delivery time. Used by recovery, then only by the committer. */
+/** Bounds the topic messages that await their delivery time. Used by recovery, then only by the {@link Committer}. */
 final class DelayedQuota {
     static final long MAX_BYTES = 1_000_000_000;
 

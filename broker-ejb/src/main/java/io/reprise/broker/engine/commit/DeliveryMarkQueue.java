@@ -6,10 +6,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Deliveries that an application is processing, and that the log does not record yet. Such a record, a <em>mark</em>,
- * makes the attempt count after a crash [LOG.md L24]. Most deliveries are settled first, and need no mark. The others
- * are marked in the next entry, and force an entry when they are old enough. Sessions add to the concurrent queue, and
- * the committer removes from it.
+ * Deliveries that an application is processing, and that the log does not record yet. Such a record, a <em>mark</em>, makes the attempt
+ * count after a crash [LOG.md L24]. Most deliveries are settled first, and need no mark. The others are marked in the next log entry
+ * (commit), and force one when they are old enough. Sessions add to the concurrent queue, and the {@link Committer} removes from it.
  */
 final class DeliveryMarkQueue {
     private final long minAgeNanos;

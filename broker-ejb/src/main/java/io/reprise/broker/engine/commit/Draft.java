@@ -28,17 +28,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log entry under construction. It overlays the changes of its operations on the committed state, so that each
- * operation is decided as if the earlier ones were committed [LOG.md L3]. It is discarded if it cannot be written. Used
- * only by the committer thread.
+ * The log entry (one commit's database row) under construction. It overlays the changes of its operations on the
+ * committed state, so that each operation is decided as if the earlier ones were committed [LOG.md L3]. It is discarded
+ * if it cannot be written. Used only by the {@link Committer} thread.
  */
 public final class Draft {
-    /** The maximum bytes that record one destination of a message: endpoint id, {@code lane} and expiry. */
+    /** The maximum bytes that record one destination of a message: endpoint id, lane (priority, expiry range, partition) and expiry. */
     private static final int PLACEMENT_BYTES = 21;
 
-    /**
-     * The maximum size of one initial delivery delay in an entry: tag, endpoint id, generation, message id and time.
-     */
+    /** The maximum size of one initial delivery delay in an entry: tag, endpoint id, backlog number, message id and time. */
     private static final int DELAY_BYTES = 33;
 
     /** The size of a message's metadata in an entry, without its topic and endpoint name. */
@@ -285,7 +283,7 @@ public final class Draft {
         }
     }
 
-    /** The messages retained for live subscribers do not count towards any quota. */
+    /** Adds to an endpoint's usage. Retained messages are skipped, because they do not count towards any quota. */
     private void addBytes(long endpointId, long bytes) {
         addedBytes += endpointId == VpnState.SNAPSHOTS ? 0 : bytes;
     }
@@ -406,7 +404,7 @@ public final class Draft {
         return preparedPublishers.contains(sequence);
     }
 
-    /** Records a duplicate message. It is acknowledged and not stored, but is still passed to live subscribers. */
+    /** Records a duplicate message. It is acknowledged and not stored, but is still passed to subscribers without a queue. */
     public void addDuplicate(EncodedMessage message) {
         duplicates.add(message);
     }

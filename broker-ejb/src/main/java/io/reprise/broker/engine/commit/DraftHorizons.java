@@ -14,9 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how far the log entry being built advances the delivery horizons. A horizon is the highest message id, per
- * endpoint and priority, that may reach an application without a further log write [LOG.md L24]. Used only by the
- * committer thread.
+ * Tracks how far the commit being built ({@link Draft}) advances the delivery horizons. A horizon is the highest message id, per endpoint
+ * and priority, that may reach an application without a further log write [LOG.md L24]. Used only by the committer thread.
  */
 public final class DraftHorizons {
     /** How far a horizon is moved ahead. After a crash, that many messages may have had an unrecorded delivery. */

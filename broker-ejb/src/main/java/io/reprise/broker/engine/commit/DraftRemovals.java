@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Groups the removals of the entry being built by endpoint, backlog and reason. Used only by the committer. */
+/** Groups the message removals of a {@link Draft} by endpoint, backlog and reason. Used only by the {@link Committer}. */
 final class DraftRemovals {
     private final Map<Key, Ids> byReason = new LinkedHashMap<>();
     private final Set<AckRef> removed = new HashSet<>();

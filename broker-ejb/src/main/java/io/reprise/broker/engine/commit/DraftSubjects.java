@@ -14,7 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How the entry being built changes each topic's sequence number and retained message. Committer thread only. */
+/**
+ * How the commit being built ({@link Draft}) changes the sequence number and the retained message (snapshot) of each topic (subject). Used
+ * only by the {@link Committer} thread.
+ */
 public final class DraftSubjects {
     private static final Placement SNAPSHOT =
             new Placement(VpnState.SNAPSHOTS, Lanes.backlog(Message.DEFAULT_PRIORITY, 0), 0);
@@ -45,7 +48,7 @@ public final class DraftSubjects {
         return List.of(SNAPSHOT);
     }
 
-    /** Returns a topic's sequence number and retained message, including this entry's changes. */
+    /** Returns a topic's sequence number and retained message, including this draft's changes. */
     public Head head(String subject) {
         Head drafted = changed.get(subject);
         return drafted != null ? drafted : heads.get(subject);

@@ -7,13 +7,13 @@ import io.reprise.broker.model.message.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that the publisher's thread has encoded for a log entry.
+ * A message that the publisher's thread has encoded for a log entry (one commit's database row).
  *
  * @param message the decoded message, for routing
  * @param content the stored bytes, present even if they were uploaded
  * @param crc32c the checksum of the content
  * @param sizeBytes the size that counts towards quotas
- * @param upload the upload that already holds the content; null if the content goes into the entry
+ * @param upload the separate rows that already hold large content; null if the content goes into the entry
  * @param uploadOffset the content's offset in the upload
  */
 public record EncodedMessage(

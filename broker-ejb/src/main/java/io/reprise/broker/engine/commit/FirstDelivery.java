@@ -15,7 +15,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 public final class FirstDelivery {
     private FirstDelivery() {}
 
-    /** Records the message's delay on each endpoint where it has one, in the entry that places the message. */
+    /** Records the message's delay on each endpoint where it has one, in the commit that adds the message. */
     static void delay(MessageSlot placed, VpnState state, EndpointDirectory directory, Draft draft) {
         // The sender's delivery time does not apply on a dead message queue.
         boolean deadLettered = placed.deadLetter() != null;

@@ -3,9 +3,9 @@ package io.reprise.broker.engine.commit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Decides whether the next entry waits briefly for the callers of the last one. Callers that work in a loop otherwise split into two groups
- * that take turns, so that each waits for two writes [docs/adr/0023-one-commit-at-a-time.md]. Only {@link #arrived} is thread-safe; the rest
- * is for the committer.
+ * Decides whether the {@link Committer} delays its next log entry (commit) briefly, so that the callers of the last one
+ * can join it. Callers that work in a loop otherwise split into two groups that take turns, so that each waits for two
+ * writes [docs/adr/0023-one-commit-at-a-time.md]. Only {@link #arrived} is thread-safe; the rest is for the committer.
  */
 final class GroupCommit {
     static final long MAX_WAIT_NANOS = 2_000_000;

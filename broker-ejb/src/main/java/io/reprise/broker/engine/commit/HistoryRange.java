@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The newest part of the log, from which recovery rebuilds each topic's sequence number and recent messages for live
- * subscribers [LOG.md L28]. A topic that has a message in the range has its last message there, because either no later
- * message is missing or the message lies above the checkpoint's history floor (see {@link HistoryChanges}).
+ * The newest part of the log, from which recovery rebuilds each topic's sequence number and recent messages for subscribers without a queue
+ * [LOG.md L28]. An entry is one commit's row, and its head is its metadata. A topic that has a message in the range has its last message
+ * there, because either no later message is missing or the message lies above the checkpoint's history floor (see {@link HistoryChanges}).
  */
 final class HistoryRange {
     /** This many heads fit in memory whatever their size. */

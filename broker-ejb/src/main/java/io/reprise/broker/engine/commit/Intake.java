@@ -13,9 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The committer's input queues [LOG.md L5]. Settlements are served first, and are bounded only by the deliveries in
- * flight. Publishes are bounded in bytes ({@link IntakeCapacity}), so that publishers block when the database cannot
- * keep up. Direct messages to be stored have the lowest priority ({@link PromotionLane}).
+ * The input queues of the {@link Committer}, which writes the operations in batches called log entries [LOG.md L5]. Settlements are served
+ * first, and are bounded only by the deliveries in flight. Publishes are bounded in bytes ({@link IntakeCapacity}), so that publishers
+ * block when the database cannot keep up. Direct messages to be stored have the lowest priority ({@link PromotionLane}).
  *
  * <p>Any thread may offer operations, and only the committer polls them. The queues are lock-free.
  */
@@ -40,8 +40,8 @@ public final class Intake {
 
     /**
      * @param totalKib the capacity for queued publishes
-     * @param promotionKib the capacity for queued promotions
-     * @param marks the pending delivery marks, which force an entry when they are old enough
+     * @param promotionKib the capacity for queued direct messages
+     * @param marks the deliveries in progress that are not recorded yet, which force an entry when they are old enough
      */
     Intake(int totalKib, int promotionKib, DeliveryMarkQueue marks, OperationTimeouts timeouts, MemoryBudget memory) {
         this.timeouts = timeouts;
@@ -97,7 +97,7 @@ public final class Intake {
             if (closed != null) {
                 operation.withdraw(closed);
             }
-            // The first message in the lane also wakes the committer, which may be parked without a timeout.
+            // The first queued direct message also wakes the committer, which may be parked without a timeout.
             if (promotions.isFirst(operation) || promotions.nanosUntilDue(System.nanoTime()) <= 0) {
                 wake();
             }
@@ -133,7 +133,7 @@ public final class Intake {
         }
         while (true) {
             Operation next = settlements.poll();
-            // Closing hands queued publishes to the next owner. Storing a later one here would reorder them.
+            // After a close, queued publishes go to the VPN's next owner. Storing a later one here would reorder them.
             if (next == null && closedWith == null) {
                 next = publishes.poll();
                 if (next != null) {

@@ -6,9 +6,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * The capacity of one intake queue, as a semaphore of KiB. Any thread acquires capacity, and the committer releases it.
- */
+/** The capacity of one {@link Intake} queue, as a semaphore of KiB. Any thread acquires it, and the {@link Committer} releases it. */
 final class IntakeCapacity {
     /** A queue may hold this many bytes regardless of what other VPNs have queued. */
     private static final long GUARANTEED_BYTES = 1 << 20;

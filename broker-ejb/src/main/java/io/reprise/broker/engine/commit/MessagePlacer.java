@@ -10,7 +10,7 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 
 /**
- * Adds messages to a draft entry, with their delivery delays. On a last-value queue, the new message replaces the
+ * Adds messages to a {@link Draft}, with their delivery delays. On a last-value queue, the new message replaces the
  * previous one. Used only by the committer thread.
  */
 public final class MessagePlacer {

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to the committer, which moves from QUEUED through TAKEN to SETTLED [LOG.md L5]. The caller's thread creates
- * it and waits for it, and the committer takes and settles it. State changes are atomic.
+ * A request to the {@link Committer}, which stores many requests in one log entry (commit). It moves from QUEUED through TAKEN to SETTLED
+ * [LOG.md L5]. The caller's thread creates it and waits for it, and the committer takes and settles it. State changes are atomic.
  */
 public abstract class Operation implements PendingOutcomeSpi {
     private final AtomicReference<OperationState> state = new AtomicReference<>(OperationState.QUEUED);
@@ -46,12 +46,12 @@ public abstract class Operation implements PendingOutcomeSpi {
         return 64;
     }
 
-    /** Returns the intake capacity that the operation uses; 0 if it is exempt from back pressure. */
+    /** Returns the {@link Intake} capacity that the operation uses; 0 if it is exempt from back pressure. */
     protected int intakeKib() {
         return 0;
     }
 
-    /** Returns the uploaded content that the operation keeps in memory, which {@link #entryBytes} leaves out. */
+    /** Returns the separately stored (uploaded) content that the operation keeps in memory, which {@link #entryBytes} leaves out. */
     protected long uploadedBytes() {
         return 0;
     }

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** The state of an operation [LOG.md L5]; see docs/reference/state-machine.md. */
 public enum OperationState {
-    /** The operation waits for the committer, and its caller may still withdraw it. */
+    /** The operation waits for the {@link Committer}, and its caller may still withdraw it. */
     QUEUED,
     /** The committer has taken the operation. A caller that times out now gets an unknown outcome. */
     TAKEN,

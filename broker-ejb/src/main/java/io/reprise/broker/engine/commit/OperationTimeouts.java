@@ -14,7 +14,7 @@ final class OperationTimeouts {
         this.timer = timer;
     }
 
-    /** The operations of a VPN share one time limit, so a timer that is already set is early enough. */
+    /** All operations of a VPN have the same time limit, so a timer that is already set fires before this deadline. */
     void watch(Operation operation, long timeoutNanos) {
         deadlinesNanos.putIfAbsent(operation, System.nanoTime() + timeoutNanos);
         schedule(timeoutNanos);

@@ -8,9 +8,8 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
 
 /**
- * Decides how full an endpoint may get. An endpoint that discards its oldest messages accepts new ones even when it is
- * full, and the oldest are discarded right after the entry is stored. Meanwhile it may exceed its quota by a bounded
- * amount [ADR 9]. Used only by the committer thread.
+ * Decides how full an endpoint may get. An endpoint that discards its oldest messages accepts new ones even when it is full, and the oldest
+ * are discarded right after the commit. Meanwhile it may exceed its quota by a bounded amount [ADR 9]. Used only by the committer thread.
  */
 public final class OverflowControl {
     private final VpnDispatch dispatch;
@@ -23,7 +22,7 @@ public final class OverflowControl {
      * Returns the size up to which one work unit may fill an endpoint. If the endpoint discards its oldest messages, a
      * unit within the quota is accepted unless the backlog already exceeds the tolerated excess.
      *
-     * @param draftBytes the bytes that the entry being built has added so far, without this unit
+     * @param draftBytes the bytes that the commit being built has added so far, without this unit
      */
     public long limitBytes(EndpointConfig endpoint, EndpointState state, long draftBytes) {
         long quotaBytes = endpoint.settings().maxSpoolBytes();

@@ -16,11 +16,10 @@ import java.util.Set;
 
 /**
  * Holds publishes for which the replay log has no space, even after trimming. They wait for a limited time while the
- * committer continues with other work [LOG.md L17].
+ * {@link Committer} continues with other work [LOG.md L17].
  *
- * <p>Order is preserved: later messages of the same publisher wait behind a parked one, and all publishers without an
- * id count as one. Direct messages on the topic of a parked message also wait [LOG.md L28]. Used only by the committer
- * thread.
+ * <p>Order is preserved: later messages of the same publisher wait behind a parked one, and all publishers without an id count as
+ * one. Direct messages on the topic of a parked message also wait [LOG.md L28]. Used only by the committer thread.
  */
 public final class ParkedPublishes {
     private static final Key ANONYMOUS_PUBLISHER = new Key(false, "");
@@ -210,7 +209,7 @@ public final class ParkedPublishes {
         unreportedRejections += messages;
     }
 
-    /** Reports the rejections to the listener. Called once per entry. */
+    /** Reports the rejections to the listener. Called once per commit. */
     void reportRejections() {
         if (unreportedRejections > 0) {
             listener.logOverQuota(unreportedRejections);

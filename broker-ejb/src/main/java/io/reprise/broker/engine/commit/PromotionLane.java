@@ -8,10 +8,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded, low-priority queue of direct messages to be stored (<em>promoted</em>) for endpoints and the replay log.
- * While guaranteed messages are being published, a few promoted messages join each of their entries, and get no entry
- * of their own that would delay them. Any thread may offer, and only the committer polls. The queue is lock-free, and
- * an {@link IntakeCapacity} bounds it.
+ * A bounded, low-priority queue of direct messages to be stored (<em>promoted</em>) for endpoints and the replay log. While guaranteed
+ * messages are being published, a few promoted messages join each of their commits (log entries), and get no commit of their own that would
+ * delay them. Any thread may offer, and only the {@link Committer} polls. The queue is lock-free, and an {@link IntakeCapacity} bounds it.
  */
 final class PromotionLane {
     /** The limit for promoted messages in an entry that they share with guaranteed messages. */
@@ -57,7 +56,7 @@ final class PromotionLane {
         ownEntryFromNanos = nowNanos + YIELD_NANOS;
     }
 
-    /** Returns how long the committer may sleep; {@link Long#MAX_VALUE} if this lane is empty. */
+    /** Returns how long the committer may sleep; {@link Long#MAX_VALUE} if this queue is empty. */
     long nanosUntilDue(long nowNanos) {
         return waiting.isEmpty() ? Long.MAX_VALUE : ownEntryFromNanos - nowNanos;
     }

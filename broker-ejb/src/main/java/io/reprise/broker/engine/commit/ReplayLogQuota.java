@@ -7,9 +7,9 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.topic.TopicName;
 
 /**
- * Enforces the replay log's quota [LOG.md L17]. The entry that logs new messages also trims as many of the oldest
- * entries as necessary. Space reserved by prepared XA branches counts as used, so that their commit never has to wait.
- * Used only by the committer thread.
+ * Enforces the replay log's quota [LOG.md L17]. The commit that adds messages also trims as many of the oldest as
+ * necessary, in whole entries (the messages of one commit). Space reserved by prepared XA branches counts as used, so
+ * that their commit never has to wait. Used only by the committer thread.
  */
 public final class ReplayLogQuota {
     private final VpnState state;

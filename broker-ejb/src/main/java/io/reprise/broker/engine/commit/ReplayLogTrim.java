@@ -7,11 +7,11 @@ import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.VpnState;
 import java.util.List;
 
-/** Builds the effects that trim the replay log [LOG.md L17]. Used only by the committer thread. */
+/** Builds the log records (effects) that trim the replay log [LOG.md L17]. Used only by the {@link Committer} thread. */
 public final class ReplayLogTrim {
     private ReplayLogTrim() {}
 
-    /** Returns the log size above which the oldest entries are trimmed. */
+    /** Returns the log size above which the oldest messages are trimmed. */
     static long thresholdBytes(long quotaBytes) {
         return quotaBytes - quotaBytes / 10;
     }

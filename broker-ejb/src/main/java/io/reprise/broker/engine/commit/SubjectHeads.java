@@ -93,7 +93,7 @@ public final class SubjectHeads {
         }
     }
 
-    /** Updates the subjects from an entry that has been stored. */
+    /** Updates the subjects from a log entry (commit) that has been stored. */
     void committed(EntryHead head) {
         delayed.committed(head);
         for (MessageSlot slot : head.messages()) {

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds the live state of topics from the log's metadata: all retained messages (snapshots), and the newest messages
- * from the {@link HistoryRange} [LOG.md L28]. Runs on the recovery thread, before the VPN serves clients.
+ * Rebuilds what subscribers without a queue need from the metadata of log entries (commits): all retained messages (snapshots),
+ * and the newest messages from the {@link HistoryRange} [LOG.md L28]. Runs on the recovery thread, before the VPN serves clients.
  */
 final class SubjectRecovery {
     private static final System.Logger LOG = SafeLogger.of(SubjectRecovery.class);

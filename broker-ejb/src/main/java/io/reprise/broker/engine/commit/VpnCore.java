@@ -43,9 +43,9 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The running engine of a VPN during one ownership epoch: its state, routing, delivery and committer, with the methods
- * that submit work to the committer. It is created from a recovered state, and is unusable once its committer has
- * stopped. Thread-safe.
+ * The running engine of a VPN while this server owns it: its state, routing, delivery and {@link Committer}, the thread
+ * that stores all changes as log entries (one row per commit). It is created from a recovered state, and is unusable
+ * once its committer has stopped. Thread-safe.
  */
 public final class VpnCore {
     private final VpnStore store;
@@ -259,8 +259,8 @@ public final class VpnCore {
     }
 
     /**
-     * Restores the retained and recent messages of topics into a live feed, and registers it for new entries. Must be
-     * called before the committer runs. Reads from the database.
+     * Restores the retained and recent messages of topics for subscribers without a queue, and registers their feed for
+     * new entries. Must be called before the committer runs. Reads from the database.
      */
     public void attachLiveFeed(LiveFeed feed) {
         new SubjectRecovery(store, state, heads, feed, directory.vpn().row().originCommitNo())
@@ -298,7 +298,7 @@ public final class VpnCore {
         });
     }
 
-    /** Returns the hook through which delivery wakes the replay feeders. */
+    /** Returns the hook through which delivery wakes the tasks that add replayed messages to endpoints. */
     public ReplayWakeup replays() {
         return replays;
     }
@@ -308,7 +308,7 @@ public final class VpnCore {
         return write(draft -> draft.addEffect(new Quiesced()));
     }
 
-    /** Marks the unsettled deliveries in the log before a shutdown, so that they count as attempts. */
+    /** Stores the unsettled deliveries before a shutdown, so that they count as attempts. */
     public PendingOutcome recordUnsettledDeliveries() {
         intake.markRegardlessOfAge();
         return write(draft -> {});
@@ -344,7 +344,7 @@ public final class VpnCore {
         return offer(new CommitterTask(() -> task.accept(state), timeoutMillis()));
     }
 
-    /** Queues an operation for the committer. A publish may block until the intake has capacity. */
+    /** Queues an operation for the committer. A publish may block until the {@link Intake} has capacity. */
     public <O extends Operation> O offer(O operation) {
         intake.offer(operation, timeoutMillis());
         return operation;

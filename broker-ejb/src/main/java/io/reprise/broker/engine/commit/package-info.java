@@ -1,4 +1,4 @@
-/** The committer, which decides, writes and applies log entries, and the operations that are submitted to it. */
+/** The committer, a VPN's single writer thread, and the operations that it decides and stores as log entries (one row per commit). */
 @NullMarked
 package io.reprise.broker.engine.commit;
 

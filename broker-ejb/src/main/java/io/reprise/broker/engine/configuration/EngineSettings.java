@@ -47,7 +47,7 @@ public record EngineSettings(
                 configuration.number(EngineKeys.MEMORY_BUDGET) * MIB);
     }
 
-    /** Returns a budget in which the configured cache and intake of one VPN fit, unless the budget is configured too. */
+    /** Returns a memory budget. Unless its size is configured, it is large enough for the cache and publish queue of one VPN. */
     public MemoryBudget newMemoryBudget(Executor executor) {
         MemoryBudget budget = new MemoryBudget(memoryBytes, executor);
         budget.allowFor(cacheBytes);

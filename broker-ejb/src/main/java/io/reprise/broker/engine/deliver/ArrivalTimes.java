@@ -16,8 +16,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds when the first message of an endpoint arrived. Statistics must stay available while the database is not, so an uncached entry is
- * read in the background, one at a time, and the caller waits only briefly. Thread-safe.
+ * Finds when the first message of an endpoint arrived. Statistics must stay available while the database is not, so a
+ * time that is not cached is read in the background, one at a time, and the caller waits only briefly. Thread-safe.
  */
 public final class ArrivalTimes {
     private static final long WAIT_MILLIS = 250;
@@ -66,7 +66,7 @@ public final class ArrivalTimes {
             reading = CompletableFuture.runAsync(task, background);
             reading.get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException | RejectedExecutionException failure) {
-            // Health checks and alarms report the cause. One corrupt entry must not hide the other endpoints' times.
+            // Health checks and alarms report the cause. One corrupt row must not hide the other endpoints' times.
             if (!(failure.getCause() instanceof BrokerException)) {
                 retryAtNanos = System.nanoTime() + BACKOFF_NANOS;
             }

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
-/** How a delivery relates to the others in its transaction. See ADR 31. */
+/** How a delivery relates to the others in a consumer's batch, which is several deliveries in one transaction (ADR 31). */
 enum BatchRole {
     /** The consumer does not use batches. */
     NONE,
@@ -12,8 +12,8 @@ enum BatchRole {
     MEMBER;
 
     /**
-     * Returns whether more deliveries may join the batch. Such a delivery is never marked in the log, because marked
-     * deliveries count as attempts after a crash.
+     * Returns whether more deliveries may join the batch. Such a delivery is never stored as being in progress, because
+     * it would then count as an attempt after a crash.
      */
     boolean isShareable() {
         return this == FIRST || this == MEMBER;

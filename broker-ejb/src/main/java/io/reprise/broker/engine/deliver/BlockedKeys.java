@@ -39,7 +39,7 @@ final class BlockedKeys {
         }
     }
 
-    /** Returns a message whose key must be known before a claimed one is admitted; {@link FreeMessages#NONE} if there is none. */
+    /** Returns a blocking message whose key must be read before this one can be delivered; {@link FreeMessages#NONE} if there is none. */
     long nextUnidentified(long claimedMsgId) {
         int partition = free.partitionOf(claimedMsgId);
         long[] row = unidentified.isEmpty() ? null : unidentified.higher(partition, BEFORE_ALL);

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The messages that sessions have taken and not yet settled. Guarded by the {@link DispatchMonitor}. */
+/** The messages that sessions have taken (claimed) and not yet settled. Guarded by the {@link DispatchMonitor}. */
 final class Claims {
     private final Map<Long, Claim> inFlight = new HashMap<>();
     /** Deliveries of open sessions in prepared XA branches. They count as running: a rollback would return them. */
@@ -72,7 +72,7 @@ final class Claims {
         return claim != null && claim.session == session;
     }
 
-    /** Returns whether this is the message's current delivery. A replay that started and failed since has ended it. */
+    /** Returns whether this is the message's current delivery. It is not if a replay has since started and failed. */
     boolean isClaimedBy(EngineDelivery delivery) {
         Claim claim = inFlight.get(delivery.msgId());
         return claim != null && claim.delivery == delivery;
@@ -193,7 +193,7 @@ final class Claims {
                 .map(Map.Entry::getKey);
     }
 
-    /** Returns the deliveries that have been presented to application code. */
+    /** Returns the deliveries that have been passed to application code. */
     List<EngineDelivery> presented() {
         List<EngineDelivery> result = new ArrayList<>();
         for (Claim claim : inFlight.values()) {

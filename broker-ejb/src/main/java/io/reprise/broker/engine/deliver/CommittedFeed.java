@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 
 /**
- * Applies committed changes to an endpoint's dispatch state. The committer calls it after each entry is stored.
- * Recovery calls {@link #load} before clients are served, and sessions call {@link #attemptNotStored}. Guarded by the
- * {@link DispatchMonitor}.
+ * Applies committed changes to an endpoint's dispatch state. The VPN's commit thread calls it after each commit.
+ * Recovery calls {@link #load} before clients are served, and sessions call {@link #attemptNotStored}. A <em>lane</em>
+ * encodes a message's priority and partition. Guarded by the {@link DispatchMonitor}.
  */
 final class CommittedFeed {
     private final DispatchMonitor monitor;
@@ -27,7 +27,7 @@ final class CommittedFeed {
 
     /**
      * Loads the recovered backlog. Deliveries that the log recorded as in progress before the restart count as
-     * attempts, as the committer's first entry will record.
+     * attempts, which the first commit after recovery will store.
      *
      * @param inDoubtAcks the messages that prepared XA branches acknowledge
      * @param lastMsgId the last message id assigned so far

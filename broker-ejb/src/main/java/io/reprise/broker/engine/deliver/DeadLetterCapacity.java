@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 /**
- * An estimate of which messages can be dead-lettered from an endpoint now. The committer makes the actual decision.
+ * An estimate of which messages can be dead-lettered from an endpoint now. The VPN's commit thread makes the actual decision.
  *
  * @param freeBytes the free space of the dead message queue; negative if it accepts nothing
  * @param deletesIneligible whether messages that are not eligible for that queue are deleted

@@ -11,7 +11,7 @@ public interface DeliveryPolicy {
     /** Whether a message that has had this many deliveries is dead-lettered instead of delivered again. */
     boolean isExhausted(int deliveries);
 
-    /** Called once for a message that a session takes and dead-letters, because it {@link #isExhausted} already. */
+    /** Called once for a message that is dead-lettered as a session takes it, because it already {@link #isExhausted is exhausted}. */
     void exhaustedWhenClaimed(long msgId, int deliveries);
 
     /** Returns how long a message waits after its delivery with this number has failed; 0 if it is offered at once. */

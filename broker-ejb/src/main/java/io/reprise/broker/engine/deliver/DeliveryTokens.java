@@ -17,8 +17,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the deliveries of one ownership epoch by token. An acknowledged delivery is removed at once. Any other stays as long as its
- * endpoint or its consumer refers to it, because a late acknowledgement must still be recognised. Thread-safe.
+ * Finds the deliveries made since this server took the VPN over (one epoch) by their ids (tokens). An acknowledged
+ * delivery is removed at once. Any other stays as long as its endpoint or its consumer refers to it, because a late
+ * acknowledgement must still be recognised. Thread-safe.
  */
 public final class DeliveryTokens {
     private static final int SEQUENCE_BITS = 43;
@@ -39,7 +40,7 @@ public final class DeliveryTokens {
         }
     }
 
-    /** Returns the start of a range of tokens that no other epoch or link in this JVM uses. */
+    /** Returns the start of a range of tokens that no other epoch or cluster link in this JVM uses. */
     public static long reserveRange() {
         return (long) (EPOCHS.incrementAndGet() & EPOCH_MASK) << SEQUENCE_BITS;
     }

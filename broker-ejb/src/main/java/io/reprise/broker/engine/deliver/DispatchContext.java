@@ -11,12 +11,12 @@ import java.util.function.BooleanSupplier;
  * @param originBits the half of each {@code replicationGroupMsgId} that identifies the VPN
  * @param reader reads messages from the log
  * @param sink submits the changes that must be stored
- * @param wakeUps runs the sessions' wake-up callbacks, which must not run on the committer thread [LOG.md L5]
+ * @param wakeUps runs the sessions' wake-up callbacks, which must not run on the VPN's commit thread [LOG.md L5]
  * @param timer offers delayed messages when they are due
- * @param replays wakes the replay feeders
+ * @param replays wakes the tasks that add replayed messages
  * @param clock the time source for expiry and delays
  * @param tokens finds deliveries for settlement
- * @param mayPresent false while another broker could have taken the VPN over [LOG.md L10]
+ * @param mayPresent false, which stops deliveries, while another broker could have taken the VPN over [LOG.md L10]
  */
 public record DispatchContext(
         String vpn,

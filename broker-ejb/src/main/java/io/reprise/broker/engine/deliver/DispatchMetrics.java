@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.deliver;
 
 /**
- * A snapshot of an endpoint's delivery metrics.
+ * An endpoint's delivery metrics at one moment.
  *
- * @param buffered messages that are prefetched and not yet presented to the application
- * @param inFlight unsettled messages that are presented or being read
+ * @param buffered messages that are prefetched and not yet passed to the application
+ * @param inFlight unsettled messages that the application has, or that are being read
  * @param inDoubt messages acknowledged in prepared XA branches
  * @param held messages that are corrupt or cannot be dead-lettered
  * @param delayed messages that wait for their delivery time

@@ -48,7 +48,7 @@ final class DispatchMonitor {
         return config;
     }
 
-    /** Returns which backlog holds each message id. The committer updates it. Does not need the monitor. */
+    /** Returns which backlog holds each message id. The commit thread updates it. Does not need the monitor. */
     BacklogGenerations backlogs() {
         return backlogs;
     }
@@ -117,7 +117,7 @@ final class DispatchMonitor {
         messages.free().reassignPartitions();
     }
 
-    /** Returns whether the delivery is from the message's current backlog. A replay's start or failure changes it. */
+    /** Returns whether the delivery is from the message's current backlog. A replay's start or failure replaces the backlog. */
     boolean isCurrent(EngineDelivery delivery) {
         return isCurrent(delivery.ref());
     }

@@ -18,13 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Dispatches the messages of one endpoint. It tracks which messages are free or in flight, and which sessions are
- * waiting. None of this is durable; it is rebuilt from the VPN's state.
+ * Dispatches the messages of one endpoint. It tracks which messages are ready for delivery or in flight, and which sessions are waiting.
+ * None of this is durable; it is rebuilt from the VPN's state.
  *
- * <p>The work is divided by calling thread: {@link CommittedFeed} for the committer, {@link SessionDispatcher} for
- * sessions, and {@link RemovalReservations} for background tasks and administrators. This class manages flows and
- * metrics, for any thread. One {@link DispatchMonitor} guards all parts. It is held briefly and never during I/O, and
- * sessions are signalled outside it.
+ * <p>The work is divided by calling thread: {@link CommittedFeed} for the VPN's commit thread, {@link SessionDispatcher} for sessions, and
+ * {@link RemovalReservations} for background tasks and administrators. This class manages flows and metrics, for any thread. One
+ * {@link DispatchMonitor} guards all parts. It is held briefly and never during I/O, and sessions are signalled outside it.
  */
 public final class EndpointDispatch {
     private final DispatchMonitor monitor;
@@ -74,7 +73,7 @@ public final class EndpointDispatch {
         return reservations;
     }
 
-    /** Returns which backlog holds each of the endpoint's message ids. The committer updates it. */
+    /** Returns which backlog holds each of the endpoint's message ids. The commit thread updates it. */
     BacklogGenerations backlogs() {
         return monitor.backlogs();
     }
@@ -186,7 +185,7 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Returns a message's priority, partition and expiry here: as stored, or derived for a replayed copy. */
+    /** Returns a message's priority, partition and expiry on this endpoint: as stored, or derived for a replayed copy. */
     public Placement placement(MessageSlot slot) {
         Placement stored = storedPlacement(slot);
         long expirationMillis = config().expirationMillis(stored.expirationMillis());
@@ -294,12 +293,12 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Returns a summary of the stored backlog as of the last entry. Never blocks. */
+    /** Returns a summary of the stored backlog as of the last commit. Never blocks. */
     public EndpointSummary storedSummary() {
         return storedSummary;
     }
 
-    /** Updates the summary after an entry has changed the backlog. */
+    /** Updates the summary after a commit has changed the backlog. */
     void storedSummary(EndpointSummary summary) {
         storedSummary = summary;
         traffic().raise(Statistic.MSG_SPOOL_PEAK_USAGE, summary.sizeBytes());

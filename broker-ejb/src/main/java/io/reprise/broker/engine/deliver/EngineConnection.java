@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The consumer links of one remote connection. Its monitor guards them; it is taken before a {@link DispatchMonitor},
- * and never held across I/O.
+ * The consumers ({@link RemoteLink}s) of one AMQP or MQTT connection. Its monitor guards them; it is taken before a
+ * {@link DispatchMonitor}, and never held across I/O.
  */
 public final class EngineConnection implements ConsumerConnection {
 
@@ -32,7 +32,7 @@ public final class EngineConnection implements ConsumerConnection {
 
     @Override
     public synchronized void end(ConnectionEnd how) {
-        // An unfinished transaction shows which messages the consumer was processing, so no other one is suspected.
+        // An unfinished transaction shows which messages the consumer was processing, so no other message is blamed.
         boolean blame = how == ConnectionEnd.LOST && enlisted.isEmpty();
         List.copyOf(enlisted).forEach(EngineDelivery::fail);
         if (how != ConnectionEnd.CLOSED) {

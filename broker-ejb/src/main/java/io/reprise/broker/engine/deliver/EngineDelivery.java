@@ -30,7 +30,7 @@ public final class EngineDelivery implements Delivery {
         PRESENTED,
         /** Part of a submitted work unit whose outcome is pending. */
         SETTLING,
-        /** Failed while its work unit was pending. The failure takes effect only if that unit is rejected. */
+        /** Failed while its work unit was pending. The failure takes effect only if that work unit is rejected. */
         SETTLING_ELSE_FAIL,
         /** The attempt has failed. The count is being stored, and the message will then be offered again. */
         FAILING,
@@ -118,7 +118,7 @@ public final class EngineDelivery implements Delivery {
         return Objects.requireNonNull(message, "The content of a sent delivery is not retained");
     }
 
-    /** Hands the message to the returned object, and drops this one's reference to it. */
+    /** Moves the message into the returned object, so that its content is not kept in memory while the delivery is unsettled. */
     SentDelivery detachContent() {
         SentDelivery sent = new SentDelivery(this, message());
         message = null;
@@ -223,7 +223,7 @@ public final class EngineDelivery implements Delivery {
         batchRole = role;
     }
 
-    /** Presents it as the next message of a batch; false if it must not be presented to the application. */
+    /** Passes the delivery to the application as the next message of a batch. Returns false if the application must not get it. */
     boolean joinBatch(EngineDelivery previous) {
         batchRole = BatchRole.MEMBER;
         boolean joined = session.dispatch().sessionDispatcher().present(this);
@@ -271,7 +271,7 @@ public final class EngineDelivery implements Delivery {
         return strikesAfterLoss.isPresent() ? DeathReason.CONSUMER_LOST : DeathReason.REDELIVERY;
     }
 
-    /** Like {@link #beginSettling}, but also reports a remote delivery as answered, even if that returns false. */
+    /** Like {@link #beginSettling}, and tells a remote consumer's connection that the delivery has an outcome, even on false. */
     boolean beginAcknowledging() {
         boolean begun = beginSettling();
         reportOutcome();
@@ -311,8 +311,8 @@ public final class EngineDelivery implements Delivery {
     }
 
     /**
-     * Called before the committer marks the delivery in the log. Returns false if no mark is needed any more. In a race
-     * with a thread that gives the delivery back, at least one of the two sees the other's change.
+     * Called before the commit thread marks the delivery in the log. Returns false if no mark is needed any more. In a
+     * race with a thread that gives the delivery back, at least one of the two sees the other's change.
      */
     public boolean beginMarking() {
         if (marked || !isPresented() || batchRole.isShareable()) {
@@ -339,7 +339,7 @@ public final class EngineDelivery implements Delivery {
         return session.isSuperseded(this);
     }
 
-    /** Whether the start or end of a replay took its message away. */
+    /** Whether the start or end of a replay removed its message from the endpoint. */
     public boolean isVoided() {
         return voided;
     }

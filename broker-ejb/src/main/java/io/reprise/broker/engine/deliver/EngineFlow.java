@@ -137,7 +137,7 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
         sessions.remove(session);
     }
 
-    /** Returns how many unpresented messages each session may have; 0 disables prefetching. */
+    /** Returns how many messages a session may have that the application has not seen yet; 0 disables prefetching. */
     int prefetch(EndpointConfig config) {
         return request.prefetch().over(config.settings().prefetch()).ahead(config.kind());
     }

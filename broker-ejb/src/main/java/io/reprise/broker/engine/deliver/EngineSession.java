@@ -119,8 +119,8 @@ final class EngineSession implements ConsumerSession {
     @Override
     public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
         for (long skipped = 0; ; skipped++) {
-            // Many messages may have to wait for an earlier one with their key. The next call continues behind those
-            // that this one has skipped.
+            // Many messages may be waiting for an earlier one with their key, so limit the search. The next call
+            // continues behind those that this call has skipped.
             if (isEnded() || (skipped >= SelectiveClaim.MIN_MESSAGES && isPartitioned() && timedOut.getAsBoolean())) {
                 return null;
             }
@@ -163,7 +163,7 @@ final class EngineSession implements ConsumerSession {
     @Override
     public @Nullable Delivery extendBatch(Delivery previous) {
         EngineDelivery last = find(previous.token());
-        // The transaction is open, so a selector looks only at the next few messages.
+        // The consumer's transaction is open and must not be kept waiting, so a selector tests only a few messages.
         EngineDelivery next = last != null && last.batchRole().isShareable() ? takeNow(() -> true) : null;
         if (next == null || joinBatch(next, previous)) {
             return next;
@@ -291,10 +291,9 @@ final class EngineSession implements ConsumerSession {
     }
 
     /**
-     * Records a delivery in the log before it starts, and waits for the outcome [LOG.md L24].
+     * Stores the delivery attempt in the database before the application gets the message, and waits for the outcome [LOG.md L24].
      *
-     * @throws BrokerException if the write is rejected or its outcome is unknown; in the latter case the record may
-     *     have to be withdrawn
+     * @throws BrokerException if the write is rejected or its outcome is unknown; in the latter case the record may have to be withdrawn
      */
     private static void storeMark(PendingDeliveryMark mark, EngineDelivery delivery) {
         CommitOutcome outcome =
@@ -397,9 +396,7 @@ final class EngineSession implements ConsumerSession {
         return dispatch.context().sink().fail(delivery);
     }
 
-    /**
-     * Stores a failed attempt from another thread, because the committer must never add to its own intake [LOG.md L5].
-     */
+    /** Stores a failed attempt from another thread, because the commit thread must never add to its own queue [LOG.md L5]. */
     void storeFailedAttemptAsync(EngineDelivery delivery) {
         try {
             dispatch.context().wakeUps().execute(() -> storeFailedAttempt(delivery));
@@ -409,7 +406,7 @@ final class EngineSession implements ConsumerSession {
         }
     }
 
-    /** Handles a rejected acknowledgement. The application still has the delivery, so the log must record it. */
+    /** Handles a rejected acknowledgement. The application still has the delivery, so it must be stored as in progress. */
     void presentedAgain(EngineDelivery delivery) {
         if (!delivery.wasSent()) {
             dispatch.context().sink().presented(delivery);

@@ -6,9 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A size-bounded LRU cache of log entries. Eviction is by recency, not frequency, because a log is read sequentially: a
- * frequency-based policy such as TinyLFU would keep consumed entries and evict read-ahead entries before their use.
- * Thread-safe; its monitor is held only briefly.
+ * A size-bounded LRU cache of log entries, each holding the messages of one commit. Eviction is by recency, not
+ * frequency, because a log is read sequentially: a frequency-based policy such as TinyLFU would keep consumed entries
+ * and evict read-ahead entries before their use. Thread-safe; its monitor is held only briefly.
  */
 final class EntryCache {
     private final long maxBytes;

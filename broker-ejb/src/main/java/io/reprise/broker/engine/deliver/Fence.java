@@ -5,8 +5,8 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 
 /**
- * A fencing token in the form of a delivery without a message. Acknowledging it has no effect while the owner that
- * issued it still serves the VPN, and rejects the work unit afterwards.
+ * A fencing token in the form of a delivery without a message. Acknowledging it has no effect while the server that
+ * issued it still owns the VPN. After that, the transaction that acknowledges it is rejected.
  */
 public class Fence implements Delivery {
     private final long token;

@@ -19,7 +19,7 @@ final class HeldDeadMessages {
 
     private final PackedTable messages = new PackedTable(1);
 
-    /** A lower bound for each column. If a message with these values would stay held, all messages do. */
+    /** A lower bound for each value recorded per message. If a message with these values would stay held, all messages do. */
     private long[] minimums = unbounded();
 
     private Object version = new Object();

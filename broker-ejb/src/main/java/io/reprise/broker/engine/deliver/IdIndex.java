@@ -26,7 +26,7 @@ final class IdIndex {
     /** The shared limit is checked whenever an index has grown by this many messages. */
     static final int GROWTH_MESSAGES = 1024;
 
-    /** All indexes on this heap. Those of deleted endpoints and ended epochs count until they are collected. */
+    /** All indexes on this heap. Those of deleted endpoints and closed VPNs count until they are collected. */
     private static final Set<IdIndex> ALL = Collections.newSetFromMap(new WeakHashMap<>());
 
     private final FreeMessages free;
@@ -38,7 +38,7 @@ final class IdIndex {
     /** Rows of {@link #key} and message id. */
     private final PackedTable byHash = new PackedTable(2);
 
-    /** Per priority: every free message up to this one is indexed or {@link #late}. */
+    /** Per priority: every deliverable (free) message up to this one is indexed or {@link #late}. */
     private final long[] freeIndexedTo = new long[Lanes.PRIORITIES];
 
     /** Priority and id of unindexed messages that became free behind {@link #freeIndexedTo}. */
@@ -62,7 +62,7 @@ final class IdIndex {
         return ids.stream().mapToLong(IdIndex::hash).sorted().toArray();
     }
 
-    /** Fits three bytes. Among eight million ids, a look-up has one false hit on average. */
+    /** Returns a hash that fits in three bytes. Among eight million ids, a look-up has one false hit on average. */
     private static long hash(@Nullable String id) {
         return id == null ? NO_ID : 1 + ((id.hashCode() * 0x9E3779B9) >>> 9);
     }
@@ -149,7 +149,7 @@ final class IdIndex {
         return allIndexedTo[priority];
     }
 
-    /** This stays true: messages reach an endpoint in id order, and a replay starts a new index. */
+    /** No unindexed message can appear below this id later: messages arrive in id order, and a replay starts a new index. */
     void markAllIndexedTo(int priority, long msgId) {
         allIndexedTo[priority] = Math.max(allIndexedTo[priority], msgId);
     }

@@ -12,7 +12,7 @@ public final class IdSearch {
     private final DispatchMonitor monitor;
     private final long[] hashes;
 
-    /** A replay replaces the endpoint's index. The browser has then missed the start of the new one. */
+    /** The index when the search began. If a replay replaces it, this browser has not seen the new index's first messages. */
     private final IdIndex original;
 
     private boolean indexedAll = true;
@@ -50,7 +50,7 @@ public final class IdSearch {
         }
     }
 
-    /** Must be called for each visited message, in order. The message is null if excluded or unreadable. */
+    /** Must be called for each message that the browser visits, in order. The message is null if excluded or unreadable. */
     public void visited(int lane, long msgId, @Nullable Message message) {
         synchronized (monitor) {
             indexedAll = indexedAll

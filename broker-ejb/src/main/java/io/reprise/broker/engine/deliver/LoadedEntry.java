@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A cached log entry: its messages' metadata, its body if that was read, and its read count. Thread-safe. */
+/** A cached log entry (one commit's messages): their metadata, their content (body) if it was read, and a read count. Thread-safe. */
 public final class LoadedEntry {
     private static final int SLOT_WEIGHT_BYTES = 200;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link ClusterLock}s of one ownership epoch. Thread-safe; holders are called without its monitor. */
+/** The {@link ClusterLock}s of a VPN, which last while this server owns it. Thread-safe; holders are called without its monitor. */
 public final class LockTable {
     private final Fence fence;
     private final Map<String, Held> byName = new HashMap<>();
@@ -43,7 +43,7 @@ public final class LockTable {
         return term.get();
     }
 
-    /** Changes the {@link #term}. Call it after the locks of a disconnected node have been released. */
+    /** Changes the {@link #term}, to show that a node may have left work unfinished. Call it after releasing a lost node's locks. */
     public void linkEnded() {
         term.incrementAndGet();
     }

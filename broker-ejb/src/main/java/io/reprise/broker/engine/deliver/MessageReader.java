@@ -18,9 +18,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads messages from the log through a bounded cache of entries. Newly committed entries are cached, so a consumer
- * that keeps up causes no reads, and a backlog of any size needs no more memory than the cache. Thread-safe; a cache
- * miss blocks on the database.
+ * Reads messages from the database through a bounded cache of log entries, each holding the messages of one commit.
+ * Newly committed entries are cached, so a consumer that keeps up causes no reads, and a backlog of any size needs no
+ * more memory than the cache. Thread-safe; a cache miss blocks on the database.
  */
 public final class MessageReader {
     private static final System.Logger LOG = SafeLogger.of(MessageReader.class);
@@ -35,7 +35,8 @@ public final class MessageReader {
     private final ScatteredReader scattered;
 
     /**
-     * @param cacheBytes the total size of the caches: three quarters for entries, and one quarter for uploaded content
+     * @param cacheBytes the total size of the caches: three quarters for entries, and one quarter for large bodies,
+     *     which are stored separately (uploaded)
      */
     public MessageReader(VpnStore store, EntryIndex index, long cacheBytes) {
         this.store = store;

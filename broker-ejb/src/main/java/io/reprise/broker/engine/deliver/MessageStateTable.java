@@ -16,8 +16,8 @@ import java.util.stream.LongStream;
 
 /**
  * Tracks the {@link DeliveryState} of each message on an endpoint. A message is in exactly one collection: free (ready
- * for delivery), prefetched, claimed (taken by a session), delayed or undeliverable. Guarded by the
- * {@link DispatchMonitor}.
+ * for delivery), prefetched, claimed (taken by a session), delayed or undeliverable. A <em>lane</em> encodes a
+ * message's priority and partition. Guarded by the {@link DispatchMonitor}.
  */
 final class MessageStateTable {
     private final Partitions partitions;
@@ -68,7 +68,7 @@ final class MessageStateTable {
         return expirations.getOrDefault(copyMsgId, 0L);
     }
 
-    /** Loads an inclusive range of messages that have no delivery state. */
+    /** Loads an inclusive range of messages that have no delivery state and share a lane (priority and partition). */
     void loadFree(int lane, long firstMsgId, long lastMsgId) {
         free.addRange(effectiveLane(lane), firstMsgId, lastMsgId);
         assert LongStream.rangeClosed(firstMsgId, lastMsgId).allMatch(id -> transitions.check(id, deliveryState(id)));
@@ -122,7 +122,7 @@ final class MessageStateTable {
         assert transitions.check(msgId, finalState);
     }
 
-    /** Frees a failed message, now or at {@code notBeforeMillis}, unless it was removed or claimed again. */
+    /** Makes a failed message deliverable, now or at {@code notBeforeMillis}, unless it was removed or claimed again. */
     void failed(long msgId, int newAttempts, long notBeforeMillis, long nowMillis) {
         if (claims.isClaimedAndNotFailed(msgId)) {
             // The count is for a delivery that a restart interrupted, and a session claimed the message before that
@@ -212,7 +212,7 @@ final class MessageStateTable {
         assert transitions.check(claimedMsgId, deliveryState(claimedMsgId));
     }
 
-    /** Claims the next message. Partitioned queues do not prefetch, which would pin partitions to the session. */
+    /** Claims the next message. Partitioned queues do not prefetch, because that would tie partitions to the session. */
     long claimNext(EngineSession session, int prefetch, int idleSessions) {
         long msgId = partitions.areUsed() ? free.takeNext(session) : buffers.next(session, prefetch, idleSessions);
         if (msgId != FreeMessages.NONE) {
@@ -361,12 +361,12 @@ final class MessageStateTable {
         assert transitions.check(msgId, deliveryState(msgId));
     }
 
-    /** Frees held messages as {@link HeldDeadMessages#release} selects them; returns whether there were any. */
+    /** Makes the messages that {@link HeldDeadMessages#release} selects deliverable again; returns whether there were any. */
     boolean releaseDead(DeathReason reason, DeadLetterCapacity capacity, int maxDeliveries) {
         return undeliverable.dead(reason).release(capacity, maxDeliveries, this::putBack);
     }
 
-    /** Frees the delayed messages that are due. */
+    /** Makes the delayed messages that are due deliverable. */
     void takeDue(long nowMillis) {
         delays.takeDue(nowMillis, this::putBack);
     }
@@ -453,7 +453,7 @@ final class MessageStateTable {
         return buffers.contains(msgId) ? DeliveryState.BUFFERED : DeliveryState.FREE;
     }
 
-    /** Frees a message now, or delays it until {@code notBeforeMillis}. */
+    /** Makes a message deliverable now, or delays it until {@code notBeforeMillis}. */
     private void offer(long msgId, long notBeforeMillis, long nowMillis) {
         if (notBeforeMillis > nowMillis) {
             delays.add(msgId, notBeforeMillis);

@@ -45,7 +45,7 @@ final class PrefetchBuffers {
         return takeFirst(session);
     }
 
-    /** Takes free messages (a fair share if other sessions are idle), or else steals from the fullest buffer. */
+    /** Takes {@link FreeMessages} (a fair share if other sessions are idle), or else steals from the fullest buffer. */
     private void fill(EngineSession session, int maxMessages, int idleSessions) {
         long share =
                 idleSessions == 0 ? maxMessages : Math.min(maxMessages, 1 + (free.size() - 1) / (idleSessions + 1));
@@ -93,7 +93,7 @@ final class PrefetchBuffers {
         return msgId;
     }
 
-    /** Returns whether any message is free or prefetched. */
+    /** Returns whether any message is ready for delivery or prefetched. */
     boolean hasAvailable() {
         return size > 0 || !free.isEmpty();
     }

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what one remote connection may send. A message that was <em>open</em> (sent and unsettled) on a lost
+ * Decides what one AMQP or MQTT connection may send. A message that was <em>open</em> (sent and unsettled) on a lost
  * connection is <em>doubted</em>. It is sent alone, as a <em>probe</em>, so that losing the connection again implicates
  * no other message. See docs/guarantees.md. Guarded by the {@link EngineConnection}.
  */
@@ -116,7 +116,7 @@ final class ProbeGate {
         return pausedSinceMillis + (long) Math.min(MAX_PAUSE_MILLIS, 1_000 * Math.pow(2, Math.max(0, mostStrikes - 1)));
     }
 
-    /** The pause runs on while a delivery is open, or a client that polls with drains would keep restarting it. */
+    /** Ends the pause of other messages only if no delivery is open; else a client that polls with drains would keep restarting it. */
     private void endPauseIfIdle() {
         if (openDeliveries == 0 && candidates.isEmpty()) {
             endPause();

@@ -3,8 +3,8 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.state.EntryIndex;
 
 /**
- * How much to read on a cache miss. It depends on how much the preceding entries were used, so a dense backlog is read
- * in large steps and a sparse one message by message.
+ * How much to read on a cache miss. It depends on how much the preceding log entries (the messages of one commit each)
+ * were used, so a dense backlog is read in large steps and a sparse one message by message.
  *
  * @param entries the maximum number of entries, including the missing one
  * @param bytes the size after which no further entry is read

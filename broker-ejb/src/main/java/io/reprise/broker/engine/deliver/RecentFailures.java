@@ -33,7 +33,7 @@ public final class RecentFailures {
         return recent != null || slot.alias() == null ? recent : slot.alias().failure();
     }
 
-    /** An upper bound on what the message's exception adds to a log entry. */
+    /** An upper bound on what the message's exception adds to a commit. */
     public int maxStoredBytes(MessageSlot slot) {
         DeliveryFailure failure = of(slot, 1);
         return failure == null ? 0 : failure.maxStoredBytes();

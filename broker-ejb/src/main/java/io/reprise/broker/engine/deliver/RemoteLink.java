@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session of a remote connection: it sends only what the {@link ProbeGate} admits, and tracks the unsettled
+ * One consumer of an AMQP or MQTT connection: it sends only what the {@link ProbeGate} admits, and tracks the unsettled
  * deliveries. Guarded by the {@link EngineConnection}, which is not held while a message is read.
  */
 final class RemoteLink implements RemoteSession {
@@ -42,7 +42,7 @@ final class RemoteLink implements RemoteSession {
         return false;
     }
 
-    /** A remote consumer has a message from the moment it is sent. */
+    /** Does nothing: a remote consumer counts as having the message from the moment it is sent. */
     @Override
     public boolean present(Delivery taken) {
         return true;

@@ -2,12 +2,12 @@ package io.reprise.broker.engine.deliver;
 
 import java.util.function.Consumer;
 
-/** The ways of returning a delivery to its endpoint that only remote consumers need. Thread-safe. */
+/** The ways of returning a delivery to its endpoint that only AMQP and MQTT consumers need. Thread-safe. */
 record RemoteReturns(DispatchMonitor monitor, OfferTimer timer) {
     private static final int DELAYED_FROM_RELEASE = 3;
     private static final long RELEASE_DELAY_MILLIS = 1_000;
 
-    /** Takes back a delivery that was unsettled when its connection ended, and offers it once the log records that. */
+    /** Takes back a delivery that was unsettled when its connection ended, and offers it again once the loss is stored. */
     void returnDoubted(EngineDelivery delivery, boolean strike, boolean probe) {
         if (!delivery.isPresented()) {
             return;
@@ -50,8 +50,8 @@ record RemoteReturns(DispatchMonitor monitor, OfferTimer timer) {
     }
 
     /**
-     * Stops offering a message to this consumer. A partition has no other, so there the message stays in flight until
-     * its session closes.
+     * Stops offering a message to this consumer. On a partitioned queue no other consumer may take it, so there the
+     * message stays in flight until its session closes.
      */
     void withhold(EngineDelivery delivery) {
         long expirationMillis = delivery.expirationMillis();

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Reserves messages for expiry, overflow, dead-lettering or an administrator's action, so that no consumer receives
- * them meanwhile. A reserved message is then removed or moved by a log entry, or returned with {@link #restore}.
+ * them meanwhile. A reserved message is then removed or moved by a commit, or returned with {@link #restore}.
  * Thread-safe; guarded by the {@link DispatchMonitor}.
  */
 public final class RemovalReservations {
@@ -29,7 +29,7 @@ public final class RemovalReservations {
         }
     }
 
-    /** Reserves the oldest free, prefetched or delayed message. Returns {@link FreeMessages#NONE} if there is none. */
+    /** Reserves the oldest ready, prefetched or delayed message. Returns {@link FreeMessages#NONE} if there is none. */
     public long reserveOldest() {
         synchronized (monitor) {
             return monitor.messages().reserveOldest();
@@ -69,7 +69,7 @@ public final class RemovalReservations {
         }
     }
 
-    /** Cancels the reservations of messages that were not removed. They become free, or delayed as before. */
+    /** Cancels the reservations of messages that were not removed. They become deliverable, or delayed as before. */
     public void restore(List<Long> msgIds) {
         long nowMillis = monitor.context().clock().millis();
         monitor.changeAndWakeAll(

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 
 /**
- * Lets delivery wake the replay feeders, and records stalled replays. The listener is set once, before clients are
- * served; earlier wake-ups are ignored. Thread-safe.
+ * Lets delivery wake the tasks that add replayed messages to endpoints (feeders), and records stalled replays. The
+ * listener is set once, before clients are served; earlier wake-ups are ignored. Thread-safe.
  */
 public final class ReplayWakeup {
     private volatile LongConsumer listener = endpointId -> {};
@@ -18,7 +18,7 @@ public final class ReplayWakeup {
 
     /**
      * Sets the listener that is called when an endpoint's replay may continue or has changed. It runs on any thread,
-     * including the committer, so it must only schedule work.
+     * including the commit thread, so it must only schedule work.
      */
     public void setListener(LongConsumer newListener) {
         listener = newListener;

@@ -15,20 +15,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads ahead in delivery order instead of log order. A backlog of several priorities is delivered in one pass through
- * the log for each priority, so reading whole entries would fetch every message that often. This fetches only the
- * messages that come next.
+ * Reads ahead in delivery order instead of log order. A backlog of several priorities is delivered in one pass through the log
+ * for each priority, so reading whole log entries (all messages of a commit) would fetch every message that often. This fetches
+ * only the messages that come next.
  *
- * <p>Messages and entry metadata go into the {@link EntryCache} under negative keys, and share its bound. Special
- * cases, such as a moved, large or corrupt message, are left to the {@link MessageReader}. Thread-safe; a cache miss
- * blocks on the database.
+ * <p>Messages and entry metadata go into the {@link EntryCache} under negative keys, and share its bound. Special cases, such as
+ * a moved, large or corrupt message, are left to the {@link MessageReader}. Thread-safe; a cache miss blocks on the database.
  */
 final class ScatteredReader {
     static final int MAX_MESSAGES = 256;
 
     private static final int MAX_BYTES = 1 << 20;
 
-    /** A decoded entry head takes about this many times its stored size. */
+    /** An entry's decoded metadata takes about this many times its stored size. */
     private static final int HEAD_EXPANSION = 8;
 
     /** Cached for a message that is left to the {@link MessageReader}. */

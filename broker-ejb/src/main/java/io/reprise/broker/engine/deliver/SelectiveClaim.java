@@ -14,9 +14,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Claims the next message that matches a session's selector. It examines free messages outside the dispatch monitor,
- * and claims only a match that is still free, so unmatched messages block no consumer. Used only by the session's
- * receiving thread.
+ * Claims the next message that matches a session's selector. It examines deliverable (free) messages outside the dispatch monitor, and
+ * claims only a match that is still free, so unmatched messages block no consumer. Used only by the session's receiving thread.
  */
 record SelectiveClaim(EndpointDispatch dispatch, EngineSession session, SelectorScan scan) {
     private static final System.Logger LOG = SafeLogger.of(SelectiveClaim.class);

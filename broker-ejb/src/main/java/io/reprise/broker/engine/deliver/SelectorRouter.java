@@ -21,7 +21,7 @@ final class SelectorRouter {
     private final FreeMessages free;
     private final List<SelectorScan> scans = new ArrayList<>(0);
 
-    /** Per priority: each free message up to this one is routed, is {@link #pending}, or is left to the scans' own passes. */
+    /** Per priority: each free message up to this one is routed, is {@link #pending}, or is left to each scan to test itself. */
     private final long[] position = new long[Lanes.PRIORITIES];
 
     /** Priority and id. A message stays here while it is read, so that no session passes it. */

@@ -7,9 +7,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the next message for the selector of one flow [LOG.md L14]. Most come from the {@link SelectorRouter}. The scan
- * makes its <em>own pass</em> only through the messages that the router had passed before the flow was bound. Examining
- * a message does not withhold it from other consumers. Guarded by the {@link DispatchMonitor}.
+ * Finds the next message for the selector of one flow [LOG.md L14]. Most come from the {@link SelectorRouter}. The scan makes its <em>own
+ * pass</em> only through the messages that the router had passed before the flow was bound. Examining a message does not withhold it from
+ * other consumers. A message is <em>free</em> if it is ready for delivery. Guarded by the {@link DispatchMonitor}.
  */
 final class SelectorScan {
     private static final long NONE = FreeMessages.NONE;

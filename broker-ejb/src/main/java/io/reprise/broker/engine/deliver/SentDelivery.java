@@ -7,7 +7,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.Optional;
 
-/** A delivery with its content, for a remote consumer's handler. The engine keeps only the delivery while the client prefetches. */
+/** A delivery with its content, for an AMQP or MQTT consumer. While the client prefetches, the engine keeps only the delivery. */
 record SentDelivery(EngineDelivery delivery, Message message) implements Delivery {
     @Override
     public long token() {

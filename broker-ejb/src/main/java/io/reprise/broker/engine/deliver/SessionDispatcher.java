@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of an endpoint's dispatch that sessions call on their own threads, to claim, read, present and return
- * messages. Guarded by the {@link DispatchMonitor}. Signals and log access happen outside the monitor.
+ * The part of an endpoint's dispatch that sessions call on their own threads, to take (claim) messages that are ready (free), read them,
+ * pass them to the application and return them. Guarded by the {@link DispatchMonitor}. Signals and log access happen outside the monitor.
  */
 final class SessionDispatcher {
     private final DispatchMonitor monitor;
@@ -291,7 +291,7 @@ final class SessionDispatcher {
         }
     }
 
-    /** Frees a delivery's message without counting an attempt, if this delivery still holds the claim. */
+    /** Makes a delivery's message deliverable again without counting an attempt, if this delivery still holds the claim. */
     void releaseUnmarked(EngineDelivery delivery) {
         monitor.change(() -> {
             if (monitor.messages().claims().isClaimedBy(delivery)) {
@@ -300,7 +300,7 @@ final class SessionDispatcher {
         });
     }
 
-    /** Frees a message without counting an attempt, if this session still holds the claim. */
+    /** Makes a message deliverable again without counting an attempt, if this session still holds the claim. */
     void release(EngineSession session, long msgId) {
         monitor.change(() -> monitor.messages().release(session, msgId));
     }

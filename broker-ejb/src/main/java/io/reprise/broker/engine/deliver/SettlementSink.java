@@ -5,7 +5,7 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 
-/** Submits delivery events to the committer. Thread-safe and non-blocking, so it may be called under a lock. */
+/** Submits delivery events to the VPN's commit thread. Thread-safe and non-blocking, so it may be called under a lock. */
 public interface SettlementSink {
     /**
      * Counts a failed attempt, and then offers the message again or dead-letters it. The outcome reports one stored

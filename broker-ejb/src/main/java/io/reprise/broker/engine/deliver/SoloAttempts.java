@@ -5,9 +5,9 @@ import java.util.Set;
 
 /**
  * After a crash, runs the last allowed attempt of a message that may have caused it while no other in-process session
- * of the endpoint has a message. Otherwise another message that crashes the server could use up that attempt. The first
- * timeout ends the rule, so that a session that holds its messages delays the endpoint only once. Guarded by the
- * {@link DispatchMonitor}.
+ * of the endpoint has a message. Otherwise another message that crashes the server could use up that attempt. The rule
+ * is dropped the first time that waiting for the other sessions times out, so that a session that holds its messages
+ * delays the endpoint only once. Guarded by the {@link DispatchMonitor}.
  */
 final class SoloAttempts {
     private static final long LIMIT_MILLIS = 10_000;

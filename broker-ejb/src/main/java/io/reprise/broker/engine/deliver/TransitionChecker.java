@@ -3,9 +3,8 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.collection.PackedMap;
 
 /**
- * Checks the state changes of messages against the transitions that {@link DeliveryState} allows. It is called only
- * from assertions, as in tests, and then records the state of each message that is not free. Guarded by the {@link
- * DispatchMonitor}.
+ * Checks the state changes of messages against the transitions that {@link DeliveryState} allows. It is called only from assertions, as in
+ * tests, and then records the state of each message that is not ready for delivery. Guarded by the {@link DispatchMonitor}.
  */
 final class TransitionChecker {
     private final String endpoint;

@@ -41,7 +41,7 @@ final class UndeliverableMessages {
         return corrupt.add(msgId);
     }
 
-    /** Reserves a message for removal, with the due time of its delay, or 0 if it was free. */
+    /** Reserves a message for removal, with the due time of its delay, or 0 if it was not delayed. */
     boolean reserve(long msgId, long dueMillis) {
         return reserved.put(msgId, dueMillis) == null;
     }
@@ -75,7 +75,7 @@ final class UndeliverableMessages {
         return expired.remove(msgId) || exhausted.remove(msgId);
     }
 
-    /** Cancels a reservation. Returns the message's due time, 0 if it was free, or null if it was not reserved. */
+    /** Cancels a reservation. Returns the message's due time, 0 if it was not delayed, or null if it was not reserved. */
     @Nullable
     Long restore(long msgId) {
         return reserved.remove(msgId);

@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads uploads block by block through a bounded cache. The messages of a large transaction are adjacent in one upload
- * and are delivered in sequence, so one statement per message would limit the delivery rate. Thread-safe; a cache miss
- * blocks on the database.
+ * Reads uploads (message bodies stored in separate rows, ahead of their commit) block by block through a bounded cache.
+ * The messages of a large transaction are adjacent in one upload and are delivered in sequence, so one statement per
+ * message would limit the delivery rate. Thread-safe; a cache miss blocks on the database.
  */
 final class UploadBlocks {
     /** Divides the size of an upload's chunk, so that a block lies within one row. */

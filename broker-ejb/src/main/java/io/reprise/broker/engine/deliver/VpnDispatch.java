@@ -39,8 +39,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delivery side of a VPN. It holds one {@link EndpointDispatch} per endpoint, and passes each stored entry to them.
- * The committer updates it, and any thread may look up endpoints.
+ * The delivery side of a VPN. It holds one {@link EndpointDispatch} per endpoint, and passes each stored log entry
+ * (commit) to them. The VPN's commit thread (committer) updates it, and any thread may look up endpoints.
  */
 public final class VpnDispatch {
     private final DispatchContext context;

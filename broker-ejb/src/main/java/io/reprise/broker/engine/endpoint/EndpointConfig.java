@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * The immutable configuration of an endpoint.
  *
- * @param id a surrogate key that is never reused [LOG.md L12]
+ * @param id a surrogate key that is never reused, so that old log records cannot apply to a new endpoint [LOG.md L12]
  * @param version incremented by every change
  * @param createdMillis the creation time, in epoch milliseconds
  * @param subscriptions sorted by text

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The in-memory configuration of a VPN: its settings, its replay log, and its endpoints by id and by name. Only the
- * committer changes it, after the change is stored. Any thread may read it.
+ * VPN's commit thread changes it, after the change is stored. Any thread may read it.
  */
 public final class EndpointDirectory {
     private static final System.Logger LOG = SafeLogger.of(EndpointDirectory.class);

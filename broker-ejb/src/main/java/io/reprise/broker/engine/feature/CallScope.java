@@ -12,7 +12,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Collection;
 
-/** A caller with its VPN and access rules. Every check uses the current ownership epoch and the current rules. Thread-safe. */
+/** A caller with its VPN and access rules. Every check uses the current rules, also after the VPN has been reopened. Thread-safe. */
 public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAccess access) {
     public VpnEpoch epoch() {
         return vpn.epoch();
@@ -62,7 +62,7 @@ public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAcc
                 .forEach(filter -> access.requireSubscribe(directory(), filter));
     }
 
-    /** Revokes a flow or subscription as soon as the check fails, and throws if it fails already. */
+    /** Registers a flow or subscription to be revoked as soon as the check fails, and throws if it fails already. */
     public void watch(Revocable revocable, Runnable check) {
         try {
             if (caller.client() != null) {

@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lifecycle that the three singletons share. Between {@link #start} and {@link #stop}, a feature runs its background work for every
- * VPN that this server owns.
+ * The lifecycle that the Routing, Replay and Redelivery singletons (features) share. Between {@link #start} and
+ * {@link #stop}, a feature runs its background work for every VPN that this server owns.
  *
  * @param <T> the business interface, which the subclass implements
  */

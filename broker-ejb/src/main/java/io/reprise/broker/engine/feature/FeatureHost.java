@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Connects the running singletons with the VPNs that this server owns; either may start first. Thread-safe. */
+/** Connects the running {@link Feature} singletons with the VPNs that this server owns; either may start first. Thread-safe. */
 public final class FeatureHost implements Singletons {
     private final Function<String, LocalVpn> vpns;
     private final Map<Class<?>, Object> references = new ConcurrentHashMap<>();

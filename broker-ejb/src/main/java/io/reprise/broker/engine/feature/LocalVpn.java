@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public interface LocalVpn {
     String vpn();
 
-    /** Returns the current ownership epoch, or throws the reason why the VPN is not served here. */
+    /** Returns the current period of ownership, or throws the reason why the VPN is not served here. */
     VpnEpoch epoch();
 
     @Nullable

@@ -16,7 +16,7 @@ public interface VpnEpoch {
     /** Returns the VPN's half of every replication group message id. */
     long originBits();
 
-    /** Returns a feature's state that recovery created before the committer started. */
+    /** Returns a feature's state that recovery created before the VPN accepted changes. */
     <T> T state(Class<T> type);
 
     /** Returns the executor for work that may block on the database. An {@code Error} in it makes the VPN recover. */

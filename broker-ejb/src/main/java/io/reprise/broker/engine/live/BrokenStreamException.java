@@ -2,7 +2,7 @@ package io.reprise.broker.engine.live;
 
 import org.jspecify.annotations.Nullable;
 
-/** Ends a live stream because a message is unavailable. The subscriber sees this exception's text. */
+/** Ends a {@link LiveStream} because a message is unavailable. The subscriber sees this exception's text. */
 final class BrokenStreamException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -48,7 +48,7 @@ final class BufferMemoryUsage {
         }
     }
 
-    /** Records the subscriber's progress after it has received a snapshot or history message. */
+    /** Records the subscriber's progress after it has received a retained or past message. */
     void initialTaken() {
         account.progressed(MemoryAccount.PROGRESS_BYTES);
     }
@@ -68,7 +68,7 @@ final class BufferMemoryUsage {
         account.set((long) (updates / BLOCK_MESSAGES) * BLOCK_BYTES + initialMessages * INITIAL_MESSAGE_BYTES);
     }
 
-    /** Closes the account. All messages must have been removed first. */
+    /** Closes the memory account. All messages must have been removed first. */
     void close() {
         account.close();
     }

@@ -13,10 +13,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a message for live subscribers. All subscribers share it, and the first to receive it decodes it.
+ * The content of a message for live subscribers (topic subscribers without a queue). All subscribers share it, and the first to
+ * receive it decodes it.
  *
- * <p>Thread-safe. The monitor may be held during a database read, because any thread that waits for it needs the same
- * bytes.
+ * <p>Thread-safe. The monitor may be held during a database read, because any thread that waits for it needs the same bytes.
  */
 final class Content {
     /** The estimated heap overhead per message. */
@@ -58,7 +58,7 @@ final class Content {
         return charge;
     }
 
-    /** Creates the content of a committed message. {@code body} is its entry's body, if that is in memory. */
+    /** Creates the content of a committed message. {@code body} holds all messages of its commit, or is null if not in memory. */
     static Content committed(MessageSlot slot, byte @Nullable [] body) {
         int from = slot.body().offset();
         int to = from + slot.body().length();
@@ -124,7 +124,7 @@ final class Content {
         return msgId;
     }
 
-    /** Records the id under which the message was stored. Called by the live loop. */
+    /** Records the id under which the message was stored. Called only by the {@link LiveLoop}. */
     void markStored(long id) {
         msgId = id;
     }

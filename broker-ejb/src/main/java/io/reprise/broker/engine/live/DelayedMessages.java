@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Topic messages that wait for their delivery time before they reach live subscribers, snapshots and history. A
- * guaranteed message is stored, and only its id waits here. A direct message waits in memory. Thread-safe; the monitor
- * is never held during a callback.
+ * Topic messages that wait for their delivery time before they reach subscribers without a queue, or are kept as
+ * retained or recent messages. A guaranteed message is stored, and only its id waits here. A direct message waits in
+ * memory. Thread-safe; the monitor is never held during a callback.
  */
 final class DelayedMessages {
     private static final int MAX_DIRECT_MESSAGES = 10_000;
@@ -142,7 +142,7 @@ final class DelayedMessages {
         return rows;
     }
 
-    /** After a failure there are no rows, and the periodic call of {@link #releaseDue} tries again. */
+    /** Handles the end of a batch. After a failure {@code rows} is empty, and the periodic call of {@link #releaseDue} tries again. */
     private void published(List<long[]> rows) {
         synchronized (this) {
             rows.forEach(stored::remove);

@@ -6,15 +6,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recent guaranteed messages of all subjects (topics), kept by id for history requests and recovery. They are
- * limited by age, by count per subject and by total size. Each subject keeps its newest messages without gaps. Used
- * only by the live loop.
+ * The recent guaranteed messages of all subjects (topics), kept by id for subscribers that ask for past messages or
+ * reconnect. They are limited by age, by count per subject and by total size. Each subject keeps its newest messages
+ * without gaps. Used only by the {@link LiveLoop}.
  */
 final class History {
     /** The bytes counted per message in addition to its size. */
     static final int OVERHEAD_BYTES = 64;
 
-    /** A message's size leaves out its headers and counts property text in characters. Any excess over this is charged too. */
+    /** A message's size omits headers and counts text in characters. Stored bytes beyond that size plus this allowance count too. */
     private static final int FREE_HEADER_BYTES = 256;
 
     private static final int MIN_CAPACITY = 64;

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.live;
 
-/** A circular buffer of one topic's newest messages, oldest first and without gaps. Used only by the live loop. */
+/** A circular buffer of one topic's newest messages, oldest first and without gaps. Used only by the {@link LiveLoop}. */
 final class HistoryBuffer {
     /** The longs per message: id, time received, and size with the lifetime in the upper 32 bits. */
     private static final int COLUMNS = 3;
@@ -36,7 +36,7 @@ final class HistoryBuffer {
         cells[offset + 2] = sizeBytes;
     }
 
-    /** Sets when the newest message expires; 0 if never. A lifetime that does not fit an int outlasts any history. */
+    /** Sets when the newest message expires; 0 if never. A lifetime too long for an int exceeds any time in the {@link History}. */
     void expireNewestAt(long expirationMillis) {
         if (expirationMillis != 0) {
             long lifetimeMillis = Math.max(0, expirationMillis - receivedMillis(size - 1));

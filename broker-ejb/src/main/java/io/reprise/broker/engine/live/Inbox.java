@@ -11,9 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live loop's event queue. Committed entries are always accepted, but their bodies are kept only up to a limit.
- * When there are too many direct messages, the oldest are dropped. Thread-safe; the monitor is held only for
- * microseconds.
+ * The event queue of the {@link LiveLoop}. Log entries (commits) are always accepted, but their message content (body) is kept only up to a
+ * limit. When there are too many direct messages, the oldest are dropped. Thread-safe; the monitor is held only for microseconds.
  */
 final class Inbox {
     /**

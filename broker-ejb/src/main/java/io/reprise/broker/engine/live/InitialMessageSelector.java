@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the snapshots (retained messages), recent messages or missed messages that a new subscriber receives first;
- * see docs/snapshots.md. Used only by the live loop. It never reads the database.
+ * see docs/snapshots.md. Used only by the {@link LiveLoop}. It never reads the database.
  */
 record InitialMessageSelector(Subjects subjects) {
 

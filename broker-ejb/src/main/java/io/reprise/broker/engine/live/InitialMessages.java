@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The retained messages (snapshots) or recent messages (history) that a subscriber receives before live messages. The
- * live loop selects them in one step, and the subscriber's thread reads their content.
+ * The retained messages (snapshots) or recent messages (history) that a subscriber receives before new messages. The
+ * {@link LiveLoop} selects them in one step, and the subscriber's thread reads their content.
  *
  * @param messages in delivery order
  * @param recoveryComplete whether the requested recovery found every missed message; null if no recovery was requested

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * @param vpn the VPN's name
  * @param reader reads content that is no longer in memory
  * @param store writes to the log
- * @param executor runs the live loop, which never blocks
+ * @param executor runs the {@link LiveLoop}, which never blocks
  * @param timer ends conflation intervals
  * @param clock measures the age of retained and recent messages
  * @param settings supplies the current VPN settings; must be cheap

@@ -34,7 +34,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a VPN's live subscribers, which have no endpoint, for one ownership epoch [LOG.md L27, L28]. For each
+ * Serves a VPN's live subscribers, which have no endpoint, while this server owns the VPN [LOG.md L27, L28]. For each
  * <em>subject</em> (topic) it keeps a <em>snapshot</em> (the last retained message) and a <em>history</em> (the recent
  * guaranteed messages). Events enter an {@link Inbox}, the {@link LiveLoop} applies them to the {@link LiveState}, and
  * each subscriber's own thread reads the resulting messages. Thread-safe.
@@ -157,7 +157,7 @@ public final class LiveEngine implements LiveFeed {
     @Override
     public void retransmitted(Message message) {
         long now = context.clock().millis();
-        // A duplicate that is not due yet is dropped; its original still waits.
+        // Drop a duplicate whose delivery time has not come, because its original is still waiting for that time.
         if (message.deliveryTimeMillis() <= now) {
             loop.submit(() -> state.retransmitted(message, now));
         }
@@ -165,7 +165,7 @@ public final class LiveEngine implements LiveFeed {
 
     @Override
     public long retainFromMsgId() {
-        // The order matters: a message is recorded as unread before it leaves the inbox.
+        // Read the inbox first: a message is recorded as unread before it leaves the inbox, so none is missed.
         long waiting = inbox.firstUnprocessedMsgId();
         return Math.min(waiting, state.subjects().unread().fromMsgId());
     }
@@ -340,8 +340,8 @@ public final class LiveEngine implements LiveFeed {
     // ---- background tasks ----
 
     /**
-     * Writes the direct snapshots that are not stored yet. Called every {@code snapshotFlushInterval}. Blocks on the
-     * database if large snapshots must be uploaded.
+     * Writes the retained direct messages that are not stored yet. Called every {@code snapshotFlushInterval}. Blocks
+     * on the database if large snapshots must first be stored in separate rows.
      */
     public void flush() {
         List<DirectSnapshot> unwritten = loop.call(state::takeUnwritten);

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a stream's buffered items into events for its subscriber, and reads any content that is not in memory. Safe to
- * call from any thread. May block on the database.
+ * Turns a {@link LiveStream}'s buffered items into events for its subscriber, and reads any content that is not in
+ * memory. Safe to call from any thread. May block on the database.
  */
 record LiveEventReader(LiveContext context, LiveCounters counters, Supplier<LiveLimits> limits) {
     private static final System.Logger LOG = SafeLogger.of(LiveEventReader.class);
@@ -73,8 +73,8 @@ record LiveEventReader(LiveContext context, LiveCounters counters, Supplier<Live
     }
 
     /**
-     * Returns whether a message is due and has not expired. This checks the content, because metadata written by older
-     * releases may lack these times.
+     * Returns whether a message is due and has not expired. This checks the content, because metadata written by
+     * earlier versions may lack these times.
      */
     boolean isDeliverable(LiveMessage live) {
         long nowMillis = context.clock().millis();

@@ -5,7 +5,7 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.model.message.Message;
 
-/** Receives the recovered and newly committed messages that live delivery needs. */
+/** Receives the recovered and newly committed messages for live subscribers (topic subscribers without a queue). */
 public interface LiveFeed {
     LiveFeed NONE = new LiveFeed() {
         @Override
@@ -27,8 +27,8 @@ public interface LiveFeed {
      * Reports a stored message during recovery. Called by one thread, in id order, before any client is served.
      *
      * @param snapshot whether it is its topic's retained message
-     * @param inHistory whether it is recent enough for the history, provided that it has a sequence number on its
-     *     topic. If so, the topic's last message is reported too, but others may be missing
+     * @param inHistory whether it is recent enough for the {@link History}, provided that it has a sequence number on
+     *     its topic. If so, the topic's last message is reported too, but others may be missing
      */
     void recovered(MessageSlot slot, boolean snapshot, boolean inHistory);
 
@@ -39,16 +39,16 @@ public interface LiveFeed {
     void recoveredThrough(long lastMsgId);
 
     /**
-     * Reports a stored entry, whose messages go to live subscribers in entry order. Called on the committer thread, so
-     * it only enqueues and never blocks.
+     * Reports a stored log entry (commit), whose messages go to live subscribers in order. Called on the committer
+     * thread, so it only enqueues and never blocks.
      *
-     * @param body the content of the entry's messages, except for uploaded ones
+     * @param body the content of the entry's messages, except for large ones that are stored separately
      */
     void committed(EntryHead head, byte[] body);
 
     /**
-     * Reports a guaranteed message that was dropped as a duplicate. Live subscribers that requested no snapshot,
-     * history or recovery receive it again. Called on the committer thread.
+     * Reports a guaranteed message that was dropped as a duplicate. Live subscribers that requested no retained, recent
+     * or missed messages receive it again. Called on the committer thread.
      */
     default void retransmitted(Message message) {}
 

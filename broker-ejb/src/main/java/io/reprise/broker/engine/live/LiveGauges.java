@@ -3,10 +3,10 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.model.live.LiveStatistics;
 
 /**
- * The sizes of a VPN's live state at one moment.
+ * The counts and sizes of a VPN's {@link LiveState} at one moment.
  *
  * @param snapshotBytes the size of the retained messages in memory
- * @param cachedBytes the size of the history, including the overhead per message
+ * @param cachedBytes the size of the {@link History}, including the overhead per message
  */
 record LiveGauges(
         int subscribers, long subjects, long snapshots, long snapshotBytes, long cachedMsgs, long cachedBytes) {

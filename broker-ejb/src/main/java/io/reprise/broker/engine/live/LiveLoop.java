@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Processes the events in the {@link Inbox} in order, on one thread at a time. That is usually an executor thread, but
- * a caller of {@link #call} first processes the pending events itself. Subscribers are signalled only after the lock is
- * released. Thread-safe.
+ * The event loop for live subscribers (topic subscribers without a queue). It processes the events in the {@link Inbox}
+ * in order, on one thread at a time. That is usually an executor thread, but a caller of {@link #call} first processes
+ * the pending events itself. Subscribers are signalled only after the lock is released. Thread-safe.
  */
 final class LiveLoop {
     private static final System.Logger LOG = SafeLogger.of(LiveLoop.class);

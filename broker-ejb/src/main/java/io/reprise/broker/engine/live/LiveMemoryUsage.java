@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts a VPN's retained messages and the queue of its {@link LiveLoop} against the memory budget. Used only by the
- * live loop, unless a method says otherwise.
+ * Counts a VPN's retained messages and the queue of its {@link LiveLoop} against the memory budget. Used only by that
+ * loop, unless a method says otherwise.
  */
 final class LiveMemoryUsage {
     private final MemoryBudget budget;

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies each event to the {@link Subjects} and subscribers. Used only by the live loop, one event at a time and in
- * order. It never blocks or reads the database.
+ * Applies each event to the {@link Subjects} and subscribers. Used only by the {@link LiveLoop}, one event at a time
+ * and in order. It never blocks or reads the database.
  */
 final class LiveState {
     private final LiveCounters counters;
@@ -238,7 +238,7 @@ final class LiveState {
         }
     }
 
-    /** Changes a tap's filters and selects retained messages atomically, so that no message falls in between. */
+    /** Changes a {@link Tap}'s filters and selects retained messages atomically, so that no message falls in between. */
     InitialMessages changeFilters(Tap tap, Runnable setFilters, List<TopicFilter> snapshotFilters) {
         subscriptions.remove(tap);
         setFilters.run();
@@ -306,7 +306,7 @@ final class LiveState {
 
     // ---- snapshots ----
 
-    /** Returns the snapshots after a subject, in order. Expired ones are listed until they are swept. */
+    /** Returns the retained messages (snapshots) of the topics after this one, in order. Expired ones are listed until they are swept. */
     List<SnapshotView> snapshots(String afterSubject, int limit) {
         return subjects.snapshots().pageAfter(afterSubject, limit).stream()
                 .map(LiveState::view)

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
-/** The log operations that the {@link LiveEngine} needs. Thread-safe. */
+/** The database writes that the {@link LiveEngine} needs. Thread-safe. */
 public interface LiveStore {
     /**
      * Prepares retained direct messages, at most one per subject (topic), to be stored as its snapshot. Blocks on the
-     * database if large ones must be uploaded.
+     * database if large ones must first be stored in separate rows.
      */
     PreparedSnapshots prepare(List<DirectSnapshot> snapshots);
 

@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live subscription. The live loop fills its buffer, and the subscriber's thread empties it and reads the content.
- * Thread-safe; the monitor is never held during a read or the subscriber's callback.
+ * A topic subscription without a queue. The {@link LiveLoop} fills its buffer, and the subscriber's thread empties it
+ * and reads the content. Thread-safe; the monitor is never held during a read or the subscriber's callback.
  */
 final class LiveStream extends Subscriber implements LiveSubscription, Revocable, MemoryHolder {
 

@@ -4,12 +4,12 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.model.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** An event in the live loop's {@link Inbox}. */
+/** An event in the {@link Inbox} of the {@link LiveLoop}. */
 sealed interface LoopEvent {
     /**
-     * A committed log entry.
+     * A stored log entry, which holds the messages of one commit.
      *
-     * @param body null if the inbox had no room for it; contents are then read from the log
+     * @param body their content; null if the inbox had no room for it, so that it must be read from the log
      * @param isFarBehind whether the loop is so far behind that the receiving subscriptions must end and recover
      */
     record Entry(EntryHead head, byte @Nullable [] body, boolean isFarBehind) implements LoopEvent {}

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.live;
 
 import org.jspecify.annotations.Nullable;
 
-/** Maps retained messages' ids to their topics (open addressing, about 20 B each). Used only by the live loop. */
+/** Maps retained messages' ids to their topics (open addressing, about 20 B each). Used only by the {@link LiveLoop}. */
 final class SnapshotIds {
     private static final int MIN_CAPACITY = 16;
 

@@ -13,9 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A VPN's snapshots (each topic's last retained message), in order of their last update. When a limit is exceeded, the
- * content of the least recently updated snapshots is evicted from memory. Content that is not stored yet is never
- * evicted. Used only by the live loop.
+ * A VPN's snapshots (each topic's last retained message), in order of their last update. When a limit is exceeded, the content of the least
+ * recently updated snapshots is evicted from memory. Content that is not stored yet is never evicted. Used only by the {@link LiveLoop}.
  */
 final class SnapshotMemory {
     private final SnapshotIds ids = new SnapshotIds();

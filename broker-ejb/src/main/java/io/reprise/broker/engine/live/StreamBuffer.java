@@ -101,7 +101,7 @@ final class StreamBuffer {
         return result;
     }
 
-    /** Returns whether a topic's later message will be seen: none was ever dropped, or one is buffered. */
+    /** Returns whether the subscriber cannot miss a later message on the topic: nothing was ever dropped, or one is buffered. */
     boolean hasLater(String topic) {
         return !everDiscarded
                 || conflated.containsKey(topic)

@@ -5,7 +5,7 @@ import io.reprise.broker.model.live.LiveEvent;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The operations that a stream needs from its VPN. Thread-safe. */
+/** The operations that a {@link LiveStream} needs from its VPN. Thread-safe. */
 interface StreamHost {
     /**
      * Reads a retained or past message, or returns null if it should be skipped.
@@ -15,10 +15,10 @@ interface StreamHost {
      */
     LiveEvent.@Nullable Received read(InitialMessage initial, Predicate<String> hasLaterUpdate);
 
-    /** Reads a live message, or throws {@link BrokenStreamException} if it is unavailable. */
+    /** Reads a newly published message, or throws {@link BrokenStreamException} if it is unavailable. */
     LiveEvent.Received read(Update update, long discardedBefore);
 
-    /** Returns whether a live message has expired, and must be skipped. */
+    /** Returns whether a newly published message has expired, and must be skipped. */
     boolean isExpired(Update update);
 
     void countRecovery(boolean isComplete);

@@ -6,9 +6,9 @@ import io.reprise.broker.model.live.SubjectPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live state of one topic: its sequence position, snapshot (last retained message) and history (recent messages).
- * There may be millions of instances, so avoid adding fields. Used only by the live loop, except that any thread may
- * read {@link #content}.
+ * What subscribers without a queue need to know of one topic: its sequence position, snapshot (last retained message)
+ * and history (recent messages). There may be millions of instances, so avoid adding fields. Used only by the
+ * {@link LiveLoop}, except that any thread may read {@link #content}.
  */
 final class Subject {
     final String topic;
@@ -16,7 +16,7 @@ final class Subject {
     /** The position of the newest guaranteed message, or of the snapshot if nothing later is known. */
     SubjectPosition head = SubjectPosition.NONE;
 
-    /** Whether {@link #head} is certainly the newest position. If not, a recovery is never reported as complete. */
+    /** Whether {@link #head} is certainly the newest position. If not, a reconnecting subscriber is never told that it missed nothing. */
     boolean isHeadKnown;
 
     /** Whether it is in the sorted index of subjects that have no snapshot. */

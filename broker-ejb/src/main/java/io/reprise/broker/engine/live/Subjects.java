@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A VPN's {@link Subject}s: the topics that have live state. Used only by the live loop. */
+/**
+ * A VPN's {@link Subject}s: the topics that have a retained message (snapshot), recent messages (history) or subscribers without a queue.
+ * Used only by the {@link LiveLoop}.
+ */
 final class Subjects {
     private final Map<String, Subject> byTopic = new HashMap<>();
 
@@ -95,7 +98,7 @@ final class Subjects {
             firstHistoryMsgId = Math.min(firstHistoryMsgId, slot.msgId());
             advance(subject, slot, limits, nowMillis);
             if (subject.historySize() == 1 && slot.subject().seq() > 1) {
-                // Its predecessor may be among the missing messages.
+                // The topic's previous message may be among those that the log no longer has.
                 subject.evictedThroughMsgId =
                         Math.max(subject.evictedThroughMsgId, Math.min(slot.msgId() - 1, missingThroughMsgId));
             }
@@ -212,7 +215,7 @@ final class Subjects {
 
     /**
      * Returns whether a message got its sequence number before its delivery time, because the delayed messages were at
-     * their limit or an older release stored it. Live subscribers cannot have it, so it is a gap.
+     * their limit or an earlier version stored it. Live subscribers cannot have it, so it is a gap.
      */
     static boolean isEarly(MessageSlot slot, long nowMillis) {
         return slot.deliveryTimeMillis() > Math.max(nowMillis, slot.spooledTimeMillis());

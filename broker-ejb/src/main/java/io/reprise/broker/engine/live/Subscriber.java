@@ -3,7 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 
-/** A receiver of messages from the live loop: a {@link LiveStream} or a {@link Tap}. */
+/** A receiver of messages from the {@link LiveLoop}: a {@link LiveStream} or a {@link Tap}. */
 abstract class Subscriber {
     static final int NO_ID = -1;
 

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the subscribers for a live message, without duplicates. Exact subscriptions are stored on the {@link Subject},
- * and wildcard subscriptions in a trie. Used only by the live loop.
+ * Finds the subscribers (those without a queue) for a message, without duplicates. Exact subscriptions are stored on
+ * the {@link Subject}, and wildcard subscriptions in a trie. Used only by the {@link LiveLoop}.
  */
 final class Subscriptions {
     private final Subjects subjects;

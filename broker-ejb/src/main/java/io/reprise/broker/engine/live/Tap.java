@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A best-effort live subscriber whose filters can change. The live loop fills its buffer, and its consumer empties it.
- * Its monitor guards the buffer, and is never held during reads or callbacks.
+ * A best-effort topic subscriber without a queue, whose filters can change. The {@link LiveLoop} fills its buffer, and
+ * its consumer empties it. Its monitor guards the buffer, and is never held during reads or callbacks.
  */
 public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryHolder {
     private static final int MAX_MESSAGES = 20_000;
@@ -42,7 +42,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     private final BufferMemoryUsage charge;
     private Deque<Update> buffer = new ArrayDeque<>(2);
 
-    /** The retained messages of unfinished cursors, which count against the memory budget. */
+    /** The retained messages that the consumer has not finished reading, which count against the memory budget. */
     private final Set<InitialMessages> charged = Collections.newSetFromMap(new IdentityHashMap<>(1));
 
     /** Used only by the consumer. */

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Briefly prevents the log from reclaiming messages that subscribers still have to read from it, whether or not the
- * history holds them. It records one id per second. Used only by the live loop, except for {@link #fromMsgId}.
+ * Briefly prevents the deletion of stored messages that subscribers still have to read, whether or not the {@link History} holds
+ * them. It records one id per second. Used only by the {@link LiveLoop}, except for {@link #fromMsgId}.
  */
 final class UnreadContent {
     private static final long RETENTION_MILLIS = 15_000;

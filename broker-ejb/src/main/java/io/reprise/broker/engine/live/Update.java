@@ -3,7 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.model.live.SubjectPosition;
 
 /**
- * An immutable live message, shared by all matching subscribers.
+ * A newly published message, shared by all matching {@link Subscriber}s. Immutable.
  *
  * @param order increases with each update
  * @param topic the topic that it was published to

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The retained direct messages (snapshots) that are not stored yet, at most one per topic. One batch is written at a
- * time [LOG.md L27]. Used only by the live loop.
+ * time [LOG.md L27]. Used only by the {@link LiveLoop}.
  */
 final class WriteBehind {
     private Map<Subject, Unwritten> waiting = new LinkedHashMap<>();

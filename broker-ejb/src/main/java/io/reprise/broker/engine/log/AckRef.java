@@ -5,8 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies the message that an acknowledgement refers to.
  *
- * @param generation the number of the endpoint's backlog, which exposes acknowledgements from before a replay
- *     [LOG.md L22]
+ * @param generation the number of the endpoint's backlog, by which an acknowledgement from before a replay is recognised [LOG.md L22]
  * @param sizeBytes the size that counts against the endpoint's quota
  */
 public record AckRef(long endpointId, int generation, long msgId, int sizeBytes) {

@@ -6,17 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links a moved or copied message to the original. The message has its own id, so that each id has one location, but
- * shares the original's body [LOG.md L13].
+ * Links a moved or copied message to the original. The message has its own id, so that each id has one location, but shares the
+ * original's body [LOG.md L13].
  *
- * @param rootMsgId the id under which the message was published; that entry holds the body
+ * @param rootMsgId the id under which the message was published; the commit that published it holds the body
  * @param dead whether the message is dead-lettered; false after a retry, even to another dead message queue
  * @param sourceId the endpoint that it was dead-lettered from, to which a retry returns it
  * @param sourceName that endpoint's name at the time, for display
  * @param firstDeath the first dead-lettering, which later ones do not overwrite; null for a copy from the replay log
  * @param failure the consumer's last exception, while the message is dead-lettered; null if unknown
- * @param earlierSourceIds the endpoints that it was dead-lettered from before {@code sourceId}, the original source
- *     first
+ * @param earlierSourceIds the endpoints that it was dead-lettered from before {@code sourceId}, the original source first
  */
 public record Alias(
         long rootMsgId,
@@ -42,7 +41,7 @@ public record Alias(
     }
 
     /**
-     * Returns whether the source endpoint is itself a dead message queue of this message. Earlier releases did not
+     * Returns whether the source endpoint is itself a dead message queue of this message. Earlier versions did not
      * store the endpoints before it.
      */
     public boolean hasEarlierSource() {

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The location and checksum of a message's stored bytes [LOG.md L4, L11].
  *
- * @param upload the upload that holds them; null if they are in the entry's own body
+ * @param upload the separate rows that hold them; null if they are in the row of the message's commit (its log entry)
  * @param offset the position of the first byte
  * @param length in bytes; 0, with no upload, if the body is not stored
  * @param crc32c the CRC-32C of the bytes

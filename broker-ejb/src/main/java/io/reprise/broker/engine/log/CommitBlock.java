@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.log;
 
-/** Groups consecutive entries into blocks, the unit in which the index of the log is kept and checkpointed. */
+/** Groups consecutive log entries (one row per commit) into blocks. The index of the log is kept and checkpointed by block. */
 public final class CommitBlock {
     /** The number of entries per block. It is a power of two, and each block starts at a multiple of it. */
     public static final int ENTRIES = 512;

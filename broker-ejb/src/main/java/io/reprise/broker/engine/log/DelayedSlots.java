@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Defines how the log stores a topic message that waits for its delivery time. It has no sequence number yet, and is
- * kept in a separate lane of the backlog that holds retained messages (snapshots). When it is due, one entry removes it
- * and publishes a copy on the topic.
+ * kept in a separate group ({@link Lanes lane}) of the backlog that holds retained messages (snapshots). When it is
+ * due, one commit removes it and publishes a copy on the topic.
  */
 public final class DelayedSlots {
     /** The lane of delayed messages. Snapshots use a different one, that of the default priority. */
@@ -39,7 +39,7 @@ public final class DelayedSlots {
         return removed.endpointId() == SNAPSHOTS && (removed.reason() == PUBLISHED || removed.reason() == DROPPED);
     }
 
-    /** Returns how many of an entry's messages are copies of delayed ones. */
+    /** Returns how many of a commit's messages are copies of delayed ones. */
     public static int copiesIn(EntryHead head) {
         int copies = 0;
         for (Effect effect : head.effects()) {

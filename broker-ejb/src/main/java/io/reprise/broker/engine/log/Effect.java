@@ -7,13 +7,13 @@ import io.reprise.broker.model.session.SessionChange;
 import java.util.List;
 
 /**
- * A state change that a log entry records in addition to its messages. Effects are results with absolute values, never
- * commands [LOG.md L12]. An effect on an endpoint or message that no longer exists is ignored. A {@code generation} is
- * the number of one of the endpoint's backlogs. {@link EntryCodec} defines the stored tags.
+ * A state change that a log entry (the database row of one commit) records in addition to its messages. Effects are results with
+ * absolute values, never commands [LOG.md L12]. An effect on an endpoint or message that no longer exists is ignored. A
+ * {@code generation} is the number of one of the endpoint's backlogs. {@link EntryCodec} defines the stored tags.
  */
 public sealed interface Effect {
 
-    /** A new ownership epoch starts with this entry [LOG.md L7]. */
+    /** A server took the VPN over with this entry. {@code epoch} increases with each takeover [LOG.md L7]. */
     record EpochOpened(long epoch) implements Effect {}
 
     /**
@@ -54,8 +54,8 @@ public sealed interface Effect {
     record Quiesced() implements Effect {}
 
     /**
-     * Marks a message as a suspect, because it was in flight on a remote connection that ended abruptly. {@code
-     * strikes} is the total number of such incidents.
+     * Marks a message as a suspect, because it was in flight on a remote connection that ended abruptly.
+     * {@code strikes} is the total number of lost connections attributed to it.
      */
     record Doubted(long endpointId, int generation, long msgId, int strikes) implements Effect {}
 
@@ -95,7 +95,7 @@ public sealed interface Effect {
 
     /**
      * The replay log was trimmed up to an id [LOG.md L17]. The totals are cumulative and include this trim, so the
-     * remainder of a partly trimmed entry is known without reading its head.
+     * remainder of a partly trimmed entry is known without reading its metadata.
      *
      * @param throughMsgId the new low-water mark
      * @param trimmedCount the running total of trimmed messages
@@ -104,8 +104,8 @@ public sealed interface Effect {
     record Trimmed(long throughMsgId, long trimmedCount, long trimmedBytes) implements Effect {}
 
     /**
-     * A replay started on an endpoint [LOG.md L21-L23]. The existing backlog is set aside, and new messages are held
-     * back. Any previous replay has already ended.
+     * A replay started on an endpoint [LOG.md L21-L23]. The existing backlog is set aside (kept, but not delivered), and new
+     * messages are held back until the replay reaches the end of its range. Any previous replay has already ended.
      *
      * @param generation the new backlog generation for the replayed copies
      * @param heldBack the backlog generation for the held-back messages
@@ -135,7 +135,7 @@ public sealed interface Effect {
      * A replay scanned the log up to {@code cursorMsgId}, and added copies to its endpoint [LOG.md L23].
      *
      * @param msgIds in ascending order
-     * @param lanes the lane of each copy
+     * @param lanes the {@link Lanes lane} of each copy
      * @param expirationMillis the expiration time of each copy, in epoch milliseconds; 0 means never
      * @param sizeBytes their total size in the endpoint's quota
      */
@@ -192,8 +192,8 @@ public sealed interface Effect {
      * The work that a prepared XA branch performs on commit.
      *
      * @param acknowledgements the deliveries to acknowledge
-     * @param messages the messages to publish, with their admitted placements. Real ids are assigned at commit, so
-     *     these are numbered from 0
+     * @param messages the messages to publish, with the endpoints that accepted them. Real ids are assigned at commit,
+     *     so these are numbered from 0
      * @param publishers the publisher sequences to mark as accepted
      * @param batch whether it acknowledges a batch, whose rollback does not count as a delivery attempt
      */

@@ -34,9 +34,9 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes and decodes an entry's metadata column (head): a format version, the content, and a CRC-32C in the last four
- * bytes [LOG.md L11, L12]. An unknown effect tag comes from a newer broker and is rejected, because skipping it would
- * produce a wrong state. Stateless.
+ * Encodes and decodes the metadata column (head) of a log entry, the database row of one commit. It holds a format
+ * version, the content, and a CRC-32C in the last four bytes [LOG.md L11, L12]. An unknown effect tag comes from a
+ * newer broker and is rejected, because skipping it would produce a wrong state. Stateless.
  */
 public final class EntryCodec {
     private static final int VERSION = 1;
@@ -74,7 +74,7 @@ public final class EntryCodec {
 
     private EntryCodec() {}
 
-    /** Returns the head of the entry that a takeover writes [LOG.md L7]. Its zero totals keep the previous ones. */
+    /** Returns the head of the entry that a takeover writes [LOG.md L7]. Its totals are 0, which leaves the VPN's totals unchanged. */
     public static byte[] openingHead(long epoch) {
         return encode(new EntryHead(0, 0, 0, 0, List.of(), List.of(new EpochOpened(epoch))));
     }

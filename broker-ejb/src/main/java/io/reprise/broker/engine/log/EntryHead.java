@@ -3,7 +3,7 @@ package io.reprise.broker.engine.log;
 import java.util.List;
 
 /**
- * The decoded metadata column of a log entry, which {@code VpnState.apply} applies.
+ * The decoded metadata column of a log entry (the database row of one commit), which {@code VpnState.apply} applies.
  *
  * <p>The state keeps the maximum of each of the four totals, so an entry that does not know them stores 0.
  *

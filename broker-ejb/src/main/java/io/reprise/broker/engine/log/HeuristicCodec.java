@@ -5,7 +5,7 @@ import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
-/** Encodes and decodes a heuristic outcome, for log entries and checkpoint rows. */
+/** Encodes and decodes the heuristic outcome of an XA branch, for the log and checkpoint rows. */
 public final class HeuristicCodec {
 
     private HeuristicCodec() {}

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata of one message in an entry's head. It holds everything that routing, filtering, expiry and recovery
- * need, so that they do not read the body [LOG.md L11].
+ * The metadata of one message in the {@link EntryHead} of the commit that stored it. It holds everything that routing,
+ * filtering, expiry and recovery need, so that they do not read the body [LOG.md L11].
  *
  * @param topic the topic that it was published to
  * @param sizeBytes the size that counts against quotas

@@ -15,7 +15,10 @@ public final class PublisherName {
 
     private PublisherName() {}
 
-    /** Returns the name that tracks the one-phase commits of a {@code CommitTicket} channel [LOG.md L25]. */
+    /**
+     * Returns the pseudo-publisher name under which the log remembers the latest one-phase commit of a {@code CommitTicket} series (its
+     * channel), so that an unknown outcome can be looked up later [LOG.md L25].
+     */
     public static String ofChannel(long channel) {
         return CHANNEL_PREFIX + Long.toHexString(channel);
     }

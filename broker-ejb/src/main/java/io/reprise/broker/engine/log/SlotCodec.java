@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes and decodes the per-message metadata of a log entry. Stateless. */
+/** Encodes and decodes the per-message metadata ({@link MessageSlot}) of a commit. Stateless. */
 final class SlotCodec {
     private static final int PERSISTENT = 1;
     private static final int LOGGED = 1 << 1;

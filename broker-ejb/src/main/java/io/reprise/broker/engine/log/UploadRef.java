@@ -1,4 +1,9 @@
 package io.reprise.broker.engine.log;
 
-/** A large body, stored as chunk rows before its entry. {@code upload} is its number within the epoch. */
+/**
+ * Refers to a large body that is stored as chunk rows ahead of its commit.
+ *
+ * @param epoch the number of the VPN's takeover after which it was stored
+ * @param upload its number within that epoch
+ */
 public record UploadRef(long epoch, long upload) {}

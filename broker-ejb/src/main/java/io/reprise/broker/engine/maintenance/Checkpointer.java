@@ -17,18 +17,13 @@ public final class Checkpointer implements BackgroundTask {
     private final AtomicLong durableTailFrom;
     private boolean written;
 
-    /** Changes that reach the entry index only once a checkpoint has stored their lower bound (floor) [LOG.md L28]. */
+    /** Changes to the recent messages kept for subscribers. They apply only once a checkpoint has stored their lower bound [LOG.md L28]. */
     private HistoryChanges history = new HistoryChanges();
 
-    /**
-     * Changes that are stored, but perhaps not applied because the committer did not answer. Applying them twice is
-     * harmless.
-     */
+    /** Changes that are stored, but perhaps not applied because the commit thread did not answer. Applying them twice is harmless. */
     private HistoryChanges unapplied = new HistoryChanges();
 
-    /**
-     * @param durableTailFrom set after each checkpoint to the first entry that recovery needs
-     */
+    /** @param durableTailFrom set after each checkpoint to the first commit that recovery needs */
     public Checkpointer(VpnCore core, AtomicLong durableTailFrom) {
         this.core = core;
         this.vpn = core.store().vpn();
@@ -63,7 +58,7 @@ public final class Checkpointer implements BackgroundTask {
 
     /** Writes a batch, and returns whether it was full, so that another should follow immediately. */
     private boolean write(CheckpointBatch batch) {
-        // Taken after the copy, so that the changes cover every entry that recovery from this batch would skip.
+        // Taken after the copy, so that the changes cover every commit that recovery from this batch would skip.
         history.addAll(core.takeHistoryChanges());
         batch.checkpoint().historyFloor(history.floorMsgId());
 

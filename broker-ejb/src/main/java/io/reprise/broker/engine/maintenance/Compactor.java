@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the log entries with many unneeded bytes, and rewrites them without those [LOG.md L16]. One run at a time. */
+/** Finds the log entries (one row per commit) with many unneeded bytes, and rewrites them smaller [LOG.md L16]. One run at a time. */
 public final class Compactor implements BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(Compactor.class);
 
@@ -44,7 +44,7 @@ public final class Compactor implements BackgroundTask {
     private final AtomicLong durableTailFrom;
     private final Deque<Long> recentTails = new ArrayDeque<>();
 
-    /** Rewrites not known to be stored. They are retried, because their old uploads must be deleted. */
+    /** Rewrites not known to be stored. They are retried, because the large bodies (uploads) that they replace must be deleted. */
     private final List<EntryRewrite> batch = new ArrayList<>();
 
     /** Large rewrites wait for one pass, in case a consumer is about to finish the entry. */
@@ -53,7 +53,7 @@ public final class Compactor implements BackgroundTask {
     private Set<Long> postponedBefore = Set.of();
     private long next;
 
-    /** An entry as the committer saw it. Its metadata (heads) is null if it is missing or damaged. */
+    /** An entry as the commit thread saw it. Its metadata (heads) is null if it is missing or damaged. */
     private record Examined(
             long commitNo,
             long releases,

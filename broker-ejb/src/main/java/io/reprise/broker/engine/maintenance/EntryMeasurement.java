@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** An entry's stored size and still needed size, computed from its metadata and its uploads' lengths. */
+/** The stored and the still needed size of a log entry (one commit's row), including its separately stored bodies (uploads). */
 final class EntryMeasurement {
     private final long commitNo;
     private final EntryHead needed;

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A compacted log entry that keeps only the data still needed, under the same number, nonce and ids [LOG.md L16]. The
- * remaining messages of a sparse upload move into the body if they are small, and otherwise into new uploads. A crash
- * leaves either the new or the old uploads unreferenced, and the next owner deletes them.
+ * A compacted log entry (one commit's row) that keeps only the data still needed, under the same number, nonce and ids [LOG.md L16]. The
+ * remaining messages of a mostly unneeded upload (bodies stored in separate rows) move into the body if they are small, and otherwise into
+ * new uploads. A crash leaves either the new or the old uploads unreferenced, and the next owner deletes them.
  */
 final class EntryRewrite {
     static final int MAX_INLINE_BYTES = 256 << 10;
@@ -140,7 +140,7 @@ final class EntryRewrite {
         return oldBody.length + 2L * row.bodyBytes() + row.head().length;
     }
 
-    /** Records that the row is stored. Called by the committer, between two entries. */
+    /** Records that the row is stored. Called by the commit thread, between two commits. */
     void stored(VpnState state) {
         long uploads = uploadedBytes + measured.keptUploadBytes();
         long stored = row.head().length + (long) row.bodyBytes() + uploads;

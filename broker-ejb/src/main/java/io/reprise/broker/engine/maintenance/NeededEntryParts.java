@@ -10,7 +10,7 @@ import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Selects what compaction must keep of checkpointed entries. Used by the committer, between entries. */
+/** Selects what compaction must keep of checkpointed log entries (one row per commit). Used by the commit thread, between commits. */
 final class NeededEntryParts {
     private final VpnState state;
 
@@ -33,7 +33,7 @@ final class NeededEntryParts {
             for (Placement placement : slot.placements()) {
                 boolean holds = holds(placement, slot.msgId());
                 held |= holds;
-                // Recovery needs this placement to tell that the message was retained or delayed.
+                // Recovery needs the SNAPSHOTS placement to tell that the message was retained or delayed.
                 if (holds || placement.endpointId() == VpnState.SNAPSHOTS) {
                     placements.add(placement);
                 }
@@ -62,7 +62,7 @@ final class NeededEntryParts {
                 || replaying.stream().anyMatch(endpoint -> endpoint.holds(msgId));
     }
 
-    /** The checkpoint has every state change, but the prepare of an undecided XA branch also locates its bodies. */
+    /** The checkpoint holds every state change. Only the prepare of an undecided XA branch is kept, because it locates the bodies. */
     private boolean isNeeded(Effect effect, long commitNo) {
         BranchState branch = effect instanceof Effect.BranchPrepared prepared ? state.branch(prepared.branch()) : null;
         return branch != null && branch.prepareCommitNo() == commitNo;

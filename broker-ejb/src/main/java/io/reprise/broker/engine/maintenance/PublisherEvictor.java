@@ -35,7 +35,7 @@ public final class PublisherEvictor implements BackgroundTask {
     }
 
     private int evict(Draft draft) {
-        // An id that this same entry uses is no longer among the oldest.
+        // An id that this same commit uses is no longer among the oldest.
         List<String> idle = draft.state().excessPublishers(limit, BATCH).stream()
                 .filter(id -> draft.highestSequence(id) < 0)
                 .toList();

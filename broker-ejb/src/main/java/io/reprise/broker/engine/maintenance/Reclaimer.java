@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Deletes entries that no message, branch or recovery needs, and the uploads that went with them [LOG.md L15]. */
+/** Deletes log entries (one row per commit) and their large bodies (uploads) once nothing needs them any more [LOG.md L15]. */
 public final class Reclaimer implements BackgroundTask {
     private static final int BATCH = 1_000;
     private static final int MAX_BATCHES_PER_RUN = 100;
@@ -29,7 +29,7 @@ public final class Reclaimer implements BackgroundTask {
     @Override
     public void runOnce() {
         while (core.callOnCommitter(state -> state.releaseDropped(BATCH * 10))) {
-            // Works in batches, so that the committer can write entries in between.
+            // Works in batches, so that the commit thread can write in between.
         }
         for (int batches = 0; batches < MAX_BATCHES_PER_RUN; batches++) {
             // The store keeps the last entry, which the compactor empties.

@@ -24,7 +24,7 @@ public final class SnapshotSweeper implements BackgroundTask {
     /** A subject's sequence number is kept at least this long after its last message. */
     private static final long MIN_SUBJECT_RETENTION_MILLIS = 600_000;
 
-    /** Eviction makes the committer scan every subject, so it is not done in every run. */
+    /** Eviction makes the commit thread scan every subject, so it is not done in every run. */
     private static final long EVICTION_INTERVAL_MILLIS = 60_000;
 
     private final VpnCore core;
@@ -70,7 +70,7 @@ public final class SnapshotSweeper implements BackgroundTask {
             if (slot != null && slot.spooledTimeMillis() > cutoffMillis) {
                 break;
             }
-            // A snapshot that was removed meanwhile, or whose head is corrupt, must not block the others.
+            // A snapshot that was removed meanwhile, or whose metadata is corrupt, must not block the others.
             if (slot != null) {
                 expired.add(slot);
             }

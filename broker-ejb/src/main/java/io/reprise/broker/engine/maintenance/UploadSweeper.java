@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/** Deletes the uploads that no entry refers to: those of this owner in every run, and those of former owners once [LOG.md L4]. */
+/**
+ * Deletes the uploads (large bodies stored ahead of their commit) that no log entry (commit) refers to: those of this server in every run,
+ * and those of the VPN's former owners once [LOG.md L4].
+ */
 public final class UploadSweeper implements BackgroundTask {
     private final VpnCore core;
     private boolean swept;

@@ -13,14 +13,12 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps a VPN's topics to endpoints. Only the thread that applies log entries changes it. Any thread may read it without
- * blocking, and sees each change atomically: an endpoint appears and disappears together with its subscriptions.
- * Repeated changes and changes to missing endpoints are ignored, because applying an effect must never fail [LOG.md
- * L12].
+ * Maps a VPN's topics to endpoints. Only the VPN's commit thread changes it. Any thread may read it without blocking, and sees
+ * each change atomically: an endpoint appears and disappears together with its subscriptions. Repeated changes and changes to
+ * missing endpoints are ignored, because applying a stored change must never fail [LOG.md L12].
  *
- * <p>A message sent to a queue's network topic reaches the queue through a hash look-up by name, regardless of its
- * subscriptions and exceptions. Other endpoints can subscribe to such a topic with a filter whose first level is {@code
- * #P2P}.
+ * <p>A message sent to a queue's network topic reaches the queue through a hash look-up by name, regardless of its subscriptions
+ * and exceptions. Other endpoints can subscribe to such a topic with a filter whose first level is {@code #P2P}.
  */
 public final class RoutingTable {
     public static final int DEFAULT_MAX_SUBSCRIPTIONS = 5_000_000;

@@ -33,7 +33,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * The engine's Prometheus metrics, in one registry per broker; see docs/reference/metrics.md. They use base units, and
- * are labelled by VPN but never by topic. The committer records values, and the scraping thread reads them.
+ * are labelled by VPN but never by topic. The commit thread records values, and the scraping thread reads them.
  */
 public final class EngineMetrics {
     private final PrometheusRegistry registry = new PrometheusRegistry();

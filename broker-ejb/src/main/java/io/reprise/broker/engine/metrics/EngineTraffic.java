@@ -16,7 +16,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Collects the traffic statistics of a VPN's current ownership epoch. Thread-safe. */
+/** Collects the traffic statistics of a VPN since this server last opened it. Thread-safe. */
 public final class EngineTraffic implements VpnTraffic {
     private final VpnEpoch epoch;
     private final VpnCore core;

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.metrics;
 
 import io.reprise.broker.model.live.LiveStatistics;
 
-/** Registers the metrics of live subscribers, retained, recent and direct messages. */
+/** Registers the metrics of live subscribers (topic subscribers without a queue), and of retained, recent and direct messages. */
 final class LiveMetrics {
     private LiveMetrics() {}
 

@@ -7,7 +7,7 @@ import io.prometheus.metrics.model.snapshots.Unit;
 import io.reprise.broker.engine.commit.CommitListener;
 
 /**
- * The histograms of each VPN's commits, publishes and deliveries. The committer and the sessions record values, at
+ * The histograms of each VPN's commits, publishes and deliveries. The commit thread and the sessions record values, at
  * about 50 ns each. The scraping thread reads them.
  */
 final class VpnHistograms {

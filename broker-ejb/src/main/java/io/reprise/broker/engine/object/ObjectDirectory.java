@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored configuration objects of one VPN. Only the committer changes it, after the change is stored. Any thread
- * may read it. A read-write lock lets a reader of several objects see each change atomically.
+ * The stored configuration objects of one VPN. Only the VPN's commit thread changes it, after the change is stored. Any
+ * thread may read it. A read-write lock lets a reader of several objects see each change atomically.
  */
 public final class ObjectDirectory implements ObjectLookup {
     private final ConcurrentNavigableMap<ObjectName, ObjectView> byName = new ConcurrentSkipListMap<>();

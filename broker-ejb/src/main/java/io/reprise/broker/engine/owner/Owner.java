@@ -8,7 +8,7 @@ import java.time.Instant;
  * @param address its transport address; empty for a broker that sends no heartbeats
  * @param released whether it has given up the VPN
  * @param heartbeatSeen whether its row has changed within half of {@code ownerSilence}
- * @param openingCommitNo the first entry of the epoch
+ * @param openingCommitNo the commit number of its takeover
  */
 public record Owner(
         long epoch,

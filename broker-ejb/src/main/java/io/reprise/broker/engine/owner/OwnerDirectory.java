@@ -24,7 +24,7 @@ public final class OwnerDirectory {
     private volatile @Nullable Membership membership;
     private volatile long readNanos = System.nanoTime();
 
-    /** The intended next owner of each VPN that is being handed over, kept until a later epoch starts. */
+    /** The intended next owner of each VPN that is being handed over, kept until the next takeover. */
     private final Map<String, Successor> successors = new ConcurrentHashMap<>();
 
     private record Successor(long epoch, String address) {}
@@ -67,7 +67,7 @@ public final class OwnerDirectory {
         cutOffListeners.add(listener);
     }
 
-    /** Adopts the later epochs that another node has read. This node's next read replaces them. */
+    /** Adopts the newer owners that another node has read. This node's next read of the database replaces them. */
     public synchronized void learn(Map<String, Owner> reported) {
         Map<String, Owner> merged = new HashMap<>(owners);
         reported.forEach((vpn, owner) ->
@@ -75,7 +75,7 @@ public final class OwnerDirectory {
         replace(Map.copyOf(merged));
     }
 
-    /** Reserves a VPN for the member with this address, once the owner of the epoch releases it. */
+    /** Reserves a VPN for the member with this address, once the owner with this epoch (takeover number) releases it. */
     public void expectSuccessor(String vpn, long epoch, String address) {
         successors.put(vpn, new Successor(epoch, address));
     }

@@ -137,7 +137,7 @@ public final class OwnerElection {
         }
     }
 
-    /** This node's own last heartbeat may be newer than the last read. */
+    /** Whether the row is unknown or names this node, whose own last heartbeat may be newer than the last read. */
     private synchronized boolean needsRead(String vpn) {
         return observations.row(vpn).map(this::isOwn).orElse(true);
     }

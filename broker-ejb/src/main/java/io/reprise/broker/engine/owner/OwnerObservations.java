@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from successive reads of the owner rows when a node may take over [LOG.md L10]. Silence is measured only between
- * successful reads, by the reader's monotonic clock. Not thread-safe.
+ * Decides from successive reads of the owner rows when a node may take over [LOG.md L10]. Silence (time without a
+ * heartbeat) is measured only between successful reads, by the reader's monotonic clock. Not thread-safe.
  */
 final class OwnerObservations {
     /** How long the other members leave a VPN to the node to which it was handed over. */
@@ -43,7 +43,7 @@ final class OwnerObservations {
         @Nullable
         Long vacantSinceNanos;
 
-        /** Whether an owner without heartbeats was found to hold the named lock. */
+        /** Whether an owner without heartbeats was found to hold the database's named lock. */
         boolean locked;
 
         /** Whether the owner has reported, during its present silence, that it cannot reach the database. */
@@ -92,7 +92,7 @@ final class OwnerObservations {
         interrupted = true;
     }
 
-    /** Halves the silence permitted to the node with this address, as if it had left the view. Its lease ends before that. */
+    /** Halves the silence permitted to that node, as if it had left the cluster. It stops delivering before even that time is up. */
     void cutOff(String address) {
         vpns.values()
                 .forEach(observed -> observed.cutOff |= observed.row.address().equals(address));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A browser's position in a backlog. It pages through the messages by descending priority, and then by id. One thread
- * at a time advances it, and the committer reads each page between two entries.
+ * at a time advances it, and the VPN's commit thread reads each page between two commits.
  */
 final class BrowseCursor {
     private static final int PAGE_SIZE = 256;

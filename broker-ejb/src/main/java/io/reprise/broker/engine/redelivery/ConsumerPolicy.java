@@ -56,7 +56,7 @@ public final class ConsumerPolicy implements DeliveryPolicy {
         return limit != NO_LIMIT && deliveries >= limit;
     }
 
-    /** Reports a count above the limit to administrators, because it means that the limit was lowered. */
+    /** Reports a delivery count above the limit to administrators, because it means that the limit was lowered. */
     @Override
     public void exhaustedWhenClaimed(long msgId, int deliveries) {
         if (deliveries > limit) {
@@ -73,7 +73,7 @@ public final class ConsumerPolicy implements DeliveryPolicy {
         return (long) Math.min(initialBackoffMillis * Math.pow(backoffMultiplier, deliveries - 1.0), maxBackoffMillis);
     }
 
-    /** A message that may have caused a crash has its last attempt alone, so that another's crash cannot use it up. */
+    /** A message that may have caused a crash gets its last attempt alone, so that a crash by another message cannot use that up. */
     @Override
     public boolean requiresSoloAttempt(EngineDelivery delivery) {
         return delivery.isSuspect() && isExhausted(delivery.deliveryCount());

@@ -31,9 +31,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves messages to dead message queues, and retries them. Each move is one entry, which removes the message from one
- * endpoint and adds it to the other under a new id that refers to the original [LOG.md L13]. Used only by the committer
- * thread, except where noted.
+ * Moves messages to dead message queues, and retries them. Each move is one commit, which removes the message from one endpoint and adds it
+ * to the other under a new id that refers to the original [LOG.md L13]. Used only by the committer thread, except where noted.
  */
 final class DeadLetters {
 
@@ -135,8 +134,8 @@ final class DeadLetters {
         List<Long> remainingPath = path.before(destination);
         long expirationMillis =
                 remainingPath.isEmpty() ? AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis()) : 0;
-        // The source's partition count may have changed. A dead letter keeps its partition, as the others of its key
-        // do.
+        // The source's partition count may have changed. A dead letter keeps its partition, like the other messages
+        // with its key.
         int partition = PartitionKey.on(
                 destination,
                 remainingPath.isEmpty() ? message.keyHash() : null,

@@ -25,10 +25,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lists and manages an endpoint's messages. Each call uses the VPN's current ownership epoch. Stateless and
- * thread-safe.
- */
+/** Lists and manages an endpoint's messages. An instance stays valid when the VPN is reopened. Stateless and thread-safe. */
 record EngineMessages(CallScope scope, EndpointKind kind, String name) implements MessagesSpi {
     private static final int PAGE_SIZE = 1_000;
 

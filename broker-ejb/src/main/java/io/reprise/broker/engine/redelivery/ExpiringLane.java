@@ -30,7 +30,7 @@ final class ExpiringLane {
     private final EndpointDispatch dispatch;
     private final int number;
 
-    /** Expired messages that the last sweep could not reserve, such as those in flight; at most a page. */
+    /** Expired messages that the last sweep could not reserve for removal, such as those in flight; at most a page. */
     private final List<Long> unavailable = new ArrayList<>(0);
 
     private long nextSweepMillis;
@@ -78,7 +78,7 @@ final class ExpiringLane {
             nextSweepMillis = 0; // A failed sweep is repeated.
             nextSweepMillis = sweep(nowMillis);
         }
-        // The order matters: by the time a message stops being held, the version has changed.
+        // Check the held messages last: if one is released meanwhile, checkHeld then sees the changed version.
         watched = !unavailable.isEmpty() || dispatch.held() > 0;
         checkHeld();
     }
@@ -158,7 +158,7 @@ final class ExpiringLane {
         return new Page(expired, nextExpiryMillis);
     }
 
-    /** Messages are reserved only after the whole page was read, because a failed read would not give them back. */
+    /** Messages are reserved only after the whole page was read, because a failed read would leave them reserved. */
     private boolean remove(Map<AckRef, MessageSlot> expired) {
         List<MessageSlot> reserved = new ArrayList<>();
         expired.forEach((refBeforeRead, slot) -> {

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Removes expired messages without waiting for a consumer to reach them [LOG.md L19]. It keeps the
- * {@link ExpiringLane}s ordered by due time, so a run visits only changed endpoints and due lanes. Used by one thread
- * at a time, except for {@link #changed}.
+ * {@link ExpiringLane}s ordered by due time, so a run visits only changed endpoints and the groups of messages (lanes)
+ * that are due. Used by one thread at a time, except for {@link #changed}.
  */
 public final class ExpirySweeper implements BackgroundTask {
     private final VpnCore core;

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An administrator's actions on an endpoint's messages. Each batch is read on the caller's thread, reserved, and
- * submitted to the committer as one operation [LOG.md L19]. Not thread-safe.
+ * submitted to the VPN's commit thread as one operation [LOG.md L19]. Not thread-safe.
  */
 final class MessageActions {
     private static final int BATCH_SIZE = 1_000;

@@ -59,7 +59,7 @@ record MessageListing(VpnCore core, long originBits, EndpointConfig endpoint, En
                 .map(stored -> MessageCodec.decode(stored.content()));
     }
 
-    /** Describes a message whose entry cannot be read. Empty if the message has just left the endpoint. */
+    /** Describes a message whose stored metadata cannot be read. Empty if the message has just left the endpoint. */
     private Optional<MessageView> damagedView(long msgId) {
         if (!isPresent(msgId)) {
             return Optional.empty();

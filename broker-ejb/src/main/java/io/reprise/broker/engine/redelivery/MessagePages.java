@@ -5,7 +5,7 @@ import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Pages through an endpoint's ids, regardless of priority. Runs on the committer, between entries. */
+/** Pages through an endpoint's ids, regardless of priority. Runs on the VPN's commit thread, between commits. */
 final class MessagePages {
     private MessagePages() {}
 

@@ -24,12 +24,13 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
 
-/** The Redelivery singleton. It suspends the caller's transaction, and takes no lock because the committer orders all changes. */
+/** The Redelivery singleton. It suspends the caller's transaction, and needs no lock: one thread per VPN makes all durable changes. */
 @Singleton(name = "Redelivery")
 @Startup
 @DependsOn("Lifecycle")
 @Local({Redelivery.class, RedeliverySpi.class})
-// A bean with two views has no JNDI name without an interface, so the released name is bound here.
+// A bean with two views gets only interface-qualified JNDI names. Bind the unqualified name too, because applications
+// built for earlier versions look it up.
 @EJB(name = Redelivery.JNDI_NAME, beanName = "Redelivery", beanInterface = Redelivery.class)
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)

@@ -22,7 +22,7 @@ final class RetryOperation extends Operation {
     private final DeadLetters deadLetters;
     private final EndpointDispatch source;
     private final List<DeadMessage> messages;
-    /** The messages that could not be moved, by id. The committer writes it before the operation is settled. */
+    /** The messages that could not be moved, by id. The commit thread writes it before the operation is settled. */
     private final Map<Long, RetryBlocker> blocked = new LinkedHashMap<>();
 
     RetryOperation(EndpointDispatch source, List<DeadMessage> messages, VpnCore core) {

@@ -64,7 +64,7 @@ final class ReturnOperation extends Operation {
                 countAttempt(draft);
             }
         } else if (current && draft.isAcknowledgeable(ref)) {
-            // A replay has set the message aside. Record the attempt anyway, because the message may be restored.
+            // A replay has suspended the message's backlog. Record the attempt anyway, because it may be restored.
             draft.addEffect(
                     counts
                             ? new AttemptsCounted(

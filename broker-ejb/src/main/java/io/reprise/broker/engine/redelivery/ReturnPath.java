@@ -38,7 +38,7 @@ record ReturnPath(List<Long> endpointIds) {
         return new ReturnPath(List.copyOf(ids));
     }
 
-    /** Earlier releases stored only the name of the original source. */
+    /** Earlier versions stored only the name of the original source. */
     private static long idOf(String name, EndpointDirectory directory) {
         EndpointConfig queue = directory.byName(EndpointKind.QUEUE, name);
         EndpointConfig source = queue != null ? queue : directory.byName(EndpointKind.TOPIC_ENDPOINT, name);

@@ -16,7 +16,7 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 
-/** Submits delivery events to the committer. Thread-safe: only the committer reads the state. */
+/** Submits delivery events to the VPN's commit thread. Thread-safe, because only that thread reads the state. */
 public final class Settlements implements SettlementSink {
     private final VpnCore core;
 

@@ -23,8 +23,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * A VPN that this broker owns but cannot recover. Keeping the ownership avoids a takeover entry for every retry, and lets an
- * administrator export, repair or delete the VPN. Thread-safe.
+ * A VPN that this broker owns but cannot recover. Keeping the ownership avoids writing a takeover to the log at every
+ * retry, and lets an administrator export, repair or delete the VPN. Thread-safe.
  */
 public final class DamagedVpn {
     private static final System.Logger LOG = SafeLogger.of(DamagedVpn.class);

@@ -37,8 +37,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Replaces the damaged entry metadata (heads) that recovery needs, and appends one entry that makes the remaining state
- * consistent [LOG.md L11]. The constructor plans the repair without writing. Used once, by one thread.
+ * Replaces the damaged metadata (heads) of the log entries (one row per commit) that recovery needs, and appends one entry that
+ * makes the remaining state consistent [LOG.md L11]. The constructor plans the repair without writing. Used once, by one thread.
  */
 final class LogRepair {
     private final VpnStore store;
@@ -172,7 +172,7 @@ final class LogRepair {
         }
     }
 
-    /** Writes one entry after the takeover's. No committer runs for a damaged VPN. */
+    /** Writes one entry after the takeover's. No commit thread runs for a damaged VPN. */
     static void appendAfterOpening(VpnStore store, List<Effect> effects, Consumer<ConfigurationWrites> change) {
         long opening = store.openingCommitNo();
         long time = store.readHeads(opening, opening).get(0).lastTime();

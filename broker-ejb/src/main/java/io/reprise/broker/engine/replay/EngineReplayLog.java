@@ -30,13 +30,13 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * Lets administrators browse and trim a VPN's replay log; see docs/replay.md. Each call uses the VPN's current
- * ownership epoch. Thread-safe.
+ * Lets administrators browse and trim a VPN's replay log; see docs/replay.md. An instance stays valid when the VPN is
+ * reopened. Thread-safe.
  */
 record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
     private static final int MAX_LIMIT = 1_000;
 
-    /** The objects that one call needs, all from the current ownership epoch. */
+    /** The objects that one call needs, all from the same opening of the VPN. */
     private record LogAccess(VpnCore core, long originBits, ReplayLogConfig config, LogReader reader) {}
 
     private LogAccess access() {
@@ -170,7 +170,7 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
         }
     }
 
-    /** Removes the oldest messages, and returns their number. The committer runs {@code selectCut} to choose them. */
+    /** Removes the oldest messages, and returns their number. The commit thread runs {@code selectCut} to choose them. */
     private static long trim(VpnCore core, Function<LoggedIndex, Cut> selectCut) {
         AtomicLong trimmed = new AtomicLong();
         core.write(draft ->

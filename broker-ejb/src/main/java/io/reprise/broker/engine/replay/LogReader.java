@@ -19,9 +19,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the replay log page by page from the entries' metadata (heads), and tolerates concurrent trimming. The index
- * lets it skip entries without logged messages. A corrupt head loses only its own messages [LOG.md L11]. Thread-safe.
- * It blocks on the database, but each read is short [LOG.md L18].
+ * Reads the replay log page by page from the metadata (heads) of log entries (one row per commit), and tolerates
+ * concurrent trimming. The index lets it skip entries without logged messages. A corrupt head loses only its own
+ * messages [LOG.md L11]. Thread-safe. It blocks on the database, but each read is short [LOG.md L18].
  */
 public final class LogReader {
     private static final System.Logger LOG = SafeLogger.of(LogReader.class);

@@ -11,7 +11,7 @@ import java.util.List;
  * @param fromMsgId the cursor before the scan
  * @param throughMsgId the last id scanned
  * @param messages in ascending order; at most {@link #MAX_MESSAGES}
- * @param lost the unreadable entries in the scanned range
+ * @param lost the unreadable log entries (commits) in the scanned range
  */
 public record ReplayBatch(
         long endpointId,
@@ -20,6 +20,6 @@ public record ReplayBatch(
         long throughMsgId,
         List<MessageSlot> messages,
         List<LoggedEntry> lost) {
-    /** The maximum number of copies that one entry adds to an endpoint. */
+    /** The maximum number of copies that one commit adds to an endpoint. */
     public static final int MAX_MESSAGES = 5_000;
 }

@@ -19,7 +19,7 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
 
-/** The Replay singleton. It suspends the caller's transaction, and takes no lock because the committer orders all changes. */
+/** The Replay singleton. It suspends the caller's transaction, and needs no lock: one thread per VPN makes all durable changes. */
 @Singleton(name = "Replay")
 @Startup
 @DependsOn("Lifecycle")

@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the steps of a replay, each of which the log records: the start, each batch of copies, the <em>join</em>,
- * which releases the messages that were published and held back meanwhile, and the end [LOG.md L21-L23]. A start has an
- * entry to itself, and an entry has at most one step per endpoint. Decisions run on the committer thread.
+ * which releases the messages that were published and held back meanwhile, and the end [LOG.md L21-L23]. A start has a
+ * log entry (commit) to itself, and an entry has at most one step per endpoint. Decisions run on the committer thread.
  */
 final class ReplayDecider {
-    /** The maximum bytes that one copy adds to an entry: id, lane, expiry and a share of the delivery horizon. */
+    /** The maximum bytes that one copy adds to an entry: id, priority and partition, expiry, and a share of an {@code Effect.Horizon}. */
     private static final int COPY_BYTES = 24;
 
     private final VpnCore core;
@@ -150,7 +150,7 @@ final class ReplayDecider {
             return true;
         }
         if (endpoint.settings().isLastValueQueue()) {
-            // Use a separate entry. A copy and a publish in the same entry would not replace each other.
+            // Use a separate entry. In a shared one, a copy and a new message could both stay on the queue.
             if (!draft.isBlank()) {
                 return false;
             }

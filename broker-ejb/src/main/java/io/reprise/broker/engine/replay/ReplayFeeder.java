@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the log for one endpoint's replay, and proposes as many copies of logged messages as the endpoint has room for
+ * Reads the log for one endpoint's replay, and submits as many copies of logged messages as the endpoint has room for
  * [LOG.md L23]. It has no durable state, because the replay's progress is in the log. Runs on one thread at a time.
  */
 final class ReplayFeeder {
@@ -57,7 +57,7 @@ final class ReplayFeeder {
         this.endpointId = endpointId;
     }
 
-    /** The state of the replay and its endpoint, read between two entries. */
+    /** The state of the replay and its endpoint, read between two commits. */
     private record FeederState(EndpointReplay replay, long copies, long sizeBytes, long trimmedThroughMsgId) {
         static final FeederState NONE = new FeederState(EndpointReplay.NONE, 0, 0, 0);
     }
@@ -78,7 +78,8 @@ final class ReplayFeeder {
 
     private boolean step(Runnable wake) {
         EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
-        // Read first: otherwise an acknowledgement in between would look like a full window of unusable copies.
+        // Read this first, or an acknowledgement between the reads would make the consumer seem unable to take any
+        // copy.
         boolean starved = dispatch != null && dispatch.hasStarvedConsumer();
         FeederState feederState = readState();
         EndpointReplay replay = feederState.replay();
@@ -165,7 +166,7 @@ final class ReplayFeeder {
         }
     }
 
-    /** Proposes copies. Returns false if the outcome is unknown. */
+    /** Submits copies. Returns false if the outcome is unknown. */
     private boolean feed(EndpointReplay replay, ScanResult scanned) {
         CommitOutcome outcome = new ReplayDecider(core)
                 .feed(new ReplayBatch(

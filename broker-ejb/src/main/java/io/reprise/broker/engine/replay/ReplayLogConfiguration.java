@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Configures a VPN's replay log. Each change and its log entry are one transaction [LOG.md L6]. Thread-safe. */
+/** Configures a VPN's replay log. Each change is stored in one database transaction [LOG.md L6]. Thread-safe. */
 record ReplayLogConfiguration(CallScope scope) implements ReplayLogAdministration {
 
     @Override

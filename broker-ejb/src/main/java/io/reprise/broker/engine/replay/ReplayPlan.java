@@ -3,14 +3,13 @@ package io.reprise.broker.engine.replay;
 import java.util.OptionalLong;
 
 /**
- * A replay request resolved to message ids, ready for the committer.
+ * A replay request resolved to message ids, ready for the VPN's commit thread.
  *
  * @param endpointId the endpoint to replay to
  * @param replayId the id of a client's request; empty for an administrator's
  * @param fromMsgId the start of the range, exclusive
- * @param startMsgId the message after which the replay must start, which must still be in the log; empty for other
- *     kinds of start
- * @param throughMsgId the end of the range, inclusive; the committer limits it to the last assigned id
+ * @param startMsgId the message after which the replay must start, which must still be in the log; empty for other kinds of start
+ * @param throughMsgId the end of the range, inclusive; the commit thread limits it to the last assigned id
  * @param ratePerSecond the maximum rate; 0 means unlimited
  */
 public record ReplayPlan(

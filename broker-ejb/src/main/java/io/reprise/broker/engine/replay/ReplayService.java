@@ -53,7 +53,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
         return new ReplayLogConfiguration(requireAdministrator(caller, "using the replay log"));
     }
 
-    /** The objects that one call needs, all from the current ownership epoch. */
+    /** The objects that one call needs, all from the same opening of the VPN. */
     private record ReplayAccess(VpnCore core, LogReader log, ReplayLocator locator) {}
 
     private ReplayAccess replayAccess(Caller caller) {
@@ -150,7 +150,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
         outcome.orThrow();
     }
 
-    /** Returns the endpoint's replay state as of the last committed entry. */
+    /** Returns the endpoint's replay state as of the last commit. */
     private static EndpointSummary committedState(VpnCore core, EndpointConfig endpoint) {
         EndpointDispatch dispatch = core.dispatch().endpoint(endpoint.id());
         return dispatch == null ? EndpointSummary.NONE : dispatch.storedSummary();

@@ -4,9 +4,9 @@ import io.reprise.broker.engine.deliver.DispatchMetrics;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 
 /**
- * Decides how many copies a replay adds to its endpoint. It normally stays one window ahead of the consumers. It
- * exceeds the window for a consumer that has nothing to take, because the existing copies may not match its selector,
- * or be delayed, undeliverable or in a prepared XA branch.
+ * Decides how many copies of logged messages a replay adds to its endpoint. It normally stays one window ahead of the
+ * consumers. It exceeds the window for a consumer that has nothing to take, because the existing copies may not match
+ * its selector, or be delayed, undeliverable or in a prepared XA branch.
  *
  * @param copies the replay's copies on the endpoint, in any state
  * @param starved whether a consumer could take a message and none is available to it

@@ -3,9 +3,9 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.log.BodyLocation;
 
 /**
- * The body of a prepared message, to be copied into the commit's entry [LOG.md L26].
+ * The body of a message in a prepared XA branch, to be copied into the log entry (database row) that commits it [LOG.md L26].
  *
- * @param content the bytes; empty if they were uploaded
+ * @param content the bytes; empty if they were stored in separate rows (uploaded)
  * @param uploaded the location of the new upload; {@link BodyLocation#NOT_STORED} if the bytes go into the entry
  */
 public record BranchBody(byte[] content, BodyLocation uploaded) {}

@@ -16,8 +16,8 @@ import io.reprise.broker.model.topic.TopicName;
 import java.util.Optional;
 
 /**
- * Applies a caller's access rules to live operations, and passes them to the VPN's current ownership epoch. Stateless
- * and thread-safe.
+ * Applies a caller's access rules to its use of direct messages, retained messages and subscriptions without a queue,
+ * and passes the calls to the running VPN. Stateless and thread-safe.
  */
 record CallerLiveSubjects(CallScope scope, ClientCounters client) implements LiveSpi {
 

@@ -28,11 +28,11 @@ import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes delayed messages to live subscribers when they are due. Thread-safe. */
+/** Publishes delayed messages to live subscribers (topic subscribers without a queue) when they are due. Thread-safe. */
 record DelayedPublisher(VpnCore core, Executor background) {
     private static final System.Logger LOG = SafeLogger.of(DelayedPublisher.class);
 
-    /** Small enough to need no upload, unless one message is larger. */
+    /** Small enough to be stored in the commit's own row, unless one message is larger. */
     private static final int BATCH_BYTES = 128 * 1024;
 
     /** A delayed message; its content is null if it is damaged. */

@@ -9,7 +9,7 @@ import io.reprise.broker.model.spi.memory.MessageMemory;
 
 /**
  * Keeps a direct message behind the publishes that were queued before it [LOG.md L28]. It changes no state. By the time
- * it is settled, those publishes have been reported to the live engine or rejected.
+ * it is settled, those publishes have been passed on for subscribers without a queue, or rejected.
  */
 final class DirectOrderingOperation extends Operation {
     private final PublishAcceptor acceptor;
@@ -47,8 +47,8 @@ final class DirectOrderingOperation extends Operation {
     }
 
     /**
-     * Releases the direct message after the operations ahead of it in the intake. If one of them is parked until the
-     * replay log has room, this one is parked too.
+     * Releases the direct message after the operations ahead of it in the commit queue. If one of them waits until the
+     * replay log has room, this one waits too.
      */
     @Override
     protected boolean decide(Draft draft) {

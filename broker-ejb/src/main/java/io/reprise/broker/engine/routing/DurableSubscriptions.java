@@ -97,7 +97,7 @@ record DurableSubscriptions(EndpointAdministration endpoints) {
         logRecreated(view, "topic");
     }
 
-    /** Changing {@code reprise.mode} adds or removes Artemis's topic prefix although the application has not changed. */
+    /** Refuses to drop messages if the topic differs only by Artemis's prefix, which a change of {@code reprise.mode} adds or removes. */
     private void rejectLossByModeChange(EndpointView view, TopicFilter topic) {
         if (withoutPrefix(view.subscriptions().get(0)).equals(withoutPrefix(topic))
                 && endpoints

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A VPN's durable endpoints under a caller's access rules. A client owns what it creates. Each change and its log entry are one
+ * A VPN's durable endpoints under a caller's access rules. A client owns what it creates. Each change is one database
  * transaction [LOG.md L6]. Thread-safe.
  */
 record EngineEndpoints(CallScope scope) implements EndpointsSpi {
@@ -59,7 +59,7 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
         return commitAndView(steps -> steps.change(kind, name, settings, expectedVersion));
     }
 
-    /** Dead letters must not be a way into another user's queue. */
+    /** Checks access to the dead message queue, so that dead-lettering cannot put messages on a queue that the caller may not use. */
     private void requireDeadLetterTarget(EndpointSettings settings) {
         settings.deadMsgQueue()
                 .filter(name -> !name.equals(EndpointName.DEAD_MESSAGE_QUEUE))

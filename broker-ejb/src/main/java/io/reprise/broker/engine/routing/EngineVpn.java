@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
-/** A caller's connection to a VPN: checks its units of work and queues them in the current ownership epoch. Thread-safe. */
+/** A caller's connection to a VPN: checks its work units (transactions) and queues them for the commit thread. Thread-safe. */
 public final class EngineVpn implements VpnSpi {
     private final CallScope scope;
     private final ClientCounters client;
@@ -137,7 +137,7 @@ public final class EngineVpn implements VpnSpi {
         return PendingOutcome.of(new Rejected(code, text));
     }
 
-    /** A rejected upload is deleted at once. The sweeper finds an accepted one that no entry refers to. */
+    /** Deletes the separately stored bodies (upload) of a rejected work unit. A background task deletes any that others leave unused. */
     private void deleteIfRejected(PendingOutcome outcome, @Nullable UploadRef upload, VpnEpoch epoch) {
         if (upload != null) {
             outcome.whenDecided(epoch.background(), result -> {

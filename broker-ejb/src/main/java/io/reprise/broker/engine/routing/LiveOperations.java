@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 
-/** Submits the live engine's log operations to the committer. Thread-safe. */
+/** Submits the database writes for direct and retained messages to the VPN's commit thread. Thread-safe. */
 final class LiveOperations implements LiveStore {
     private final VpnCore core;
     private final PublishAcceptor acceptor;
@@ -109,7 +109,7 @@ final class LiveOperations implements LiveStore {
         return true;
     }
 
-    /** Removes the subject only after the action, so that the next direct message cannot overtake this one. */
+    /** Marks the topic as clear only after the action, so that the next direct message cannot overtake this one. */
     private void runInOrder(String subject, Runnable action) {
         try {
             action.run();

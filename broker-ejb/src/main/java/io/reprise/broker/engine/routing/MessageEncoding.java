@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A work unit's messages, prepared for an entry on the publisher's thread. They are encoded and measured, and uploaded
- * first if their total size is large [LOG.md L3, L4].
+ * A work unit's messages, prepared for a commit on the publisher's thread. They are encoded and measured, and stored in
+ * separate rows (uploaded) first if their total size is large [LOG.md L3, L4].
  *
  * @param messages the encoded messages, in order
  * @param upload their upload; null if there is none
@@ -52,7 +52,7 @@ record MessageEncoding(
 
     /**
      * Rejects a persistent message while the database's settings are unsafe. The store would reject it too, but along
-     * with the rest of its entry [LOG.md L9].
+     * with the rest of its commit [LOG.md L9].
      */
     private static void requireDurable(Message message, VpnStore store) {
         String unsafeSettings = store.status().unsafeSettings();

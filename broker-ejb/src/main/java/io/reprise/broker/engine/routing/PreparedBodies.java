@@ -15,9 +15,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bodies of a prepared XA branch. The caller's thread reads them from the prepare entry, so that they can be copied
- * into the commit entry [LOG.md L26]. Large bodies are uploaded again, because the prepare's uploads are deleted with
- * its entry.
+ * The bodies of a prepared XA branch. The caller's thread reads them from the prepare's log entry (database row), so
+ * that they can be copied into the commit entry [LOG.md L26]. Large bodies are stored in separate rows (uploaded)
+ * again, because the prepare's uploads are deleted with its entry.
  *
  * @param bodies in the order of the branch's messages
  * @param upload their new upload; null if there is none
@@ -46,7 +46,7 @@ record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
                 : inline(contents);
     }
 
-    /** Compaction moves bodies, so the entry locates them. After a log repair only the state has the branch. */
+    /** Prefers the locations in the entry, because compaction moves bodies. After a log repair, only the state has the branch. */
     private static List<MessageSlot> currentSlots(BranchState branch, List<LogEntry> entries) {
         if (!entries.isEmpty() && EntryCodec.isIntact(entries.get(0).head())) {
             for (Effect effect : EntryCodec.decode(entries.get(0).head()).effects()) {

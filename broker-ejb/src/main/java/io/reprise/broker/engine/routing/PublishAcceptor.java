@@ -57,9 +57,9 @@ final class PublishAcceptor {
     /**
      * The result of planning an operation.
      *
-     * @param isDecided false if the operation must wait until the current draft entry is stored; nothing was changed
-     * @param accepted the decision for each message; null if nothing is stored now, because the operation was rejected,
-     *     parked or deferred
+     * @param isDecided false if the operation must wait until the commit being built (draft) is stored; nothing was changed
+     * @param accepted the decision for each message; null if nothing is stored now, because the operation was rejected, made to
+     *     wait for replay log space, or deferred
      */
     record Plan(boolean isDecided, @Nullable List<RoutingDecision> accepted) {
         private static final Plan HANDLED = new Plan(true, null);
@@ -188,7 +188,7 @@ final class PublishAcceptor {
         return delays;
     }
 
-    /** Builds an accepted message's metadata, without an id, and appends its body to the entry being built. */
+    /** Builds an accepted message's metadata, without an id, and appends its body to the commit being built. */
     MessageSlot buildSlot(RoutingDecision.Accepted accepted, Draft draft) {
         EncodedMessage encoded = accepted.message();
         Message message = encoded.message();
@@ -211,7 +211,7 @@ final class PublishAcceptor {
                 null);
     }
 
-    /** A topic message always needs its body for live subscribers, even if no endpoint matches. */
+    /** A topic message always needs its body for subscribers without a queue, even if no endpoint matches. */
     private static boolean needsBody(Message message, List<Placement> placements, boolean logged) {
         return logged || !placements.isEmpty() || !message.topic().isQueueTopic();
     }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Routes a publish: it finds the matching endpoints, checks whether each admits the message, and decides whether the
- * message is stored. It considers the committed state, the entry being built and the work unit's earlier messages, and
+ * message is stored. It considers the committed state, the commit being built and the work unit's earlier messages, and
  * changes none of them. Used only by the committer thread.
  */
 final class PublishPlanner {

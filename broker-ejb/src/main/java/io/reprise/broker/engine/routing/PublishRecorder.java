@@ -10,7 +10,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Stored;
 
 /**
  * Records the outcome and latency of one operation's messages, for the VPN and for the client. The sender's thread
- * creates it. It is settled once, by the committer or by the thread that withdraws the operation.
+ * creates it. It is settled once, by the VPN's commit thread or by the thread that withdraws the operation.
  */
 final class PublishRecorder {
     private final CommitCounters counters;

@@ -13,7 +13,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** Queues the publishes and XA steps of one ownership epoch for its committer. Thread-safe. */
+/** Queues publishes and XA steps for the VPN's commit thread, while this server owns the VPN. Thread-safe. */
 public final class Publishing {
     private final VpnCore core;
     private final PublishAcceptor acceptor;

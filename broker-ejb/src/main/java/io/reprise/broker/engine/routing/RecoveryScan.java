@@ -15,7 +15,7 @@ final class RecoveryScan {
 
     private RecoveryScan() {}
 
-    /** Also fails if the outage begins while the scan waits for the committer. */
+    /** Also fails if the outage begins while the scan waits for the VPN's commit thread. */
     static List<Xid> list(VpnCore core) {
         core.requireDatabase();
         List<Xid> branches = new ArrayList<>();

@@ -23,12 +23,13 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
 
-/** The Routing singleton. It suspends the caller's transaction, and takes no lock because the committer orders all changes. */
+/** The Routing singleton. It suspends the caller's transaction, and needs no lock: one thread per VPN makes all durable changes. */
 @Singleton(name = "Routing")
 @Startup
 @DependsOn("Lifecycle")
 @Local({Routing.class, RoutingSpi.class})
-// A bean with two views has no JNDI name without an interface, so the released name is bound here.
+// A bean with two views gets only interface-qualified JNDI names. Bind the unqualified name too, because applications
+// built for earlier versions look it up.
 @EJB(name = Routing.JNDI_NAME, beanName = "Routing", beanInterface = Routing.class)
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)

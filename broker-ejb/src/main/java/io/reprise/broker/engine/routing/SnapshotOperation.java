@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Stores each retained direct message as its topic's snapshot, which new live subscribers receive first. */
+/** Stores each retained direct message as its topic's snapshot, which new subscribers without a queue receive first. */
 final class SnapshotOperation extends Operation {
     private final List<Item> items;
     private final Consumer<List<Item>> onNotStored;

@@ -20,9 +20,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Submits retained direct messages in batches. The caller uploads large ones first [LOG.md L4]. Thread-safe. */
+/** Submits retained direct messages in batches. The caller first stores large ones separately (uploads) [LOG.md L4]. Thread-safe. */
 final class SnapshotWriter {
-    /** The maximum size of one operation, which leaves room for other operations in the same entry. */
+    /** The maximum size of one operation, which leaves room for other operations in the same commit. */
     private static final int BATCH_BYTES = 256 * 1024;
 
     private final Intake intake;

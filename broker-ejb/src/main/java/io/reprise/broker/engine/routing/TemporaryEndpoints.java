@@ -33,9 +33,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The temporary endpoints of one ownership epoch. They are ordinary endpoints with a reserved name, and are deleted
- * when their last owner closes. Those left by a crash are hidden when the VPN is recovered, and deleted by the first
- * entry after that. Failed deletions are retried in the background. Thread-safe.
+ * The temporary endpoints of a VPN, which last at most until this server stops serving it. They are ordinary endpoints
+ * with a reserved name, and are deleted when their last owner closes. Those left by a crash are hidden when the VPN is
+ * recovered, and deleted by the first commit after that. Failed deletions are retried in the background. Thread-safe.
  */
 public final class TemporaryEndpoints implements BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(TemporaryEndpoints.class);
@@ -59,8 +59,8 @@ public final class TemporaryEndpoints implements BackgroundTask {
     }
 
     /**
-     * Removes the temporary endpoints of an earlier epoch from the loaded configuration, and returns them. Call it
-     * before serving clients.
+     * Removes the temporary endpoints left from before the last takeover from the loaded configuration, and returns
+     * them. Call it before serving clients.
      */
     public static List<EndpointConfig> removeLeftOver(EndpointDirectory directory, RoutingTable routing) {
         List<EndpointConfig> temporary =
@@ -72,7 +72,7 @@ public final class TemporaryEndpoints implements BackgroundTask {
         return temporary;
     }
 
-    /** Submits the deletion. If called before the committer starts, it precedes all client operations. */
+    /** Submits the deletion. If called before the commit thread starts, it precedes all client operations. */
     public void deleteLeftOver() {
         if (!leftOver.isEmpty()) {
             core.configure(state -> plan(state, steps -> steps.delete(leftOver), () -> leftOver = List.of()));

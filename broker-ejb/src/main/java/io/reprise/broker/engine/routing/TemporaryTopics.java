@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The temporary topics of one ownership epoch. A topic exists while its creator holds it or has a subscription to it. Thread-safe. */
+/** A VPN's temporary topics, kept in memory. A topic exists while its creator holds it or has a subscription to it. Thread-safe. */
 final class TemporaryTopics {
     private static final int MAX_TOPICS = 100_000;
 

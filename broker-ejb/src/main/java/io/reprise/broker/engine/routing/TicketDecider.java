@@ -15,13 +15,13 @@ import io.reprise.broker.model.publish.CommitTicket;
  * Records one-phase commits by their {@link CommitTicket}, so that a caller who lost the answer can ask for the outcome
  * [LOG.md L25]. Runs on the committer thread.
  *
- * <p>A ticket's channel is stored as a publisher under a reserved name. Its highest sequence is that of its latest
- * commit, or the odd number after it if that commit was cancelled.
+ * <p>A ticket's channel (a series of commits, one at a time) is stored as a publisher under a reserved name. Its
+ * highest sequence is that of its latest commit, or the odd number after it if that commit was cancelled.
  */
 final class TicketDecider {
     static final int MAX_CHANNELS = 2_000;
 
-    /** The bytes that a ticket adds to an entry, not counting evictions. */
+    /** The bytes that a ticket adds to a log entry (one commit's row), not counting evictions. */
     static final int ENTRY_BYTES = 32;
 
     static final CommitOutcome CANCELLED = new CommitOutcome.Rejected(
@@ -56,7 +56,8 @@ final class TicketDecider {
         } else if (highest > cancelled || (highest < 0 && highest(EVICTED, draft) >= ticket.sequence())) {
             operation.settle(new CommitOutcome.Unknown("The VPN no longer remembers the commit"));
         } else {
-            // Only the current owner can store this entry, and a request that arrives later finds it.
+            // Storing the cancellation proves that this server still owns the VPN, and stops a request that arrives
+            // late.
             record(channel, cancelled, draft);
             draft.include(operation, CANCELLED);
         }

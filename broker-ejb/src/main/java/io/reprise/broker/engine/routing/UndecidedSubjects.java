@@ -8,9 +8,8 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
 
 /**
- * Counts, per subject (topic), the queued operations that a direct message must not overtake [LOG.md L28]. A
- * publisher's thread adds the subject before it submits an operation, and the committer removes it when the operation
- * is settled. Thread-safe.
+ * Counts, per subject (topic), the queued operations that a direct message must not overtake [LOG.md L28]. A publisher's thread
+ * adds the subject before it submits an operation, and the commit thread removes it when the operation is settled. Thread-safe.
  */
 final class UndecidedSubjects {
     private final ConcurrentMap<String, Integer> counts = new ConcurrentHashMap<>();

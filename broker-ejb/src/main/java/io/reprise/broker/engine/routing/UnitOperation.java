@@ -59,7 +59,7 @@ final class UnitOperation extends Operation {
     }
 
     /**
-     * Records that the work unit is in the entry being built, and answers the sender now if it does not wait for
+     * Records that the work unit is in the commit being built, and answers the sender now if it does not wait for
      * storage. Called by the committer thread.
      */
     void admitted(int messagesInDraft) {
@@ -158,7 +158,7 @@ final class UnitOperation extends Operation {
     }
 
     private static void acknowledge(AckRef ack, Draft draft) {
-        // A last-value queue may already have replaced the message in this entry.
+        // A last-value queue may already have replaced the message in this commit.
         if (!draft.isRemoved(ack)) {
             draft.remove(ack, Removal.ACKNOWLEDGED);
         }

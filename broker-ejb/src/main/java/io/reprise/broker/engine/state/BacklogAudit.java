@@ -13,7 +13,7 @@ import java.util.Set;
 import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
-/** Compares a backlog with the log's metadata, to find unreadable messages and the quota that they use. */
+/** Compares a backlog with the stored message metadata, to find unreadable messages and the quota that they use. */
 public final class BacklogAudit {
     private static final int HEADS_PER_READ = 128;
 
@@ -47,7 +47,7 @@ public final class BacklogAudit {
         return msgIds.contains(msgId);
     }
 
-    /** Reads the metadata of every entry that holds one of the messages. Thread-safe; blocks on the database. */
+    /** Reads the metadata of every commit that holds one of the messages. Thread-safe; blocks on the database. */
     public Result run(VpnStore store, EntryIndex index) {
         List<Long> unreadable = new ArrayList<>();
         long unexplained = countedBytes;

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the role of each of an endpoint's backlogs. A published message belongs to the backlog whose id range contains
- * it, so applying an entry again during recovery selects the same backlog. A replay's copies have a backlog of their
- * own. Live backlogs with higher numbers hold higher ids. Used only by the committer thread.
+ * it, so applying a commit again during recovery selects the same backlog. A replay's copies have a backlog of their
+ * own. Live backlogs (those being delivered) with higher numbers hold higher ids. Used only by the committer thread.
  */
 final class BacklogRoles {
     /** The ordinals are stored. */
@@ -117,7 +117,7 @@ final class BacklogRoles {
         return dropped;
     }
 
-    /** Keeps the id range, so that applying an entry again cannot assign its messages to another backlog. */
+    /** Keeps the id range, so that applying a commit again cannot assign its messages to another backlog. */
     private void drop(int number) {
         roles.remove(number);
         receiving.replaceAll((from, receiver) -> receiver == number ? DROPPED : receiver);

@@ -132,7 +132,7 @@ final class Backlogs {
         return first;
     }
 
-    /** Returns the highest live id, or 0 if there is none. */
+    /** Returns the highest id in the backlogs being delivered (live), or 0 if there is none. */
     long lastMsgId() {
         long last = 0;
         for (int number : roles.withRole(Role.LIVE)) {
@@ -152,7 +152,7 @@ final class Backlogs {
         }
     }
 
-    /** Visits a lane's live ids in ascending order, starting at {@code from}, until the visitor returns false. */
+    /** Visits a {@link Lane}'s live ids in ascending order, starting at {@code from}, until the visitor returns false. */
     void forEachInLane(int lane, long from, IdVisitor visitor) {
         for (int number : roles.withRole(Role.LIVE)) {
             if (!getOrCreate(number).forEachInLane(lane, from, visitor)) {

@@ -7,7 +7,7 @@ import io.reprise.broker.model.publish.BranchId;
  * An XA branch that is prepared but not yet committed or rolled back.
  *
  * @param branch its identifier
- * @param prepareCommitNo the entry that holds its bodies
+ * @param prepareCommitNo the commit that holds its bodies
  * @param work the changes that it makes on commit
  * @param asOf the commit that its loaded checkpoint row reflects; 0 if it was not loaded
  */

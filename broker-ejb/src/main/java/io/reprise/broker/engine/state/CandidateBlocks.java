@@ -22,7 +22,7 @@ final class CandidateBlocks {
         }
     }
 
-    /** Returns up to {@code max} matching entries from {@code from} and before {@code tailFrom}, in order. Drops the blocks that have no match. */
+    /** Returns up to {@code max} matching commits from {@code from} to before {@code tailFrom}, in order. Drops blocks without a match. */
     List<Long> select(long from, long tailFrom, int max, EntryTest filter) {
         List<Long> selected = new ArrayList<>();
         lastAdded = null;

@@ -27,9 +27,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the oldest dirty parts of the state into checkpoint rows, between two entries [LOG.md L15]. The committer
- * copies a batch, a background thread writes it, and the result is reported back on the committer thread. Only one
- * batch is in progress at a time.
+ * Copies the oldest dirty parts of the state into checkpoint rows, between two log entries (commits) [LOG.md L15]. The committer copies a
+ * batch, a background thread writes it, and the result is reported back on the committer thread. Only one batch is in progress at a time.
  */
 public final class CheckpointCopier {
     public static final int MAX_ROWS = 256;
@@ -126,12 +125,12 @@ public final class CheckpointCopier {
         blockChanged(commitNo);
     }
 
-    /** No entry caused the change, so it must not make recovery start as early as the last entry. */
+    /** Marks the index block as changed after the last commit. No commit caused the change, so recovery need not start earlier. */
     private void blockChanged(long commitNo) {
         state.dirty().mark(new BlockKey(IndexBlock.firstCommitOfBlockWith(commitNo)), state.lastCommitNo() + 1);
     }
 
-    /** Applies changes of the live subscribers' history, once a checkpoint has stored their lower bound (floor). */
+    /** Applies changes to the recent messages kept for subscribers, once a checkpoint has stored their lower bound. */
     public void historyWritten(HistoryChanges changes) {
         state.references().apply(changes);
     }

@@ -20,7 +20,7 @@ sealed interface CheckpointKey {
 
     record BranchKey(BranchId branch) implements CheckpointKey {}
 
-    /** A full block of the entry index. */
+    /** A full block of the {@link EntryIndex}. */
     record BlockKey(long firstCommitNo) implements CheckpointKey {}
 
     /** All rows of a deleted endpoint. */

@@ -4,12 +4,15 @@ import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.engine.state.CheckpointKey.NoteKey;
 import java.util.Map;
 
-/** The {@link Note}s that await a checkpoint, oldest change first. A burst of delayed messages can leave millions. */
+/**
+ * The {@link Note}s (per-message delivery state) that await a checkpoint, oldest change first. A burst of delayed messages can leave
+ * millions.
+ */
 final class DirtyNotes {
-    /** The key is the endpoint, generation and message id. The value is the commit number. */
+    /** The key is the endpoint, backlog number and message id. The value is the commit number. */
     private final PackedTable byKey = new PackedTable(3);
 
-    /** The key is the commit number, endpoint, generation and message id. */
+    /** The key is the commit number, endpoint, backlog number and message id. */
     private final PackedTable byCommit = new PackedTable(4);
 
     /** Keeps the earliest commit of each note. */

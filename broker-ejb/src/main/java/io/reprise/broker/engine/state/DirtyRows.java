@@ -18,8 +18,8 @@ final class DirtyRows {
     private Map<CheckpointKey, Long> dirty = new LinkedHashMap<>();
     private Map<CheckpointKey, Long> writing = Map.of();
     /**
-     * The blocks of the entry index that have no row yet. They are few, and are written first, because each forces
-     * recovery to start at its first entry.
+     * The blocks of the {@link EntryIndex} that have no row yet. They are few, and are written first, because each
+     * forces recovery to start at its first commit.
      */
     private final TreeSet<Long> newBlocks = new TreeSet<>();
 
@@ -53,7 +53,7 @@ final class DirtyRows {
         }
     }
 
-    /** A block of the entry index has filled, or its row must otherwise be in the next checkpoint. */
+    /** A block of the {@link EntryIndex} has filled, or its row must otherwise be in the next checkpoint. */
     void markFull(long firstCommitNo) {
         newBlocks.add(firstCommitNo);
     }

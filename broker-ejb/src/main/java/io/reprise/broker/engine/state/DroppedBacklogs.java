@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Releases the references that dropped backlogs hold on log entries. A small backlog is released at once. A large one
- * would stall the committer, so it is released in slices between entries; keeping an entry slightly longer is harmless.
- * None of this is durable, because recovery recounts all references. Used only by the committer thread.
+ * Releases the references by which dropped backlogs keep log entries (one row per commit) from being deleted. A small backlog is
+ * released at once. A large one would stall the committer, so it is released in slices between entries; keeping an entry slightly
+ * longer is harmless. None of this is durable, because recovery recounts all references. Used only by the committer thread.
  */
 final class DroppedBacklogs {
     /** The number of messages released per slice. */
@@ -59,7 +59,7 @@ final class DroppedBacklogs {
         return !pending.isEmpty();
     }
 
-    /** Releases messages of the current lane, and returns whether it is finished. */
+    /** Releases messages of the current {@link Lane}, and returns whether it is finished. */
     private boolean releaseReferences(PendingBacklog current, int[] budget) {
         return current.backlog.forEachInLane(current.lanes.get(current.lane), current.from, msgId -> {
             references.release(msgId, current.backlog.notes().get(msgId).rootMsgId());

@@ -99,7 +99,7 @@ public record EndpointReplay(
         return with(ReplayState.PENDING_COMPLETE, cursorMsgId, fedMsgs, fedMillis, suspectMsgId);
     }
 
-    /** Returns the state after a takeover, when all copies added so far may have been delivered. */
+    /** Returns the state after a takeover, in which all copies added so far count as possibly delivered by the previous owner. */
     EndpointReplay suspected() {
         return with(state, cursorMsgId, fedMsgs, fedMillis, cursorMsgId);
     }

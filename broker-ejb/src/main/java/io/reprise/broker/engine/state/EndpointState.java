@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The durable state of an endpoint: its backlogs, quota usage, attempt counts and replay. Unless stated otherwise,
- * methods consider only live messages, not the old backlog that a replay has <em>set aside</em>, or the new messages
- * that it <em>holds back</em>. A <em>generation</em> is the number of a {@link Backlog}. Changed only by
- * {@link VpnState#apply}, and used only by the committer thread.
+ * methods consider only the messages being delivered (<em>live</em>), not the old backlog that a replay has <em>set
+ * aside</em>, or the new messages that it <em>holds back</em>. A <em>generation</em> is the number of a
+ * {@link Backlog}. Changed only by {@link VpnState#apply}, and used only by the committer thread.
  */
 public final class EndpointState {
     private static final int FORMAT = 1;
@@ -163,7 +163,7 @@ public final class EndpointState {
         return backlogs.liveAliasesByRoot();
     }
 
-    /** Returns the id up to which messages of this priority may be delivered without a log entry [LOG.md L24]. */
+    /** Returns the id up to which messages of this priority may be delivered without a prior database write [LOG.md L24]. */
     public long horizon(int priority) {
         return horizons.reserved(priority);
     }
@@ -192,7 +192,7 @@ public final class EndpointState {
         return backlogs.contains(Role.SET_ASIDE, generation, msgId);
     }
 
-    /** Returns whether any backlog contains the message, whatever its role. If so, its entry is still needed. */
+    /** Returns whether any backlog contains the message, whatever its role. If so, it must stay stored. */
     public boolean holds(long msgId) {
         return backlogs.containsInAny(msgId);
     }
@@ -447,7 +447,7 @@ public final class EndpointState {
         if (commitNo <= totalAsOf) {
             return;
         }
-        if (replay.state().isRunning()) { // A log repair discarded the entry that ended the previous replay.
+        if (replay.state().isRunning()) { // A log repair discarded the commit that ended the previous replay.
             endReplay(new ReplayEnded(id, replay.generation(), ReplayFailure.FAILED, start.timeMillis()), commitNo);
         }
         totals.addMessages(-messages());
@@ -505,7 +505,7 @@ public final class EndpointState {
         }
         List<Backlog> dropped = new ArrayList<>(2);
         if (end.failure() == ReplayFailure.NONE) {
-            if (replay.state().holdsBack()) { // A log repair discarded the entry that released the held-back messages.
+            if (replay.state().holdsBack()) { // A log repair discarded the commit that released the held-back messages.
                 joinReplay(commitNo);
             }
             backlogs.roles().complete().forEach(number -> dropped.add(backlogs.drop(number)));

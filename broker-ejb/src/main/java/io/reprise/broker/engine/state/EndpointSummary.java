@@ -1,8 +1,7 @@
 package io.reprise.broker.engine.state;
 
 /**
- * An immutable summary of an endpoint's durable state after one entry. The committer creates it, and any thread may
- * read it.
+ * An immutable summary of an endpoint's durable state after one commit. The commit thread creates it, and any thread may read it.
  *
  * @param messages the number of messages, including those in flight
  * @param sizeBytes their quota usage

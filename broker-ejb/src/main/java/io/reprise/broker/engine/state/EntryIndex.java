@@ -12,9 +12,9 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The in-memory index of the log: which entries exist, which entry holds each message, and which entries are no longer
- * needed [LOG.md L15, L16]. The committer changes it, and delivery threads look up messages. Guarded by its own
- * monitor, which is held only for microseconds.
+ * The in-memory index of the log: which entries (one row per commit) exist, which entry holds each message, and which
+ * entries are no longer needed [LOG.md L15, L16]. The commit thread changes it, and delivery threads look up messages.
+ * Guarded by its own monitor, which is held only for microseconds.
  */
 public final class EntryIndex {
     /** The unfinished block is checkpointed once its unsaved entries reach this size, so that they can be deleted. */
@@ -144,13 +144,13 @@ public final class EntryIndex {
         return block != null && block.slot(commitNo) < block.filled;
     }
 
-    /** Sets the last entry's usage. Its {@code unreferenced} messages are needed at most by live subscribers. */
+    /** Sets the last entry's usage. Its {@code unreferenced} messages are needed at most by subscribers without a queue. */
     synchronized void setEstimate(long commitNo, EntryUsage estimate, int unreferenced) {
         appendedBytes += estimate.storedBytes();
         update(commitNo, (block, slot) -> {
             setUsage(block, slot, estimate);
             block.usage.addReleases(slot, unreferenced);
-            // An upload can be much larger than the part that its entry refers to.
+            // An upload (bodies stored in separate rows) can be much larger than the part that its entry refers to.
             long bytes = block.has(slot, IndexBlock.UPLOADS) ? MAX_UNSAVED_BYTES : estimate.storedBytes();
             unsavedBytes = block.isFull() ? 0 : unsavedBytes + bytes;
         });

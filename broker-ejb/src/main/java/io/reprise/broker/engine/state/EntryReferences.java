@@ -12,9 +12,9 @@ import java.util.Set;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
- * Counts the references that keep log entries from being reclaimed: messages on endpoints, moved messages that share a
- * body [LOG.md L13], messages in the replay log or the history, and prepared XA branches. Used only by the committer
- * thread, except for {@link #entries()} and {@link #uploads()}.
+ * Counts the references that keep log entries (one row per commit) from being deleted: messages on endpoints, moved
+ * messages that share a body [LOG.md L13], messages in the replay log or kept as a topic's recent messages, and
+ * prepared XA branches. Used only by the committer thread, except for {@link #entries()} and {@link #uploads()}.
  */
 final class EntryReferences {
     private final EntryIndex entries = new EntryIndex();
@@ -72,7 +72,7 @@ final class EntryReferences {
         return full;
     }
 
-    /** Records the uploads of these messages, and returns the resulting flags for their entry. */
+    /** Records the separately stored bodies (uploads) of these messages, and returns the resulting flags for their entry. */
     private int uploads(List<MessageSlot> slots) {
         for (MessageSlot slot : slots) {
             if (slot.body().upload() != null) {

@@ -5,10 +5,10 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 
 /**
- * Describes how many of an entry's bytes are still needed, and how fast that can change [LOG.md L16].
+ * Describes how many of the bytes of a log entry (one commit's row) are still needed, and how fast that can change [LOG.md L16].
  *
  * @param bodyBytes the length of the body column
- * @param storedBytes the size of the head, body and uploads
+ * @param storedBytes the size of its metadata, body column and separately stored bodies
  * @param neededBytes the size that would remain after a rewrite
  * @param messages the number of its messages that are still needed
  * @param bytesPerRelease the most bytes that releasing one reference can free, unless it is the last reference
@@ -61,10 +61,7 @@ public record EntryUsage(
                 + (long) MIN_PLACEMENT_BYTES * slot.placements().size();
     }
 
-    /**
-     * Returns whether more than a third is waste. That leaves room below twice the needed bytes for the other rows of a
-     * message.
-     */
+    /** Returns whether over a third is waste. This keeps disk use, including a message's other rows, below twice the needed bytes. */
     public boolean isWasteful() {
         return isWasteful(storedBytes, neededBytes);
     }

@@ -5,9 +5,8 @@ import java.util.function.LongConsumer;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
- * The messages that entered and left the history (the recent messages kept for live subscribers) since the last
- * checkpoint [LOG.md L28]. A message that did both is in neither set, so each set is bounded by the size of the
- * history. Not thread-safe.
+ * The messages that entered and left the history (the recent messages kept for subscribers without a queue) since the last checkpoint
+ * [LOG.md L28]. A message that did both is in neither set, so each set is bounded by the size of the history. Not thread-safe.
  */
 public final class HistoryChanges {
     private final Roaring64NavigableMap added = new Roaring64NavigableMap();

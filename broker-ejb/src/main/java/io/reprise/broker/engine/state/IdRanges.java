@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.state;
 
-/** Joins consecutive ids of a lane into ranges, so that a takeover loads a backlog in few steps. Not thread-safe. */
+/** Joins consecutive ids of a {@link Lane} into ranges, so that a takeover loads a backlog in few steps. Not thread-safe. */
 public final class IdRanges implements LaneVisitor {
     private final RangeVisitor visitor;
     private int rangeLane;

@@ -5,10 +5,9 @@ import io.reprise.broker.engine.log.CommitBlock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The in-memory metadata of {@link #ENTRIES} consecutive entries: which of them exist, their first message id and
- * count, their stored and needed bytes, their reference counts, and their part of the replay log. A <em>slot</em> is an
- * entry's position in the block. It uses 6 to 20 bytes per entry, and 16 more if the block has logged messages. Guarded
- * by {@link EntryIndex}.
+ * The in-memory metadata of {@link #ENTRIES} consecutive log entries (one row per commit): which of them exist, their first message id and
+ * count, their stored and needed bytes, their reference counts, and their part of the replay log. A <em>slot</em> is an entry's position in
+ * the block. It uses 6 to 20 bytes per entry, and 16 more if the block has logged messages. Guarded by {@link EntryIndex}.
  */
 final class IndexBlock {
     static final int ENTRIES = CommitBlock.ENTRIES;

@@ -4,7 +4,7 @@ import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
-/** Encodes or decodes an {@link IndexBlock}. An instance handles one block. */
+/** Encodes or decodes an {@link IndexBlock}, which describes consecutive log entries (commits). An instance handles one block. */
 final class IndexBlockCodec {
     /** The format that lists only the entries that exist, with their usage. The block need not be full. */
     private static final int FORMAT = 3;

@@ -5,8 +5,8 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 
 /**
- * Running totals of the messages added to and trimmed from the replay log. Its current size is the difference [LOG.md
- * L11, L17]. The totals never decrease, so applying an entry again changes nothing. Used only by the committer thread.
+ * Running totals of the messages added to and trimmed from the replay log. Its current size is the difference [LOG.md L11, L17].
+ * The totals never decrease, so applying a commit again changes nothing. Used only by the committer thread.
  */
 public final class LogTotals {
     private long loggedCount;

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The index blocks that have messages in the replay log, in commit order. Guarded by {@link EntryIndex}. */
+/** The {@link IndexBlock}s that have messages in the replay log, in commit order. Guarded by {@link EntryIndex}. */
 final class LoggedBlocks {
     private final NavigableMap<Long, IndexBlock> blocks;
 
@@ -76,7 +76,7 @@ final class LoggedBlocks {
         return blocks.get(low);
     }
 
-    /** Returns the last id of the block's last entry with logged messages. */
+    /** Returns the last message id of the block's last commit that added messages to the replay log. */
     static long lastMsgId(IndexBlock block) {
         return block.lastMsgId(columns(block).last());
     }

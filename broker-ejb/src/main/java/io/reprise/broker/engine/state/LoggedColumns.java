@@ -3,8 +3,8 @@ package io.reprise.broker.engine.state;
 import io.reprise.broker.engine.collection.PackedColumn;
 
 /**
- * The replay log data of a block's entries, at about 16 bytes per entry. It exists only for blocks with messages in the
- * replay log. A <em>slot</em> is an entry's position in the block. Guarded by {@link EntryIndex}.
+ * The replay log data of an {@link IndexBlock}'s log entries (one row per commit), at about 16 bytes per entry. It exists only
+ * for blocks with messages in the replay log. A <em>slot</em> is an entry's position in the block. Guarded by {@link EntryIndex}.
  */
 final class LoggedColumns {
     private final int[] messages = new int[IndexBlock.ENTRIES];

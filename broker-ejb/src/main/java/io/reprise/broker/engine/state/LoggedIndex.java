@@ -7,9 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Finds the entries of the replay log by id or time, without the database [LOG.md L17]. Entries are in order, so it
- * uses a binary search over blocks of {@link IndexBlock#ENTRIES} entries. The committer changes it, and any thread may
- * call the public methods. Guarded by the monitor of its {@link EntryIndex}, which is held only for microseconds.
+ * Finds the log entries (one row per commit) that hold the replay log's messages, by id or time, without the database [LOG.md L17]. Entries
+ * are in order, so it uses a binary search over blocks of {@link IndexBlock#ENTRIES} entries. The commit thread changes it, and any thread
+ * may call the public methods. Guarded by the monitor of its {@link EntryIndex}, which is held only for microseconds.
  */
 public final class LoggedIndex {
     private final Object monitor;

@@ -4,11 +4,11 @@ import io.reprise.broker.engine.log.MessageSlot;
 import java.util.List;
 
 /**
- * The messages that one entry added to the replay log, including any that have since been trimmed [LOG.md L11].
+ * The messages that one commit added to the replay log, including any that have since been trimmed [LOG.md L11].
  *
  * @param messages their number; if it is 0, the other fields are meaningless
  * @param sizeBytes their total size
- * @param timeMillis their spooled time, which is the same for all because moved messages are never logged
+ * @param timeMillis when they were stored. All share it: a message moved between endpoints keeps its time, but is not logged again
  * @param firstMsgId the id of the first
  */
 record LoggedPart(int messages, long sizeBytes, long timeMillis, long firstMsgId) {

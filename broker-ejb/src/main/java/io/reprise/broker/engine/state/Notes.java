@@ -6,8 +6,8 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * The {@link Note}s of one backlog; most messages have none. A note loaded from a checkpoint already reflects all
- * commits up to its {@code asOf} [LOG.md L15]. Used only by the committer thread.
+ * The {@link Note}s (delivery state) of one backlog's messages; most messages have none. A note loaded from a
+ * checkpoint already reflects all commits up to its {@code asOf} [LOG.md L15]. Used only by the committer thread.
  */
 final class Notes {
     private final PackedTable notes = new PackedTable(1);

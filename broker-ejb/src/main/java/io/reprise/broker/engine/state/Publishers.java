@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link PublisherWindow} of each publisher id, least recently used first. Used only by the committer. */
+/** The {@link PublisherWindow} of each publisher id, least recently used first. Used only by the commit thread. */
 final class Publishers {
     private final Map<String, PublisherWindow> windows = new LinkedHashMap<>();
 
-    /** The latest one-phase commit of each {@code CommitTicket} channel. These have their own limit. */
+    /** The latest one-phase commit of each {@code CommitTicket} series (channel). These have their own limit. */
     private final Map<String, PublisherWindow> channels = new LinkedHashMap<>();
 
     private Map<String, PublisherWindow> tableOf(String publisherId) {

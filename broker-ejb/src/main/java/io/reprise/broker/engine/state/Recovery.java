@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Rebuilds a VPN's state from its checkpoint and the log's tail [LOG.md L9, L11, L15]. Not thread-safe. */
+/** Rebuilds a VPN's state from its checkpoint and the log entries (commits) after it [LOG.md L9, L11, L15]. Not thread-safe. */
 public final class Recovery {
     /** An entry's metadata can be a third of its 1 MB [LOG.md L4]. This many fit in memory even in that case. */
     private static final int HEADS_PER_READ = 128;

@@ -1,9 +1,6 @@
 package io.reprise.broker.engine.state;
 
-/**
- * An immutable summary of the replay log after one entry; all 0 if it is empty. Times are those of storing, in epoch
- * milliseconds.
- */
+/** An immutable summary of the replay log after one commit; all 0 if it is empty. Times are those of storing, in epoch milliseconds. */
 public record ReplayLogSummary(
         long usageBytes,
         long messages,

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The records of all client sessions. Only the committer writes; any thread reads. Changes carry absolute values, so
- * applying the log's tail to a newer checkpoint row gives the same result [LOG.md L15].
+ * The records of all client sessions. Only the commit thread writes; any thread reads. Changes carry absolute values,
+ * so applying later commits to a newer checkpoint row gives the same result [LOG.md L15].
  */
 public final class SessionTable implements SessionRecords {
     private final NavigableMap<String, Map<String, byte[]>> sessions = new ConcurrentSkipListMap<>();

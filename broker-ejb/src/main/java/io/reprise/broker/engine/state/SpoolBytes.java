@@ -10,7 +10,7 @@ import io.reprise.broker.model.message.WireWriter;
  */
 final class SpoolBytes {
     private long live;
-    /** The part of {@link #live} that a replay's copies use. */
+    /** The part of {@link #live}, the bytes being delivered, that a replay's copies use. */
     private long replayed;
 
     private long setAside;
@@ -43,7 +43,7 @@ final class SpoolBytes {
         replayed += copies ? bytes : 0;
     }
 
-    /** Starts a replay, which sets the live bytes aside. */
+    /** Starts a replay, which suspends (sets aside) the backlog that was being delivered. */
     void start() {
         setAside = live;
         live = 0;
@@ -51,7 +51,7 @@ final class SpoolBytes {
         heldBack = 0;
     }
 
-    /** Makes the held-back bytes live. */
+    /** Counts the messages that waited for the replay (held back) as being delivered. */
     void join() {
         live += heldBack;
         heldBack = 0;

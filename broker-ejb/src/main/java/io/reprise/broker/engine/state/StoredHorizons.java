@@ -6,9 +6,9 @@ import io.reprise.broker.model.message.WireWriter;
 import java.util.Arrays;
 
 /**
- * An endpoint's delivery horizons: for each priority, the id up to which messages may be delivered without a log entry.
- * It also keeps the horizons from before the last unclean stop. A message within those that has no {@link Note} is
- * <em>suspect</em>, because it may have been delivered [LOG.md L24]. Used only by the committer thread.
+ * An endpoint's delivery horizons: for each priority, the id up to which messages may be delivered without a prior
+ * database write. It also keeps the horizons from before the last unclean stop. A message within those that has no
+ * {@link Note} is <em>suspect</em>, because it may have been delivered [LOG.md L24]. Used only by the committer thread.
  */
 final class StoredHorizons {
     private final long[] reserved = new long[Lanes.PRIORITIES];

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the uploads (large bodies stored ahead of their entry) of this ownership epoch that no entry refers to
- * [LOG.md L4]. Even an accepted transaction can leave one, if all its messages were duplicates. It holds an upload from
- * its transaction's decision until the next sweep. Thread-safe.
+ * Finds the uploads (large bodies stored ahead of their commit) made since the last takeover that no log entry (commit)
+ * refers to [LOG.md L4]. Even an accepted transaction can leave one, if all its messages were duplicates. It holds an
+ * upload from its transaction's decision until the next sweep. Thread-safe.
  */
 public final class UnusedUploads {
     private final Set<UploadRef> referenced = new HashSet<>();

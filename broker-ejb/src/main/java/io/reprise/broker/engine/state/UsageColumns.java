@@ -4,7 +4,10 @@ import io.reprise.broker.engine.collection.PackedColumn;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
-/** The last {@link EntryUsage} of each entry of a block. Most values are zero and take no memory. Guarded by {@link EntryIndex}. */
+/**
+ * The last {@link EntryUsage} of each log entry (one commit's row) in an {@link IndexBlock}. Most values are zero and take no memory.
+ * Guarded by {@link EntryIndex}.
+ */
 final class UsageColumns {
     /** The size of the entry's metadata and uploads. */
     final PackedColumn otherBytes = PackedColumn.zeros(IndexBlock.ENTRIES);

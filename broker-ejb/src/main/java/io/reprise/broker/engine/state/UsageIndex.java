@@ -4,9 +4,9 @@ import java.util.List;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
- * Sums the bytes that entries store and need, and finds the entries that must be measured again [LOG.md L16]. The index knows no
- * message sizes, so it counts released references and assumes that each freed the entry's largest message. Guarded by the monitor
- * of the {@link EntryIndex} that it is part of.
+ * Sums the bytes that log entries (one row per commit) store and need, and finds the entries that must be measured
+ * again [LOG.md L16]. The index knows no message sizes, so it counts released references and assumes that each freed
+ * the entry's largest message. Guarded by the monitor of the {@link EntryIndex} that it is part of.
  */
 final class UsageIndex {
     private final LoggedIndex logged;
@@ -57,7 +57,7 @@ final class UsageIndex {
                                 && hasChanged(block, slot)));
     }
 
-    /** An entry that is still referenced has lost no message if it had only one, or if the replay log holds all. */
+    /** Whether an entry may have shrunk. A referenced entry has lost no message if it had only one, or the replay log holds all. */
     private boolean hasChanged(IndexBlock block, int slot) {
         long messages = block.neededMessages(slot);
         return block.isAlive(slot)

@@ -35,10 +35,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable state of a VPN, computed by applying its log entries in order. {@link #apply} is deterministic: it uses
+ * The durable state of a VPN, computed by applying its log entries (one row per commit) in order. {@link #apply} is deterministic: it uses
  * no I/O, clock, settings or randomness, so normal operation and recovery run the same code [LOG.md L3, L12].
  *
- * <p>Used by one thread: first by recovery, and then by the committer. Other threads may use only {@link #entries()},
+ * <p>Used by one thread: first by recovery, and then by the commit thread. Other threads may use only {@link #entries()},
  * {@link #sessions()} and {@link #uploads()}.
  */
 public final class VpnState {
@@ -349,7 +349,7 @@ public final class VpnState {
         return references.isRoot(msgId);
     }
 
-    /** Returns whether a message was kept in the live subscribers' history at the last checkpoint [LOG.md L28]. */
+    /** Returns whether a message was kept as one of its topic's recent messages at the last checkpoint [LOG.md L28]. */
     public boolean isInHistory(long msgId) {
         return references.isInHistory(msgId);
     }
@@ -363,7 +363,7 @@ public final class VpnState {
         recoveredHistoryFloor = msgId;
     }
 
-    /** Returns the tracker of unused uploads, which any thread may use. */
+    /** Returns the tracker of unused separately stored bodies, which any thread may use. */
     public UnusedUploads uploads() {
         return references.uploads();
     }

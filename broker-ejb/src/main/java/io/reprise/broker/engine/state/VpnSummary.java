@@ -4,7 +4,7 @@ import io.reprise.broker.model.replay.ReplayState;
 import java.util.Map;
 
 /**
- * An immutable summary of a VPN's state after one entry. The committer creates it, and any thread may read it.
+ * An immutable summary of a VPN's state after one log entry (commit). The commit thread creates it, and any thread may read it.
  *
  * @param lastCommitNo the number of the last entry
  * @param lastMsgId the last assigned message id

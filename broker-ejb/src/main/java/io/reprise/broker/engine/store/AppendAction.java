@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import org.hibernate.StatelessSession;
 import org.hibernate.Transaction;
 
-/** Makes one attempt to insert a log entry. Exceptions of the database or of a configuration change propagate. */
+/** Makes one attempt to insert a log entry (one commit's row). Exceptions of the database or of a configuration change propagate. */
 @FunctionalInterface
 interface AppendAction {
     /** Inserts the entry with one autocommit statement [LOG.md L1]. */

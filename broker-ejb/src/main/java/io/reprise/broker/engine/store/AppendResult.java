@@ -2,7 +2,7 @@ package io.reprise.broker.engine.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** The outcome of writing a log entry. The human-readable {@code reason} is null if it was committed. */
+/** The outcome of writing a log entry (one commit's row). The human-readable {@code reason} is null if it was committed. */
 public record AppendResult(Kind kind, @Nullable String reason) {
     public enum Kind {
         /** The row is on disk. */

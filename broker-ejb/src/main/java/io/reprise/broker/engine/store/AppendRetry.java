@@ -15,8 +15,8 @@ import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries the insert of a log entry until it is known what is stored under its commit number [LOG.md L2]. The outcome
- * of each insert decides the next step:
+ * Retries the insert of a log entry (one commit's row) until it is known what is stored under its commit number [LOG.md L2].
+ * The outcome of each insert decides the next step:
  * <ul>
  *   <li>Success: {@code COMMITTED}.
  *   <li>Duplicate key: read the row. Our own entry means {@code COMMITTED} and another owner's means {@code FENCED}. If

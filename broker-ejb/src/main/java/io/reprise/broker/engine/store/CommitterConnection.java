@@ -12,8 +12,8 @@ import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The committer's dedicated database connection and its Hibernate session [LOG.md L1]. Only the committer thread opens,
- * uses and closes it, but any thread may abort it.
+ * The dedicated connection and Hibernate session on which a VPN's commit thread inserts log entries (one row per
+ * commit) [LOG.md L1]. Only that thread opens, uses and closes it, but any thread may abort it.
  */
 final class CommitterConnection {
     /** A generous allowance for the parts of an insert other than the entry's metadata and body. */

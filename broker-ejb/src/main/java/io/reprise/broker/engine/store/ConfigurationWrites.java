@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.store;
 
 /**
- * Writes the entities ({@code io.reprise.broker.model.store}) of a configuration change in the transaction of its log
- * entry [LOG.md L6]. Any exception rolls the whole transaction back. Used only by the committer thread.
+ * Writes the entities ({@code io.reprise.broker.model.store}) of a configuration change in the transaction that adds
+ * its row to the log [LOG.md L6]. Any exception rolls the whole transaction back. Used only by the committer thread.
  */
 public interface ConfigurationWrites {
     void insert(Object entity);

@@ -9,11 +9,11 @@ import java.util.Optional;
 import org.hibernate.StatelessSession;
 
 /**
- * Deletes the rows that a deleted VPN has left. The cleaner first takes the VPN over like an owner [LOG.md L7, L8].
- * That fences the last owner, and protects a VPN of the same name that is created meanwhile.
+ * Deletes the rows that a deleted VPN has left. The cleaner first takes the VPN over like an owner [LOG.md L7, L8]. That fences
+ * the last owner, and protects a VPN of the same name that is created meanwhile.
  *
- * <p>The owner's row, the entries that takeovers wrote, and one final entry are kept. They keep all former owners
- * fenced, also from a later VPN of the same name, which continues their commit numbers, ids and epochs.
+ * <p>The owner's row, the log entries (commits) that takeovers wrote, and one final entry are kept. They keep all former owners
+ * fenced, also from a later VPN of the same name, which continues their commit numbers, ids and takeover numbers (epochs).
  *
  * <p>The clean-up is idempotent and may be repeated after a failure. It may run on any thread.
  */
@@ -53,7 +53,7 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
         });
     }
 
-    /** Returns the opening entry, or empty if there is nothing to clean up or the VPN exists. */
+    /** Returns the entry that the takeover wrote, or empty if there is nothing to clean up or the VPN exists. */
     private Optional<LogEntry> takeOver(StatelessSession session) {
         boolean nothingToClean = session.get(VpnOwner.class, vpn) == null || session.get(Vpn.class, vpn) != null;
         return nothingToClean

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.hibernate.StatelessSession;
 
 /**
- * Deletes and rewrites log entries to free their space [LOG.md L16, L18]. Used by background tasks.
+ * Deletes and rewrites log entries (one row per commit) to free their space [LOG.md L16, L18]. Used by background tasks.
  *
  * <p>These entries are never deleted, even on request:
  * <ul>

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads log entries with short statements [LOG.md L11, L18]. May be used from any thread. */
+/** Reads log entries (one row per commit) with short statements [LOG.md L11, L18]. May be used from any thread. */
 record EntryReader(SessionRunner sessions, String vpn) {
     private static final String HEADS = """
             select new LogEntry(e.vpn, e.commitNo, e.epoch, e.nonce, e.firstMsgId, e.lastMsgId,

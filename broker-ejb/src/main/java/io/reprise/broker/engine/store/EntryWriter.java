@@ -7,12 +7,11 @@ import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes log entries in sequence over the committer's connection. A successful write takes one statement, and {@link
- * AppendRetry} handles every failure.
+ * Writes log entries (one row per commit) in sequence over a {@link CommitterConnection}. A successful write takes one statement,
+ * and {@link AppendRetry} handles every failure.
  *
- * <p>After it is fenced or abandoned, the writer writes nothing more: it cannot know what is stored under the last
- * commit number, and only a new takeover can find out. Used only by the committer thread, except for {@link
- * #abandon()}.
+ * <p>After it is fenced or abandoned, the writer writes nothing more: it cannot know what is stored under the last commit number,
+ * and only a new takeover can find out. Used only by the committer thread, except for {@link #abandon()}.
  */
 final class EntryWriter {
     private final CommitterConnection connection;

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.store;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Verifies the database, updates the owner's row and renews the lease [LOG.md L9, L10]. Thread-safe. */
+/** Checks that the database lost no commit, updates the owner's row, and extends its right to deliver [LOG.md L9, L10]. Thread-safe. */
 final class Heartbeat implements Liveness {
     private final HeartbeatConnection connection;
     private final OwnerWrites writes;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The MariaDB store of one VPN for one ownership epoch. It delegates each operation to a specialised class. */
+/** The MariaDB store of one VPN for one period of ownership. It delegates each operation to a specialised class. */
 class JpaVpnStore implements VpnStore {
     private final EntryIdentity openingEntry;
     private final String vpn;

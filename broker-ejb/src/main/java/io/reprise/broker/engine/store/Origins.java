@@ -8,11 +8,11 @@ import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the <em>origins</em> of VPNs, the random ids that make message ids globally unique, and detects when a VPN
- * was restored from a dump (see docs/backup.md).
+ * Creates the <em>origins</em> of VPNs, the random ids that make message ids globally unique, and detects when a VPN was restored
+ * from a dump (see docs/backup.md).
  *
- * <p>Each database has a mark, which changes when it is loaded from a dump. Its VPNs then get new origins, because the
- * original database may assign the same ids to other messages. All methods run in the caller's transaction.
+ * <p>Each database has a mark (a timestamp), which changes when it is loaded from a dump. Its VPNs then get new origins, because
+ * the original database may assign the same ids to other messages. All methods run in the caller's transaction.
  */
 final class Origins {
     /**
@@ -33,7 +33,7 @@ final class Origins {
     /**
      * Gives the VPN a new origin if its current one was created under another database mark.
      *
-     * @param openingCommitNo the first entry of the new origin
+     * @param openingCommitNo the first commit of the new origin
      * @return whether the origin was replaced
      */
     static boolean renewIfRestored(StatelessSession session, String vpn, long openingCommitNo) {

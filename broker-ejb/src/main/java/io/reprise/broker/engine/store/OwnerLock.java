@@ -29,7 +29,7 @@ final class OwnerLock implements AutoCloseable {
     private @Nullable LockConnection holder;
     private boolean closed;
 
-    /** A pool that is shutting down invalidates its wrappers and may leave the driver's connection open, with the lock. */
+    /** Also keeps the driver's connection, which may stay open and hold the lock after a stopping pool has invalidated its wrapper. */
     private record LockConnection(Connection pooled, Connection physical) {
         void discard() {
             Connections.abort(physical);

@@ -7,11 +7,11 @@ import java.time.Instant;
 /**
  * The stored owner of a VPN [LOG.md L7].
  *
- * @param epoch 0 if the VPN has never had an owner
+ * @param epoch the number of the takeover; 0 if the VPN has never had an owner
  * @param touch changes with every heartbeat
  * @param address the owner's transport address; empty if there is no owner, or it sends no heartbeats
  * @param released whether the owner has given up the VPN
- * @param openingCommitNo the first entry of the epoch
+ * @param openingCommitNo the commit number of the takeover
  * @param since the time of the takeover, by the database's clock
  */
 public record OwnerRow(

@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import org.hibernate.StatelessSession;
 
 /**
- * Remembers an owner's latest writes, and checks that the database still has them [LOG.md L8, L9]. A replica or a file copy holds
- * a prefix of the commits. It is therefore complete if it has the last log entry and the last value of {@code vpn_owner.touch},
- * which counts all other write transactions. Thread-safe.
+ * Remembers an owner's latest writes, and checks that the database still has them [LOG.md L8, L9]. A replica or a file
+ * copy holds a prefix of the commits. It is therefore complete if it has the last log entry (one commit's row) and the
+ * last value of {@code vpn_owner.touch}, which counts all other write transactions. Thread-safe.
  */
 final class OwnerWrites {
     private static final String QUERY = """
@@ -45,7 +45,7 @@ final class OwnerWrites {
 
     /**
      * @param continued whether a later owner began after the last entry, and so was entitled to delete it
-     * @param marked whether a former owner or an administrator has reported a rollback
+     * @param marked whether a former owner or an administrator has reported that the database lost commits
      */
     private record StoredState(long epoch, long touch, boolean hasLastEntry, boolean continued, boolean marked) {}
 
@@ -80,7 +80,7 @@ final class OwnerWrites {
     /**
      * Runs a write transaction other than an append.
      *
-     * @throws FencedException if the epoch is over or an earlier write is missing; nothing was written
+     * @throws FencedException if another server has taken the VPN over, or an earlier write is missing; nothing was written
      */
     void inTransaction(Consumer<StatelessSession> work) {
         if (!status.isGalera()) {
@@ -100,7 +100,7 @@ final class OwnerWrites {
         }
     }
 
-    /** Runs one autocommit update of the owner's row. Returns false if the epoch is over. */
+    /** Runs one autocommit update of the owner's row. Returns false if another server has taken the VPN over. */
     boolean updateOwnerRow(Connection connection, String assignment) throws SQLException {
         boolean locked = tryLockBriefly();
         try (PreparedStatement update =
@@ -128,7 +128,7 @@ final class OwnerWrites {
     private void inTransaction(Supplier<EntryIdentity> expected, Consumer<StatelessSession> work) {
         AtomicLong touch = new AtomicLong();
         sessions.inOwnerTransaction(vpn, opening.epoch(), session -> {
-            // The owner's row is locked and incremented, so the reclaimer cannot delete the entry meanwhile.
+            // The owner's row is locked and incremented, so the clean-up task cannot delete the entry meanwhile.
             StoredState stored = session.doReturningWork(connection -> read(connection, expected.get()));
             if (!stored.hasLastEntry() || stored.touch() <= lastTouch.get()) {
                 throw new FencedException(describeLoss());
@@ -139,7 +139,7 @@ final class OwnerWrites {
         lastTouch.accumulateAndGet(touch.get(), Math::max);
     }
 
-    /** Reports a rollback only after recording it in the database, so that whichever broker opens the VPN takes a new origin. */
+    /** Reports lost commits only after recording the loss in the database, so that the VPN's next owner takes new {@link Origins}. */
     Verdict verify(Connection connection) throws SQLException {
         while (status.rollback().isEmpty()) {
             EntryIdentity entry = lastEntry;

@@ -4,8 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Keeps an owner's lock alive, verifies the database and renews the lease [LOG.md L9, L10]. It uses the lock's connection, so an
- * exhausted pool cannot cause a takeover. Thread-safe.
+ * Keeps an owner's lock alive, checks that the database has lost no commit, and extends the owner's right to deliver (its lease)
+ * [LOG.md L9, L10]. It uses the lock's connection, so an exhausted pool cannot cause a takeover. Thread-safe.
  */
 final class OwnershipCheck implements Liveness {
     private final SessionRunner sessions;

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
-/** Reads many ranges with one statement for the log and one for each upload. Only those bytes leave the database. Any thread. */
+/**
+ * Reads many {@link ContentRange}s with one statement for the log and one for each upload (bodies stored in separate rows). Only those
+ * bytes leave the database. May be used from any thread.
+ */
 record RangeReader(SessionRunner sessions, String vpn) {
 
     /** @param filter selects the rows of one upload; empty for the log */
@@ -85,7 +88,7 @@ record RangeReader(SessionRunner sessions, String vpn) {
                 + " WHERE vpn = ?" + source.filter() + " AND " + source.keyColumn() + " IN (" + keys + ")";
     }
 
-    /** A row that has become shorter yields nothing. */
+    /** Splits a row's concatenated bytes into its pieces. A row that compaction has shortened yields nothing. */
     private static void split(byte[] joined, List<Piece> pieces, Map<ContentRange, byte[]> contents) {
         if (joined.length == pieces.stream().mapToInt(Piece::length).sum()) {
             int at = 0;

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /** Checks all database settings at start-up, and afterwards those that affect durability [LOG.md L1, L9]. */
 final class ServerCheck {
-    /** An entry has up to 1 MB, or more for a single large message. An upload chunk has 1 MiB. */
+    /** A commit's row has up to 1 MB, or more for a single large message. A chunk of a large body has 1 MiB. */
     private static final long MIN_PACKET_BYTES = 4L << 20;
 
     private static final long RECOMMENDED_REDO_LOG_BYTES = 1_000_000_000L;

@@ -8,8 +8,8 @@ import org.hibernate.StatelessSession;
 import org.hibernate.Transaction;
 
 /**
- * Runs short database operations on pooled connections; only the committer's appends bypass it. Database failures are
- * thrown as {@link StoreUnavailableException}. May be used from any thread.
+ * Runs short database operations on pooled connections; only the commit thread's inserts into the log bypass it.
+ * Database failures are thrown as {@link StoreUnavailableException}. May be used from any thread.
  */
 record SessionRunner(SessionFactory factory) {
 
@@ -38,8 +38,8 @@ record SessionRunner(SessionFactory factory) {
     }
 
     /**
-     * Runs work in a transaction that first checks the owner's epoch [LOG.md L8]. The check must really update the
-     * owner's row, which stays locked until the commit.
+     * Runs work in a transaction that first checks that this server still owns the VPN ({@code epoch}) [LOG.md L8]. The
+     * check must really update the owner's row, which stays locked until the commit.
      *
      * @throws FencedException if the epoch has ended; nothing was written
      */

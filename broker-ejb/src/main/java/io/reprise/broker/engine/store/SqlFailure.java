@@ -17,10 +17,9 @@ enum SqlFailure {
     private static final int DEADLOCK = 1213;
 
     /**
-     * Transient errors of a reachable server: too many connections (1040, 1203), not ready (1047), shutting down
-     * (1053), lock wait timeout (1205), read-only (1290, 1836), interrupted (1317), deadlock (1213), killed (1927,
-     * 3100) and statement timeout (1969). A full or failing disk (1021, 1026, 1030, 1114) also counts, because an empty
-     * filler entry could not be written either.
+     * Transient errors of a reachable server: too many connections (1040, 1203), not ready (1047), shutting down (1053), lock
+     * wait timeout (1205), read-only (1290, 1836), interrupted (1317), deadlock (1213), killed (1927, 3100) and statement timeout
+     * (1969). A full or failing disk (1021, 1026, 1030, 1114) also counts, because not even an empty row could be written.
      */
     private static final Set<Integer> TRANSIENT_CODES =
             Set.of(1021, 1026, 1030, 1040, 1047, 1053, 1114, 1203, 1205, 1213, 1290, 1317, 1836, 1927, 1969, 3100);

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** What the owner of a VPN last learned about its database [LOG.md L9, L10]. Any thread may read it without blocking. */
 public final class StoreStatus {
-    /** For a store without a database server. Its lease does not expire. */
+    /** For a store without a database server. Its lease (the time for which this owner may deliver messages) does not expire. */
     static final StoreStatus UNMONITORED = new StoreStatus(Duration.ofNanos(Long.MAX_VALUE / 2), false);
 
     private final Duration lease;
@@ -20,7 +20,7 @@ public final class StoreStatus {
     private volatile String writeFailure = "";
     private volatile String rollback = "";
 
-    /** The lease ends a tenth earlier than another broker may replace a silent owner. */
+    /** The lease (the time for which this owner may deliver) is 90 % of the silence after which another broker may take over. */
     StoreStatus(Duration ownerSilence, boolean galera) {
         this.galera = galera;
         lease = ownerSilence.minus(ownerSilence.dividedBy(10));

@@ -9,9 +9,9 @@ import java.util.List;
 import org.hibernate.StatelessSession;
 
 /**
- * Makes this broker the owner of a VPN [LOG.md L7]. One transaction increments the epoch and appends an opening entry,
- * which takes the only commit number that the former owner could still write. Each instance is used once, by the thread
- * that opens the VPN.
+ * Makes this broker the owner of a VPN [LOG.md L7]. One transaction increments the takeover number (epoch) and appends
+ * a row to the log, the opening entry, which takes the only commit number that the former owner could still write. Each
+ * instance is used once, by the thread that opens the VPN.
  */
 record Takeover(StatelessSession session, String vpn, String node) {
     private static final String NOW_MILLIS = "CAST(UNIX_TIMESTAMP(NOW(3)) * 1000 AS SIGNED)";

@@ -11,8 +11,8 @@ import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores large bodies as chunk rows, on the caller's thread and before the entry that refers to them [LOG.md L4]. Each
- * chunk is committed separately, so that it does not delay the committer. May be used from any thread.
+ * Stores large bodies as chunk rows, on the caller's thread and before the log entry (commit) that refers to them [LOG.md L4].
+ * Each chunk is committed separately, so that it does not delay the commit thread. May be used from any thread.
  */
 final class Uploads {
     /** All chunks of an upload but the last have this length. */

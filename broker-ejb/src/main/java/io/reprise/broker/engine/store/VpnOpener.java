@@ -22,7 +22,7 @@ import org.hibernate.StatelessSession;
 final class VpnOpener {
     private static final System.Logger LOG = SafeLogger.of(VpnOpener.class);
 
-    /** A former owner may append an entry between the read of the tail and the opening entry's insert. */
+    /** A former owner may commit between the read of the last commit number and the takeover's own insert. */
     private static final int MAX_TAKEOVER_ATTEMPTS = 20;
 
     private final DataSource dataSource;
@@ -64,7 +64,7 @@ final class VpnOpener {
         }
     }
 
-    /** @param claim runs in the takeover's transaction, before the epoch is raised */
+    /** @param claim runs in the takeover's transaction, before the takeover number (epoch) is raised */
     VpnStore openWithHeartbeat(OwnerRow observed, String node, Consumer<StatelessSession> claim) {
         String vpn = observed.vpn();
         CommitterConnection committerConnection = new CommitterConnection(dataSource, factory, vpn);
@@ -104,7 +104,7 @@ final class VpnOpener {
         committerConnection.open();
         VpnStore store =
                 new JpaVpnStore(writes, openingCommitNos(writes.vpn()), sessions, committerConnection, liveness);
-        // The committer's connection is newer than the takeover, and may lead to another server.
+        // The commit thread's connection is newer than the takeover, and may lead to another server.
         if (!store.verifyOwnership()) {
             throw new BrokerException(
                     ErrorCode.STEPPED_DOWN,
@@ -154,7 +154,7 @@ final class VpnOpener {
     }
 
     /**
-     * Recovery rejects a checkpoint that is ahead of the log. Repeated takeovers each append an entry, and must not
+     * Recovery rejects a checkpoint that is ahead of the log. Repeated takeovers each append a commit, and must not
      * hide that damage by catching up with it.
      */
     private static void keepCheckpointAhead(StatelessSession session, LogEntry opening) {

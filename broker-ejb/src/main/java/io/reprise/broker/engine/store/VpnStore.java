@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage of one VPN for one ownership epoch. A takeover creates it [LOG.md L7], and its owner closes it. An
- * entry's <em>head</em> is its metadata column, and its body holds the messages' content. Each method states which
- * thread may call it.
+ * The storage of one VPN for one period (epoch) in which this server owns it. A takeover creates it [LOG.md L7], and
+ * its owner closes it. An <em>entry</em> is one commit's row in the log. Its <em>head</em> is its metadata column, and
+ * its body holds the messages' content. Each method states which thread may call it.
  *
  * <p>Every method except {@link #append} may throw {@link StoreUnavailableException}, after which the call may be
  * retried, or {@link FencedException}, after which this owner must step down.

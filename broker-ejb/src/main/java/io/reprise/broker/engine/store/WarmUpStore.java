@@ -12,8 +12,8 @@ import org.hibernate.StatelessSession;
 import org.hibernate.Transaction;
 
 /**
- * The store of an empty VPN that exists only during a warm-up. It rolls its appends back. Its other writes fail the epoch check, because
- * the VPN has no owner's row.
+ * The store of an empty VPN that exists only during a warm-up. It rolls its commits back. Its other writes fail the
+ * ownership check, because the VPN has no owner's row.
  */
 final class WarmUpStore extends JpaVpnStore {
     private static final long MAX_ROW_BYTES = 1 << 20;
@@ -62,11 +62,11 @@ final class WarmUpStore extends JpaVpnStore {
         return List.of(new Vpn(vpn(), 0, 0, 0, "{}", 1));
     }
 
-    /** The log consists of the one entry that a takeover writes. */
+    /** The log consists of the one row that a takeover writes. */
     @Override
     public List<LogEntry> readHeads(long fromCommitNo, long toCommitNo) {
         EntryReader reader = new EntryReader(sessions, Broker.DEFAULT_VPN);
-        // The first entry was written by a takeover, so it is small and never deleted.
+        // The log's first row was written by a takeover, so it is small and never deleted.
         reader.heads(1, 1);
         reader.heads(List.of(1L), 0);
         reader.entries(1, 1, 0);

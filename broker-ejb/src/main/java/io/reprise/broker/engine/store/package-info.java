@@ -1,4 +1,4 @@
-/** All SQL and JPA code: log entries, fencing, checkpoints and configuration in MariaDB. */
+/** All SQL and JPA code: the log of commits, fencing, checkpoints and configuration in MariaDB. */
 @NullMarked
 package io.reprise.broker.engine.store;
 

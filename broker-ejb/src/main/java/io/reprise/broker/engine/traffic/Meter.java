@@ -28,7 +28,7 @@ public final class Meter {
         }
     }
 
-    /** The last second and minute end with the last full second. */
+    /** The total, and the amounts in the last second and the last minute. Both periods end with the last complete second. */
     public record Reading(Amount total, Amount lastSecond, Amount lastMinute) {
         public static final Reading NONE = new Reading(Amount.NONE, Amount.NONE, Amount.NONE);
 

@@ -40,7 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Administers one VPN. Thread-safe: reads use concurrent maps, changes use the committer [LOG.md L6]. */
+/** Administers one VPN. Thread-safe: reads use concurrent maps, changes use the VPN's commit thread [LOG.md L6]. */
 final class EngineAdministration implements AdministrationSpi {
     private final CallScope scope;
     private final VpnSupervisor supervisor;

@@ -76,7 +76,7 @@ public final class EngineBroker implements BrokerSpi {
     private static final System.Logger LOG = SafeLogger.of(EngineBroker.class);
     private static final long RETRY_MILLIS = 1_000;
     private static final long HISTORY_CHECK_INTERVAL_SECONDS = 10;
-    /** How long committers may take at shutdown to finish their current entries. */
+    /** How long the VPNs' commit threads may take at shutdown to finish their current commits. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     /** How long an administrator waits for a new VPN to be served. */
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(10);
@@ -184,7 +184,7 @@ public final class EngineBroker implements BrokerSpi {
         }
     }
 
-    /** Starts the three singletons as plain objects, for use without an EJB container. */
+    /** Starts the Routing, Replay and Redelivery singletons as plain objects, for use without an EJB container. */
     static void startFeatures(FeatureHost features) {
         new RoutingService().start(features);
         new RedeliveryService().start(features);
@@ -362,7 +362,7 @@ public final class EngineBroker implements BrokerSpi {
             schedule(() -> joinAndOpen(otherVpns), RETRY_MILLIS);
             return;
         }
-        // The default VPN decides whether this broker serves the others.
+        // Open the default VPN first: outside a cluster, only its owner serves the other VPNs.
         supervisor(Broker.DEFAULT_VPN).tryOpen();
         otherVpns.forEach(supervisor -> supervisor.scheduleOpen(0));
         startMonitoring();

@@ -24,8 +24,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports and imports the definitions of a broker's VPNs. Each VPN's committer plans its changes, and plans them again
- * when it applies them. It applies either exactly the original plan or nothing [LOG.md L6, ADR 0018]. Stateless.
+ * Exports and imports the definitions of a broker's VPNs. Each VPN's commit thread plans its changes, and plans them
+ * again when it applies them. It applies either exactly the original plan or nothing [LOG.md L6, ADR 0018]. Stateless.
  */
 record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefinitions {
     private static final List<PlannedAction> MODIFYING_ACTIONS =

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Manages a VPN's objects, such as ACL profiles, in the current ownership epoch. Thread-safe. */
+/** Manages a VPN's objects, such as ACL profiles. An instance stays valid when the VPN is reopened. Thread-safe. */
 record EngineObjects(VpnSupervisor supervisor) implements VpnObjects {
 
     private ObjectDirectory directory() {

@@ -11,10 +11,9 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads that an engine runs on. They come from the application server or the embedding program; the engine
- * creates none itself.
+ * The threads that an engine runs on. They come from the application server or the embedding program; the engine creates none itself.
  *
- * @param committers creates one long-lived thread for each ownership epoch of a VPN
+ * @param committers creates a VPN's commit thread, each time that this server takes the VPN over
  * @param background runs background tasks, which may block on the database
  * @param wakeUps wakes consumer sessions; these tasks only pass work on to other threads
  * @param timer makes delayed messages available again

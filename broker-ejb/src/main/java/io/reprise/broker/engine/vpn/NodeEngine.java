@@ -55,7 +55,7 @@ record NodeEngine(EngineBroker local, VpnRegistry vpns, FeatureHost features) im
         }
     }
 
-    /** Other nodes link to a damaged VPN to export, repair or delete it. */
+    /** Other nodes connect to the owner of a damaged VPN to export, repair or delete it. */
     private record Damaged(DamagedVpn vpn, long epoch, long openingCommitNo) implements OwnedEpoch {
         @Override
         public long lastCommitNo() {

@@ -52,8 +52,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * A VPN during one ownership epoch. It is recovered, runs with its committer and background tasks, and ends once. The
- * thread that opens the VPN starts it. It ends when its committer stops, either by itself or through {@link #close}.
+ * A VPN during one period (epoch) in which this server owns it. It is recovered, runs with its commit thread
+ * (committer) and background tasks, and ends once. The thread that opens the VPN starts it. It ends when its committer
+ * stops, either by itself or through {@link #close}.
  */
 final class OwnedVpn implements VpnEpoch {
     private static final System.Logger LOG = SafeLogger.of(OwnedVpn.class);
@@ -114,7 +115,7 @@ final class OwnedVpn implements VpnEpoch {
                 listener,
                 Settlements::new,
                 context.memory());
-        // First in the log: interrupted deliveries are counted before they are delivered again.
+        // Queue this first, so that interrupted deliveries are counted before they are delivered again.
         Settlements.countUnsettled(core);
         Publishing publishing = new Publishing(core, recovered.state());
         this.live = new LiveEngine(new LiveContext(
@@ -296,7 +297,7 @@ final class OwnedVpn implements VpnEpoch {
         }
     }
 
-    /** Called by the ownership check. A busy owner may notice the loss earlier, at its next append. */
+    /** Called by the ownership check. A busy owner may notice the loss earlier, at its next commit. */
     private void ownershipLost() {
         String rollback = store.status().rollback();
         stepDown(rollback.isEmpty() ? "it was taken over by another broker" : rollback);
@@ -315,11 +316,10 @@ final class OwnedVpn implements VpnEpoch {
     }
 
     /**
-     * Ends the epoch. Unsaved retained direct messages are written, the entry in progress is finished, and waiting
-     * operations are rejected.
+     * Ends the epoch. Unsaved retained direct messages are written, the commit in progress is finished, and waiting operations are
+     * rejected.
      *
-     * @param abandonAppend true if the database is unavailable; the entry in progress is then abandoned and nothing
-     *     more is written
+     * @param abandonAppend true if the database is unavailable; the commit in progress is then abandoned and nothing more is written
      */
     void close(CommitOutcome outcome, boolean abandonAppend) {
         scheduledTasks.forEach(task -> task.cancel(false));
@@ -393,7 +393,7 @@ final class OwnedVpn implements VpnEpoch {
         return originBits;
     }
 
-    /** Returns the number of entries that a recovery would apply now. */
+    /** Returns the number of commits that a recovery would apply now. */
     long checkpointLagEntries() {
         long lastCommitNo = core.summary().lastCommitNo();
         long tailFrom = durableTailFrom.get();

@@ -21,7 +21,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
     private static final AlarmThreshold DEAD_MESSAGE_QUEUE = new AlarmThreshold(80, 75);
     private static final AlarmThreshold SPOOL = new AlarmThreshold(90, 85);
 
-    /** A full log is trimmed to 90 % every few entries, so its usage is often just below that. */
+    /** A full log is trimmed to 90 % every few commits, so its usage is often just below that. */
     private static final AlarmThreshold REPLAY_LOG = new AlarmThreshold(89, 80);
 
     /** Updates the alarms of a VPN that this server serves. */

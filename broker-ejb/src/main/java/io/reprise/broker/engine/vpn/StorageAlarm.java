@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a VPN has stored more than its bound for too long [LOG.md L16]. One thread at a time. */
+/** Decides whether a VPN's database rows have exceeded their expected size for too long [LOG.md L16]. One thread at a time. */
 final class StorageAlarm {
     private static final long ALLOWANCE_BYTES = 1 << 20;
     private static final Duration GRACE = Duration.ofMinutes(1);
@@ -14,8 +14,8 @@ final class StorageAlarm {
     private long appendedBefore;
 
     /**
-     * Returns the alarm's detail, or an empty string. Entries appended since the bound was first exceeded are left out, because a
-     * busy VPN always has recent ones to reclaim.
+     * Returns the alarm's detail, or an empty string. Commits made since the bound was first exceeded are left out,
+     * because a busy VPN always has recent ones to reclaim.
      *
      * @param storage null if the VPN is not served
      */

@@ -15,12 +15,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Periodically raises and clears the alarms of one VPN, whether or not this server serves it (see
- * docs/reference/events.md). It reads only values that are immediately available, and never waits for the committer or
- * the database. Used by one thread at a time.
+ * Periodically raises and clears the alarms of one VPN, whether or not this server serves it (see docs/reference/events.md). It reads only
+ * values that are immediately available, and never waits for the commit thread or the database. Used by one thread at a time.
  */
 final class VpnAlarmMonitor implements BackgroundTask {
-    /** The committer counts as stalled when one entry takes longer than this. */
+    /** The commit thread counts as stalled when one commit takes longer than this. */
     static final Duration STALL_THRESHOLD = Duration.ofSeconds(10);
 
     private static final Duration ROLLBACK_ALARM_DURATION = Duration.ofHours(24);
@@ -60,8 +59,8 @@ final class VpnAlarmMonitor implements BackgroundTask {
     /**
      * The values above which alarms are raised.
      *
-     * @param stalled the time that the committer spends on one entry
-     * @param lagEntries the entries that a recovery would apply, at about 50,000 per second
+     * @param stalled the time that the commit thread spends on one commit
+     * @param lagEntries the commits that a recovery would apply, at about 50,000 per second
      * @param prepared the time that a prepared XA branch stays in doubt
      */
     record Thresholds(Duration stalled, long lagEntries, Duration prepared) {

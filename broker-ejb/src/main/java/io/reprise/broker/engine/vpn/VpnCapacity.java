@@ -13,10 +13,10 @@ import java.util.function.Supplier;
 
 /** Limits the number of VPNs, so that their dedicated connections cannot exhaust the pool. Thread-safe. */
 final class VpnCapacity {
-    /** One for the committer and one for the owner's lock. */
+    /** One for the commit thread and one for the owner's lock. */
     private static final int CONNECTIONS_PER_VPN = 2;
 
-    /** For reads, uploads and checkpoints of all VPNs. */
+    /** For reads, large bodies and checkpoints of all VPNs. */
     private static final int SHARED_CONNECTIONS = 2;
 
     private final Supplier<VpnCatalog> database;

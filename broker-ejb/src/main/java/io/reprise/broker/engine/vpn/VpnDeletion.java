@@ -23,8 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Deletes a VPN. Its committer plans the deletion, removes the VPN's row in the transaction of its last entry, and
- * accepts nothing afterwards. Later operations are rejected, so no accepted message is lost.
+ * Deletes a VPN. Its commit thread plans the deletion, removes the VPN's row in its last commit, and accepts nothing
+ * afterwards. Later operations are rejected, so no accepted message is lost.
  */
 final class VpnDeletion {
     private static final int MAX_LISTED = 5;

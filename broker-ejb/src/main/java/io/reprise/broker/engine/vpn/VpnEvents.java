@@ -23,8 +23,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongFunction;
 
 /**
- * Derives events from committed entries (see docs/reference/events.md). The committer only inspects the entries.
- * Another thread reports the events, because logging may block.
+ * Derives events from commits (see docs/reference/events.md). The commit thread only inspects them. Another thread
+ * reports the events, because logging may block.
  */
 final class VpnEvents implements CommitListener {
     private static final long TRIM_QUIET_PERIOD_MILLIS = 60_000;
@@ -122,7 +122,7 @@ final class VpnEvents implements CommitListener {
         }
     }
 
-    /** Reports only the first trim after a quiet period, because a full log is trimmed every few entries. */
+    /** Reports only the first trim after a quiet period, because a full log is trimmed every few commits. */
     private void logTrimmed(Trimmed trimmed, long timeMillis) {
         boolean afterQuietPeriod = timeMillis - lastTrimMillis >= TRIM_QUIET_PERIOD_MILLIS;
         lastTrimMillis = timeMillis;

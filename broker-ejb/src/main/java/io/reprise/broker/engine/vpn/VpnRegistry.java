@@ -118,7 +118,7 @@ final class VpnRegistry {
     /**
      * Detects VPNs that other brokers have created or deleted.
      *
-     * @param timeout how long to wait for the committer of a deleted VPN to stop
+     * @param timeout how long to wait for the commit thread of a deleted VPN to stop
      */
     void discover(Duration timeout) {
         followDefaultVpn();
@@ -232,7 +232,7 @@ final class VpnRegistry {
         return ownership.takeOver(name);
     }
 
-    /** Outside a cluster, a server is ready only if it owns every VPN, so they all follow the default VPN [LOG.md L10]. */
+    /** Gives up all VPNs if another server owns the default VPN. Outside a cluster, a server must own them all [LOG.md L10]. */
     private void followDefaultVpn() {
         // Listed first, so that VPNs opened after a takeover of the default VPN are not released.
         List<OwnedVpn> owned = ownedVpns().toList();
@@ -277,7 +277,7 @@ final class VpnRegistry {
         }
     }
 
-    /** Removes a deleted VPN: unregisters it, stops its committer and clears its alarms. */
+    /** Removes a deleted VPN: unregisters it, stops its commit thread and clears its alarms. */
     void remove(VpnSupervisor supervisor, Duration timeout) {
         supervisor.markDeleted();
         RegisteredVpn registration = vpns.get(supervisor.vpn());
@@ -317,9 +317,9 @@ final class VpnRegistry {
 
     /**
      * Stops all VPNs together. No new deliveries start. Running deliveries get up to {@code drain} to settle, and then
-     * the committers get up to {@code stop}.
+     * the commit threads get up to {@code stop}.
      *
-     * @param drained runs before the committers stop
+     * @param drained runs before the commit threads stop
      */
     void close(Duration drain, Runnable drained, Duration stop) {
         closed = true;

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Manages the life cycle of one VPN on this server. It opens the VPN, reopens it after a step-down, stands by while
- * another broker owns it, and stops it.
+ * another broker owns it, and stops it. An epoch is one period in which this server owns the VPN.
  *
  * <p>Attempts to open run on background threads, one at a time. The other state is guarded by this object's monitor,
  * which is never held during I/O.
@@ -104,7 +104,7 @@ final class VpnSupervisor implements LocalVpn {
         return failure;
     }
 
-    /** Reports whether the VPN is served, and its committer is within the threshold for one entry. */
+    /** Reports whether the VPN is served, and its commit thread has spent at most the threshold on the current commit. */
     HealthCheck health(Duration stallThreshold) {
         OwnedVpn current = epochOrNull();
         Duration busy = current == null ? Duration.ZERO : current.core().committerBusyTime();
@@ -194,7 +194,7 @@ final class VpnSupervisor implements LocalVpn {
         return current == null ? LiveStatistics.NONE : current.live().statistics();
     }
 
-    /** Returns the number of operations that wait for the committer, or 0 if the VPN is not served here. */
+    /** Returns the number of operations that wait for the commit thread, or 0 if the VPN is not served here. */
     int waitingOperations() {
         OwnedVpn current = epochOrNull();
         return current == null ? 0 : current.core().waitingOperations();
@@ -472,7 +472,7 @@ final class VpnSupervisor implements LocalVpn {
         }
     }
 
-    /** Stops the VPN, and waits up to the timeout for the committer to finish its current entry. */
+    /** Stops the VPN, and waits up to the timeout for the commit in progress to finish. */
     void stop(Duration timeout) {
         OwnedVpn current;
         CountDownLatch latch;
@@ -508,12 +508,13 @@ final class VpnSupervisor implements LocalVpn {
         return handover != null && handover.ownedVpn() == epoch;
     }
 
-    /** Ends the current epoch without the database, if this owner has opened a later one. */
+    /** Ends the current epoch without waiting for the database, if the given owner has since taken the VPN over. */
     void stepDownFor(Owner owner) {
         OwnedVpn current = epochOrNull();
         if (current != null && current.store().epoch() < owner.epoch()) {
             String reason = "node '" + owner.node() + "' has taken it over";
-            // Senders and consumers are released first, because the committer may be blocked in the database driver.
+            // Senders and consumers are released first, because the commit thread may be blocked in the database
+            // driver.
             String text = "VPN '" + vpn + "' steps down: " + reason;
             current.core().close(new Rejected(ErrorCode.STEPPED_DOWN, text));
             current.core().dispatch().endAll(text);

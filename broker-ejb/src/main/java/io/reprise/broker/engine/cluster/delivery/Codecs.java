@@ -17,7 +17,7 @@ import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 
-/** The encodings that both ends of a link use. */
+/** The encodings that both the consumer's node and the VPN's owner use. */
 final class Codecs {
     static final ValueCodec<BindRequest> BIND = ValueCodec.of(BindRequest.class);
     static final ValueCodec<TemporaryRequest> TEMPORARY = ValueCodec.of(TemporaryRequest.class);

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.cluster.delivery;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
-/** The frames that a consumer's node sends to the owner. Each starts with the id of its target. The ordinal is part of the protocol. */
+/** The frames that a consumer's node sends to the VPN's owner. Each starts with its target's id. Ordinals are part of the protocol. */
 enum Command {
     BIND,
     IS_ACTIVE,

@@ -9,7 +9,7 @@ import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 
-/** A delivery at the consumer's node. The owner knows it by its handle; its token is unique in this JVM. Immutable. */
+/** A delivery at the consumer's node. The VPN's owner identifies it by its handle, and this JVM by its token. Immutable. */
 final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
     private final LinkedSession session;
     private final long token;
@@ -93,8 +93,8 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
     }
 
     /**
-     * Returns whether the owner must record the attempt before it starts. This applies to a message that has failed
-     * before or may have caused a crash, and such a message is processed alone [LOG.md L24].
+     * Returns whether the VPN's owner must store the delivery attempt before the application gets the message. This applies to a
+     * message that has failed before or may have caused a crash, and such a message is processed alone [LOG.md L24].
      */
     boolean needsDeliveryMark() {
         return redelivered() || doubted;

@@ -6,7 +6,7 @@ import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.spi.BrokerSpi;
 
-/** Carries flows, browsers and temporary endpoints over links. */
+/** Carries flows, browsers and temporary endpoints between a consumer's node and the node that owns the VPN. */
 public final class DeliveryService implements LinkService {
     @Override
     public ServiceId id() {

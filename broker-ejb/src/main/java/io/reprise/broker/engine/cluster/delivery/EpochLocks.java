@@ -17,7 +17,7 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.ClusterLock;
 import java.util.Optional;
 
-/** The locks of one ownership epoch at its owner. As a {@link LocalVpn} it never moves on to a later epoch. Thread-safe. */
+/** The cluster locks of one period (epoch) in which this node owns a VPN. As a {@link LocalVpn} it stays in that epoch. Thread-safe. */
 record EpochLocks(LocalVpn localVpn, VpnEpoch epoch) implements LocalVpn {
     static EpochLocks of(BrokerSpi local, String vpnName) {
         CallScope scope = FeatureHost.of(() -> local).scope(Caller.management(vpnName));
@@ -38,7 +38,7 @@ record EpochLocks(LocalVpn localVpn, VpnEpoch epoch) implements LocalVpn {
             return held.fence(unit);
         }
 
-        /** Once this ownership epoch has ended, its committer refuses the change. */
+        /** Fails once this node has lost or released the VPN, because the commit thread of that epoch then refuses the change. */
         @Override
         public void change(QueueChange change) {
             RoutingService routing = new RoutingService();

@@ -8,10 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * The engine's side of an AMQP or MQTT connection to another node.
+ * An AMQP or MQTT client of another node, as the node that owns the VPN sees it.
  *
- * @param reads where its sessions take messages, while the link has room for them
- * @param enlisted the deliveries in unfinished transactions by handle, which outlive their sessions
+ * @param reads runs its sessions' reads, and pauses them while too much data waits to be sent to that node
+ * @param enlisted the deliveries in unfinished transactions, by handle; they outlive their sessions
  */
 record HostedConnection(EngineConnection engine, Executor reads, Map<Long, HostedSession> enlisted) {
 

@@ -9,13 +9,13 @@ import io.reprise.broker.model.work.SerialExecutor;
 import java.util.concurrent.Executor;
 
 /**
- * A flow that the owner has bound for another node.
+ * A flow that the VPN's owner has bound for a consumer on another node.
  *
  * @param vpn stores the flow's failed attempts
- * @param reads where its sessions take messages, which may wait for the database
+ * @param reads runs its sessions' reads, which may wait for the database
  */
 record HostedFlow(Link link, long id, ConsumerFlow flow, VpnSpi vpn, Executor reads) {
-    /** Runs tasks in order on the link's workers. After a failure the other node would wait for ever, so the link ends. */
+    /** Runs tasks in order on the link's workers. A failed task ends the link, or the other node would wait for its answer for ever. */
     static Executor serialTasks(Link link) {
         return new SerialExecutor(link.workers(), () -> link.end("a delivery task failed"));
     }

@@ -12,7 +12,7 @@ import io.reprise.broker.model.spi.QueueChange;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The locks that the owner holds for one link. Only {@link #close} and {@link #change} may run concurrently with other calls. */
+/** The locks that the VPN's owner holds for another node. Only {@link #close} and {@link #change} may overlap other calls. */
 final class HostedLocks {
     private final Link link;
     private final BrokerSpi broker;
@@ -55,7 +55,7 @@ final class HostedLocks {
         return lock.isPresent();
     }
 
-    /** Blocks. The link's locks are released only after its running requests. */
+    /** Blocks. The locks stay held meanwhile, because they are released only after the other node's running requests have finished. */
     void change(long id, QueueChange change) {
         held.find(id)
                 .orElseThrow(() ->

@@ -27,8 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delivery service at the owner's end of one link. It runs the other node's commands, and releases that node's
- * resources when the link ends.
+ * The delivery service at the VPN owner's end of a link (a connection between two cluster nodes). It runs the other
+ * node's commands, and releases that node's resources when the link ends.
  */
 final class HostedNode implements LinkHandler, LinkedDelivery.Table {
     private final Link link;
@@ -197,7 +197,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
         }
     }
 
-    /** Deliveries return before their flows close, so that a standby consumer gets them in order. */
+    /** Returns the deliveries before it closes their flows, so that a standby consumer gets the messages in order. */
     @Override
     public void ended(String reason) {
         sessions.forEach(HostedSession::linkEnded);
@@ -208,7 +208,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
         temporaries.close();
     }
 
-    /** A lock's next holder must see every work unit that this link's holder submitted. */
+    /** Releases the locks only now, so that a lock's next holder sees every work unit that the previous holder submitted. */
     @Override
     public void settled() {
         locks.close();

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Objects that the owner holds for a link, by the other node's id. One that is added after the link's end is released at once. Thread-safe. */
+/** Objects that the VPN's owner holds for another node, by id. One added after that node disconnects is released at once. Thread-safe. */
 final class HostedResources<T> {
     private final Map<Long, T> byId = new ConcurrentHashMap<>();
     private final Consumer<T> release;

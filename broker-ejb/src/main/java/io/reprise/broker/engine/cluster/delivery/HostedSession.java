@@ -17,8 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a {@link LinkedSession} from a session of the engine. It is the owner's half of the credit protocol that {@link SessionInbox}
- * describes. Guarded by its monitor, which is not held during reads.
+ * Serves a {@link LinkedSession} from a session of the engine. It runs on the node that owns the VPN, and is that node's half of
+ * the credit protocol that {@link SessionInbox} describes. Guarded by its monitor, which is not held during reads.
  */
 final class HostedSession {
 
@@ -100,7 +100,7 @@ final class HostedSession {
         }
     }
 
-    /** Returns a delivery that a unit acknowledges. The next message is read and sent while that unit is being committed. */
+    /** Returns a delivery that a transaction acknowledges. The next message is read and sent while that transaction commits. */
     synchronized @Nullable Delivery acknowledging(long handle) {
         if (prefetchOnAck
                 && sent >= limit
@@ -219,7 +219,7 @@ final class HostedSession {
         flow.link().send(ServiceId.DELIVERY, notice.toByteArray());
     }
 
-    /** Blocks if the log must record the delivery before the application receives it. */
+    /** Records that the application is about to get the delivery. Blocks if the attempt must first be stored in the database. */
     boolean present(long handle, boolean batch) {
         Delivery delivery = find(handle);
         return delivery != null && (batch ? session.beginBatch(delivery) : session.present(delivery));
@@ -255,7 +255,7 @@ final class HostedSession {
         return unsettled.remove(handle);
     }
 
-    /** An in-process consumer's message may have crashed the other node before that reported the delivery's start. */
+    /** Marks an in-process consumer's messages as suspect: one may have crashed the other node before that node could report it. */
     synchronized void linkEnded() {
         stopSending();
         if (connection == null) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A flow that is bound at the owner. It ends with its link. Thread-safe. */
+/** A local consumer's flow, bound on the node that owns the VPN. It ends with the connection (link) to that node. Thread-safe. */
 final class LinkedFlow implements ConsumerFlow, LinkedOwner.Target {
     final LinkedOwner owner;
     final long id;
@@ -46,7 +46,7 @@ final class LinkedFlow implements ConsumerFlow, LinkedOwner.Target {
         return session;
     }
 
-    /** Opens a session of a remote connection, without waiting for the owner. */
+    /** Opens a session of an AMQP or MQTT connection, without waiting for the owner. */
     LinkedSession attach(long connectionId) {
         requireOpen();
         LinkedSession session = new LinkedSession(this, true);

@@ -13,7 +13,7 @@ import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.vpn.ClusterLock;
 import java.util.Optional;
 
-/** A lock that the owner holds for this node. Thread-safe. */
+/** A lock that the node that owns the VPN holds for this node. Thread-safe. */
 record LinkedLock(LinkedOwner owner, long id, ClusterLock.Holder holder) implements LockSpi, LinkedOwner.Target {
     static Optional<LockSpi> tryLock(LinkedOwner owner, String name, String demand, ClusterLock.Holder holder) {
         LinkedLock lock = new LinkedLock(owner, owner.nextId(), holder);

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The delivery service at the consumer's end of one link: sends commands, and passes the owner's notices on. Thread-safe. */
+/** The delivery service at the consumer's node: sends {@link Command}s to the VPN's owner, and passes its notices on. Thread-safe. */
 final class LinkedOwner implements LinkHandler {
     private final Link link;
     private final AtomicLong ids = new AtomicLong();
@@ -78,7 +78,7 @@ final class LinkedOwner implements LinkHandler {
         return link.call(ServiceId.DELIVERY, command.toByteArray());
     }
 
-    /** Calls a command whose effect ends with the link, so that it can be repeated if the link ends first. */
+    /** Calls a command that opens a resource. The resource ends with the link, so the call can be repeated if the link ends first. */
     WireReader open(WireWriter command) {
         return callIfOpen(command)
                 .orElseThrow(() ->

@@ -17,13 +17,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session that a {@link HostedSession} serves at the owner. An in-process consumer has credit there only while it waits, so its
- * prefetched messages stay at the owner. A remote consumer's credit is passed on by {@link #request}, and its takes never block. Guarded by
- * its monitor.
+ * A session that a {@link HostedSession} serves on the node that owns the VPN. An in-process consumer, such as a bean,
+ * has credit there only while it waits, so its prefetched messages stay at the owner. A remote (AMQP or MQTT)
+ * consumer's credit is passed on by {@link #request}, and its takes never block. Guarded by its monitor.
  */
 final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
-    /** A timeout shorter than a round trip must not miss an available message. */
+    /** A poll waits at least this long, so that a receive with a timeout shorter than a round trip still gets an available message. */
     private static final long MIN_POLL_NANOS = Duration.ofMillis(250).toNanos();
 
     private static final long TIMEOUT_CHECK_NANOS = Duration.ofMillis(50).toNanos();
@@ -92,7 +92,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return lastNotice != (drain ? Notice.DRAINED : Notice.IDLE);
     }
 
-    /** The credit is granted again when the consumer's executor next runs, which a stalled connection delays. */
+    /** Frees memory by returning the inbox to the owner. Credit is granted again only when the consumer's executor next runs. */
     private void dropInbox() {
         synchronized (this) {
             if (inbox.isEmpty()) {
@@ -267,7 +267,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return owner.callIfOpen(command).map(Codecs.FLAG::read).orElse(false);
     }
 
-    /** A consumer that settles an acknowledged delivery has rolled its branch back, and must get that message first again. */
+    /** Looking up an acknowledged delivery means that its transaction rolled back. Prefetching is then undone, so that it comes first. */
     @Override
     public synchronized @Nullable Delivery find(long token) {
         Delivery delivery = unsettled.get(token);
@@ -306,7 +306,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return outcome;
     }
 
-    /** For an in-process consumer, a message that is already on its way must not overtake the returning one. */
+    /** Also withdraws an in-process consumer's credit, so that a message already on its way cannot overtake the returning one. */
     private @Nullable DeliveryCopy removeUnsettled(long token) {
         if (!remote) {
             withdraw();

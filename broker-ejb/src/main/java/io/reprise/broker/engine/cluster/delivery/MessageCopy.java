@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A stored message that has crossed a link. Immutable. */
+/** A stored message as another cluster node has sent it. Immutable. */
 class MessageCopy implements StoredMessage {
     private final Header header;
     private final @Nullable Message message;

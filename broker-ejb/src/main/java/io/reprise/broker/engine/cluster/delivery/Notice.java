@@ -3,7 +3,7 @@ package io.reprise.broker.engine.cluster.delivery;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
-/** The one-way frames that the owner sends. Each starts with the id of its target. The ordinal is part of the protocol. */
+/** The one-way frames that the VPN's owner sends. Each starts with its target's id. The ordinal is part of the protocol. */
 enum Notice {
     DELIVERY,
     /** The session has credit, but no message is available. */

@@ -9,7 +9,7 @@ import io.reprise.broker.model.spi.consumer.FlowDecorator;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A remote connection whose sessions run where their flows are bound: in this node's engine, or at the other end of a link. */
+/** An AMQP or MQTT connection whose sessions run where their flows are bound: in this node's engine, or on another cluster node. */
 public final class RoutedConnection implements ConsumerConnection {
 
     private final ConsumerConnection local = new EngineConnection();

@@ -15,7 +15,7 @@ import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
 import org.jspecify.annotations.Nullable;
 
-/** Opens flows, browsers and temporary endpoints at the current owner. They stay with that owner and end with its link. Thread-safe. */
+/** Opens flows, browsers and temporary endpoints on the node that owns the VPN. They end if that node is lost. Thread-safe. */
 public record RoutedConsumers(Routes routes) {
     public ConsumerFlow bind(Caller caller, BindRequest request) {
         return routes.call(

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The consumer's half of the credit protocol; {@link HostedSession} is the other. Credit is absolute: it names the deliveries taken so far
- * and how many may follow. A revocation starts a new generation. The owner then releases what the consumer had not taken, and notices of
- * older generations are dropped here. Guarded by its {@link LinkedSession}.
+ * and how many may follow. Each revocation of credit increments a counter, the generation. The VPN's owner then releases what the consumer
+ * had not taken, and notices of older generations are dropped here. Guarded by its {@link LinkedSession}.
  */
 final class SessionInbox {
 

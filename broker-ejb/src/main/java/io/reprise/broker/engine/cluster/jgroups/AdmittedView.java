@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jgroups.Address;
 
-/** A view, divided into members and refused nodes with the reason for each. */
+/** A JGroups view, divided into admitted members and refused nodes, with the reason for each refusal. */
 record AdmittedView(List<Address> members, Map<Address, String> refused) {
     /** Admits each node that conflicts with no member before it. */
     static AdmittedView of(Stream<Address> byPrecedence) {

@@ -8,7 +8,7 @@ import javax.net.ssl.SSLServerSocket;
 import org.jgroups.protocols.TCP;
 import org.jgroups.protocols.TP;
 
-/** A member vouches for its clients' identities, so a port that other hosts can reach must authenticate its peers. */
+/** Members trust the client identities that other members send, so a port that other hosts can reach must authenticate its peers. */
 final class MutualTls {
     private MutualTls() {}
 

@@ -23,13 +23,13 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One end of a link, from its handshake on. Thread-safe. The lock order is {@code receiving}, then this object. */
+/** One end of a connection between two nodes, from its handshake on. Thread-safe. Lock order: {@code receiving}, then this object. */
 public final class ClusterLink implements Link {
-    /** Used instead of a request number when any request may have been read. */
+    /** Used instead of the number of the last request read, if the other end may have read any of them. */
     static final long ANY_REQUEST = Long.MAX_VALUE;
 
     private static final System.Logger LOG = SafeLogger.of(ClusterLink.class);
-    /** Longer than failure detection takes. It only catches faults that change no view. */
+    /** Longer than JGroups needs to detect a failed node, so this limit catches only faults that leave the cluster view unchanged. */
     private static final int MAX_SILENT_SECONDS = 8;
 
     private final Links links;

@@ -24,9 +24,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All links of this node: opens them, answers handshakes, and hands each packet to its link. Thread-safe. */
+/** All of this node's connections (links) to other nodes: opens them, answers handshakes, and routes each packet. Thread-safe. */
 public final class Links implements Transport.Listener {
-    /** The VPN name of a link that joins two nodes as peers. */
+    /** The VPN name of a link that serves no VPN, and carries only node-to-node requests. */
     public static final String NO_VPN = "";
 
     private static final System.Logger LOG = SafeLogger.of(Links.class);
@@ -47,7 +47,7 @@ public final class Links implements Transport.Listener {
     /** A node keeps its transaction node identifier across restarts, unlike its address. */
     private record CallerKey(String transactionNodeId, String vpnName) {}
 
-    /** @param settled completes when this link and all of its predecessors are settled */
+    /** @param settled completes when this link and all of its predecessors have ended and have no running operations */
     private record Accepted(ClusterLink link, CompletableFuture<?> settled) {}
 
     /**
@@ -105,7 +105,7 @@ public final class Links implements Transport.Listener {
 
     @Override
     public void viewChanged(Set<String> current, boolean merged) {
-        // A merge may have lost frames only on the links that existed before it.
+        // When a split cluster merges, only the links that existed before may have lost frames.
         List<ClusterLink> earlier = List.copyOf(links.values());
         members = Set.copyOf(current);
         for (ClusterLink link : links.values()) {
@@ -184,7 +184,7 @@ public final class Links implements Transport.Listener {
         }
     }
 
-    /** Waits for the caller's previous link. Otherwise a rollback could overtake the prepare whose outcome was unknown. */
+    /** Waits until the caller's previous link has no running operations, or a rollback could overtake a prepare sent on that link. */
     private synchronized void accept(long id, ClusterLink link, ClusterLink.Terms terms) {
         register(id, link);
         CallerKey greeter = new CallerKey(terms.peer().transactionNodeId(), link.vpnName());
@@ -224,7 +224,7 @@ public final class Links implements Transport.Listener {
         });
     }
 
-    /** Ends the links of local ownership epochs that are over. */
+    /** Ends the links to the VPNs that this node has stopped owning. */
     public void retireEndedEpochs() {
         for (ClusterLink link : links.values()) {
             if (link.endReason() == null && link.isEpochEnding()) {

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Packs the queued frames of one link into packets, and sends them from a worker. Thread-safe, and never blocks. */
+/** Packs the queued frames of one {@link ClusterLink} into packets, and sends them from a worker. Thread-safe, and never blocks. */
 final class Outbox {
     static final int PACKET_BYTES = 256 * 1024;
 

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the owner of one VPN, and keeps a link to it while it is another node. Thread-safe. */
+/** Tracks which node owns one VPN, and keeps a {@link ClusterLink} to the owner while that is another node. Thread-safe. */
 public final class OwnerRoute {
     /** How long a replaced owner has to return the requests that it has not executed. The rest then have an unknown outcome. */
     public static final Duration RETURN_LIMIT = Duration.ofSeconds(2);
@@ -76,7 +76,7 @@ public final class OwnerRoute {
         return current != null && current != replaced && current.isOpen() ? new Target.Remote(current) : null;
     }
 
-    /** A node that was frozen may learn of its successor before its engine does. */
+    /** Whether another node has taken the VPN over. After a long pause, this node may learn that before its own engine does. */
     public boolean isSuperseded(OwnedEpoch owned) {
         return engine.owners()
                 .owner(vpnName)
@@ -102,7 +102,7 @@ public final class OwnerRoute {
         }
     }
 
-    /** Waits, as {@link #call} does, for the owner of a later epoch. */
+    /** Waits, as {@link #call} does, for an owner whose epoch (takeover number) is higher than this one. */
     public Target awaitOwnerAfter(long epoch) {
         long startNanos = System.nanoTime();
         while (true) {
@@ -114,7 +114,7 @@ public final class OwnerRoute {
         }
     }
 
-    /** Whether a local refusal only means that the ownership epoch has ended. */
+    /** Whether the local engine refused a call only because this node has stopped owning the VPN. */
     public static boolean departed(@Nullable Target target, ErrorCode code) {
         return target instanceof Target.Local own
                 && NotExecutedException.isDeparture(code)
@@ -181,7 +181,7 @@ public final class OwnerRoute {
         }
     }
 
-    /** A replaced owner that is still connected ends the link itself. */
+    /** Whether to keep the link to a replaced owner, which may still hand back unexecuted requests and then end the link itself. */
     private boolean mayReturnRequests(ClusterLink current) {
         if (replaced != current) {
             replaced = current;
@@ -211,7 +211,7 @@ public final class OwnerRoute {
         return null;
     }
 
-    /** Records the earlier epoch first, so that its last commit number is compared with the later epoch's first. */
+    /** Feeds {@link SeenCommits}. The earlier owner comes first, so that its last commit number is compared with its successor's first. */
     private void recordCommits() {
         record(lastOwned);
         ClusterLink current = link;

@@ -7,14 +7,14 @@ import java.util.List;
 
 /**
  * The types of packet that the transport carries. Every packet starts with its type and its link's id. That header,
- * {@link #END} and the version in {@link #GREETING} must never change, so that any two releases can reject each other.
+ * {@link #END} and the version in {@link #GREETING} must never change, so that any two versions can reject each other.
  */
 enum PacketType {
     /** The protocol version, the caller's identity and the VPN's name. */
     GREETING,
     /** The reason, and the number of the last request that the sender has read. */
     END,
-    /** The owner's identity, its epoch and the epoch's opening commit number. */
+    /** The owner's identity, its epoch (takeover number), and the commit number of its takeover. */
     WELCOME,
     /** A sequence number, the owner's last commit number, and pieces of frames. Without pieces, it keeps the link alive. */
     DATA;

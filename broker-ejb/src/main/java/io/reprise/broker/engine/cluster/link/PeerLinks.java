@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps one link to every other member. Thread-safe. */
+/** Keeps one {@link ClusterLink} to every other member. Thread-safe. */
 public final class PeerLinks implements Peers, LinkService {
     private final Map<String, ClusterLink> byAddress = new ConcurrentHashMap<>();
     private final Map<String, Function<byte[], CompletableFuture<byte[]>>> topics = new ConcurrentHashMap<>();

@@ -47,7 +47,8 @@ final class ReceivedRequests {
         } catch (RuntimeException e) {
             reply.fail(e);
         } finally {
-            // A send runs until it is answered. Other services may leave requests open indefinitely.
+            // A send counts as running until it is answered. Other requests stop counting here: they may stay open for
+            // ever.
             if (request.service() != ServiceId.SEND) {
                 end();
             }

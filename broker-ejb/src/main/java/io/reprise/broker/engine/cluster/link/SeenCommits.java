@@ -3,7 +3,7 @@ package io.reprise.broker.engine.cluster.link;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Detects commits that the database has lost: an epoch must open above every commit number of the epochs before it. Thread-safe. */
+/** Detects commits lost by the database: each new owner (epoch) must start above all commit numbers of earlier owners. Thread-safe. */
 public final class SeenCommits {
     private long epoch;
     private long highest;

@@ -58,7 +58,7 @@ final class SentRequests {
         endReason = reason;
     }
 
-    /** Fails the open requests: as unknown up to the given one, and as not executed after it. */
+    /** Fails the open requests. Those up to {@code lastReached} get an unknown outcome, and later ones count as not executed. */
     void failAll(long lastReached, String reason) {
         Map<Long, CompletableFuture<WireReader>> all;
         synchronized (this) {

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.cluster.link;
 
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 
-/** The destination of a VPN's calls during one ownership epoch. */
+/** Where a VPN's calls go until its owner changes: this node's engine or another node. */
 public sealed interface Target {
     long epochNumber();
 

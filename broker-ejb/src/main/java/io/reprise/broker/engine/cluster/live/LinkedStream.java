@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** A subscription at another node. It holds at most one batch, and {@link #poll} blocks while it fetches the next. */
+/** A subscription without a queue, served by another node. It holds at most one batch; {@link #poll} blocks to fetch the next. */
 final class LinkedStream implements LiveSubscription {
     private static final System.Logger LOG = SafeLogger.of(LinkedStream.class);
 
@@ -34,7 +34,7 @@ final class LinkedStream implements LiveSubscription {
     private volatile @Nullable BrokerException end;
     private volatile boolean closed;
 
-    /** Drops reported with expired messages, to be added to the next message. Used only by the polling thread. */
+    /** Discard counts that arrived on expired messages, to be reported with the next message. Used only by the polling thread. */
     private long discarded;
 
     LinkedStream(Link link, long id, Runnable ready, Runnable release, InstantSource clock) {

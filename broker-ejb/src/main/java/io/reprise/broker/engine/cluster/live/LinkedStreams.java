@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
-/** The caller's end of a link: passes the owner's signals to this node's streams. Thread-safe. */
+/** The subscriber's end of a link between two nodes: passes the VPN owner's signals to this node's subscriptions. Thread-safe. */
 final class LinkedStreams implements LinkHandler {
     private final Link link;
     private final InstantSource clock;

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A best-effort live subscription at another node. Retained messages are read one at a time, so that the owner holds
- * back later messages until the last one is read.
+ * A best-effort topic subscription without a queue, served by the node that owns the VPN. Retained messages are read
+ * one at a time, so that the owner holds back later messages until the last one is read.
  */
 final class LinkedTap implements LiveTap {
     private final LinkedStream stream;

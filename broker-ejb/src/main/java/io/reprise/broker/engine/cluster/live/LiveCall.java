@@ -14,7 +14,10 @@ import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A request to the owner's live messaging engine. The caller assigns the ids of streams and cursors. */
+/**
+ * A request to the node that owns the VPN, concerning subscriptions without a queue (streams), retained messages or direct messages. The
+ * caller assigns the ids of streams and cursors.
+ */
 sealed interface LiveCall {
     ValueCodec<LiveCall> CODEC = ValueCodec.of(LiveCall.class);
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** The owner's end of a link: runs live calls on workers, and holds the other node's streams. */
+/** The VPN owner's end of a link: runs another node's {@link LiveCall}s on workers, and holds that node's subscriptions. */
 final class LiveOwner implements LinkHandler {
     private static final byte[] DONE = new byte[0];
 

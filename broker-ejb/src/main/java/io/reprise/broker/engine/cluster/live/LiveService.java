@@ -7,7 +7,7 @@ import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.spi.BrokerSpi;
 import java.time.InstantSource;
 
-/** Carries a VPN's live subscriptions, retained messages and direct messages over its links. */
+/** Carries a VPN's live subscriptions (those without a queue), retained messages and direct messages between cluster nodes. */
 public final class LiveService implements LinkService {
     private final InstantSource clock;
 

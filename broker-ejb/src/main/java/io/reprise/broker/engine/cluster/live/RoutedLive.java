@@ -24,10 +24,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live messaging API of a VPN, routed to the node that owns it. Thread-safe.
+ * A VPN's API for direct messages, retained messages and subscriptions without a queue, routed to the node that owns it. Thread-safe.
  *
  * @param clientName the client whose statistics count the direct messages, if any
- * @param earlierSends returns the caller's guaranteed sends to a topic that may not have reached the owner's committer
+ * @param earlierSends returns the caller's guaranteed sends to a topic that may not have reached the owner's commit thread
  */
 public record RoutedLive(
         Routes routes,

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A live subscription that the owner holds for another node, which sends one request for it at a time. */
+/** A subscription without a queue that the VPN's owner holds for another node, which sends one request for it at a time. */
 abstract class ServedStream {
     private static final int BATCH_EVENTS = 256;
     private static final int BATCH_BYTES = 256 * 1024;
@@ -22,7 +22,7 @@ abstract class ServedStream {
     /** Does not block. */
     abstract void close();
 
-    /** Returns null until the last event has been polled. A tap reports its end by throwing instead. */
+    /** Returns null until the last event has been polled. A best-effort subscription (tap) reports its end by throwing instead. */
     @Nullable
     String endReason() {
         return null;

@@ -94,7 +94,7 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
 
     @Override
     public Optional<String> owner(String vpnName) {
-        // The directory learns of this node's own takeover only at its next read.
+        // The owner directory learns of this node's own takeover only at its next read, so ask the engine first.
         return routes.local()
                 .cluster()
                 .owner(vpnName)

@@ -282,7 +282,7 @@ public final class ClusterRoutes implements Routes, Membership {
         return state == State.JOINED;
     }
 
-    /** Takes no further VPNs or links. The open links keep working, so that deliveries in progress can be settled. */
+    /** Stops taking over VPNs and accepting links from other nodes. Open links keep working, so that deliveries can be settled. */
     public synchronized void beginStop() {
         state = state == State.JOINED ? State.STOPPING : State.STOPPED;
         links.beginStop();
@@ -307,7 +307,7 @@ public final class ClusterRoutes implements Routes, Membership {
         vpns.values().forEach(vpn -> vpn.sends().maintain());
     }
 
-    /** Leaves the view, so that the remaining nodes do not wait for this one to take its turn as an owner. */
+    /** Leaves the cluster view, so that the remaining nodes do not wait for this one to take over a VPN. */
     public void leave() {
         try {
             member.transport().close();

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Lets a node that cannot read the database learn of takeovers from the nodes that can. Its request carries its address, so that they
- * replace it sooner. Thread-safe, and never blocks.
+ * Lets a node that cannot read the database learn of takeovers from the nodes that can. Its request carries its
+ * address, so that they take over its VPNs sooner. Thread-safe, and never blocks.
  */
 final class OwnerReports {
     private static final String TOPIC = "owners";
@@ -34,7 +34,7 @@ final class OwnerReports {
         });
     }
 
-    /** Uses a time limit shorter than the silence after which an owner is replaced. */
+    /** Whether this node has read the database lately: within a third of the time without heartbeats after which an owner is replaced. */
     private boolean readsDatabase() {
         return engine.owners().wasReadWithin(engine.ownerSilence().dividedBy(3));
     }

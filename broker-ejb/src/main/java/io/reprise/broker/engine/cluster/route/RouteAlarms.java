@@ -48,7 +48,7 @@ final class RouteAlarms {
 
     /** Never blocks. One thread at a time. */
     void check() {
-        // In a shorter outage, the heartbeat could be the last one of an owner that has crashed.
+        // Wait for ownerSilence: until then, the last heartbeat could be that of an owner that has crashed.
         boolean unreachable = route.target() == null
                 && route.outage().compareTo(engine.ownerSilence()) > 0
                 && engine.owners()
@@ -72,7 +72,7 @@ final class RouteAlarms {
         }
     }
 
-    /** An owner that is linked as a peer is merely still recovering the VPN. */
+    /** Whether the owner sends heartbeats but has no connection to this node. One that has a connection is still recovering the VPN. */
     private boolean isAliveButUnlinked(Owner owner) {
         return owner.heartbeatSeen()
                 && !owner.released()

@@ -102,7 +102,7 @@ record RoutedVpn(
                 local.requireAvailable();
             }
         } catch (NotExecutedException failover) {
-            // The owner is changing, which is no outage.
+            // The VPN is moving to another owner, which does not make it unavailable.
         }
         requireOwnerExpected();
     }

@@ -91,7 +91,7 @@ final class VpnHandovers implements ClusterSpi.Handovers {
         }
     }
 
-    /** Omits the VPNs that cannot be moved now, because they are damaged or have no reachable owner. */
+    /** Returns each member's VPNs, except those that cannot be moved now because they are damaged or have no reachable owner. */
     private Map<String, Deque<String>> servedByMember() {
         Map<String, Deque<String>> owned = new TreeMap<>();
         members().forEach(node -> owned.put(node, new ArrayDeque<>()));

@@ -89,7 +89,8 @@ final class VpnRelease {
             throw refusal(move, String.valueOf(e.getMessage()));
         }
         expect(succession);
-        // A member that misses this may take the VPN itself, which the requester reports.
+        // A member that misses this announcement may take over the VPN instead of the successor. The node that
+        // requested the handover then reports the unexpected owner.
         CompletableFuture.allOf(members.stream()
                         .filter(peer -> !peer.equals(successor) && !peer.node().equals(peers.node()))
                         .map(peer -> peers.request(peer.node(), SUCCESSION, request))
@@ -108,7 +109,7 @@ final class VpnRelease {
         engine.owners().expectSuccessor(succession.vpnName(), succession.epoch(), succession.address());
     }
 
-    /** A request fails when its link ends, which a silent node causes within seconds. */
+    /** Needs no timeout: the connection to an unresponsive node is closed within seconds, which fails the request. */
     private static void await(CompletableFuture<byte[]> answer) {
         try {
             answer.join();

@@ -20,8 +20,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The owner's end of the send service. Requests with messages start in order on a worker, because they may wait for an
- * upload or for intake capacity. Settlements never wait behind them [LOG.md L5].
+ * Runs another node's sends and XA steps on the node that owns the VPN. Requests with messages start in order on a worker, because they may
+ * wait for a large body to be stored or for room in the commit queue. Requests without messages never wait behind them [LOG.md L5].
  */
 final class HostedSends implements LinkHandler {
     private final SendService service;
@@ -101,7 +101,7 @@ final class HostedSends implements LinkHandler {
         }
     }
 
-    /** Usually runs on the committer's thread, so it only queues the answer. */
+    /** Usually runs on the VPN's commit thread, so it only queues the answer. */
     private void answer(ReceivedRequest received, CommitOutcome outcome) {
         try {
             received.handles()

@@ -6,7 +6,7 @@ import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 
-/** Encodes outcomes, the usual one without reflection. */
+/** Encodes commit outcomes. The most common one is written directly, without reflection. */
 final class OutcomeCodec {
     private static final ValueCodec<CommitOutcome> OTHERS = ValueCodec.of(CommitOutcome.class);
 

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * of newer ones. Thread-safe; the monitor is never held while a send runs or settles.
  */
 public final class SendQueue {
-    /** Bounds the messages that wait for an owner or for another node's answer. A single larger unit is allowed. */
+    /** Bounds the messages that wait for an owner or for another node's answer. A single larger work unit is allowed. */
     static final long CREDIT_BYTES = 8L << 20;
 
     /** Lets the owner's own time-out, which often gives a definite outcome, arrive first. */
@@ -101,7 +101,7 @@ public final class SendQueue {
         return linked.isEmpty() ? target : null;
     }
 
-    /** A work unit that acknowledges is never repeated, because the next owner delivers its messages again. */
+    /** Sends a work unit with acknowledgements only to the owner that made the deliveries. A later owner redelivers the messages. */
     private void sendTo(@Nullable Target origin, PendingSend send) {
         if (origin == null) {
             send.settle(deliveryLost());
@@ -174,7 +174,7 @@ public final class SendQueue {
         return granted;
     }
 
-    /** An empty queue always has credit, because only its own answers wake a waiting sender. */
+    /** An empty queue has credit even if memory is short, because only answers to its own sends would wake a waiting sender. */
     private boolean hasCredit() {
         return usedBytes == 0 || (usedBytes < CREDIT_BYTES && !budget.isQueueShareUsed());
     }
@@ -271,7 +271,10 @@ public final class SendQueue {
         resumption.signal();
     }
 
-    /** The committer of a replaced local epoch may hang in the database driver. It is fenced, so later sends cannot overtake it. */
+    /**
+     * Gives up the sends that are still running in this node's engine after another node has taken the VPN over. The local commit thread
+     * may hang in the database driver. It is fenced, so later sends cannot overtake these.
+     */
     private synchronized List<Queued> takeAbandoned() {
         if (!(current instanceof Target.Local own) || !route.isSuperseded(own.epoch())) {
             replacedNanos = null;
