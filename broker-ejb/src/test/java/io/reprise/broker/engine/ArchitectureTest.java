@@ -221,7 +221,7 @@ class ArchitectureTest {
     static final ArchRule theModelsPackagesHaveNoCycles = slices().matching("io.reprise.broker.model.(*)..")
             .should()
             .beFreeOfCycles()
-            // Static and default methods of released interfaces are implemented by adapters.
+            // Static and default methods of the public API delegate to the adapters in the compatibility package.
             .ignoreDependency(alwaysTrue(), resideInAPackage(SpiRules.COMPAT));
 
     @ArchTest

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 public final class SpiRules {
     static final String COMPAT = "io.reprise.broker.model.compat";
 
-    /** The released interfaces that exist only for applications. */
+    /** The public API interfaces that exist only for applications. */
     private static final Set<Class<?>> ADAPTED = Set.of(
             Broker.class,
             MessageVpn.class,
@@ -48,7 +48,7 @@ public final class SpiRules {
             Redelivery.class,
             Coordination.class);
 
-    /** The released interfaces that the product shares, each with the subtype that makes its defaults abstract. */
+    /** The public API interfaces that the product also uses, each with the SPI subtype that makes its default methods abstract. */
     private static final Map<Class<?>, Class<?>> EXTENDED = Map.of(
             Cluster.class, ClusterSpi.class,
             ClusterLock.Holder.class, LockHolderSpi.class,
@@ -58,7 +58,7 @@ public final class SpiRules {
             PendingOutcome.class, PendingOutcomeSpi.class,
             ReplayLog.class, ReplayLogSpi.class);
 
-    /** The classes that hand adapters to applications. */
+    /** The classes that give applications the adapters from the public API to the SPI. */
     private static final Set<String> ADAPTER_PROVIDERS = Set.of("Lifecycle", "RoutingBean", "RedeliveryBean");
 
     private static final DescribedPredicate<JavaClass> PRODUCT = describe(
@@ -91,7 +91,7 @@ public final class SpiRules {
             .resideOutsideOfPackage(PendingOutcome.class.getPackageName())
             .should(be(describe("implementing a released interface in place of its SPI type", SpiRules::skipsTheSpi)));
 
-    /** That thread never ends, and would keep the deployment's class loader alive. */
+    /** The JDK's timer thread for {@code CompletableFuture} never ends, and would keep the deployment's class loader alive. */
     @ArchTest
     static final ArchRule theDelayThreadOfTheJdkIsNotStarted = noClasses()
             .should()

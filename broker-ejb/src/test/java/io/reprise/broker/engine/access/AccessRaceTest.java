@@ -124,7 +124,7 @@ class AccessRaceTest {
         return () -> {
             while (!done.get()) {
                 action.run();
-                // A refused call never blocks, so these threads would starve the committer.
+                // A refused call never blocks, so these threads would starve the broker's commit thread.
                 Thread.yield();
             }
             return true;

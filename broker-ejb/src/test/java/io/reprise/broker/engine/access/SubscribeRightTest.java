@@ -199,7 +199,7 @@ public class SubscribeRightTest {
         engine.reopen(Broker.DEFAULT_VPN);
         TemporaryRequest subscription = new TemporaryRequest.Subscription(TopicFilter.of(topic), "");
 
-        // Over a link, the old owner may still refuse the first call.
+        // A client on another cluster node may still reach the old owner, which refuses the first call.
         TemporaryEndpoint restored = await().ignoreExceptionsInstanceOf(BrokerException.class)
                 .until(() -> bob.createTemporary(subscription), endpoint -> true);
 
@@ -210,7 +210,7 @@ public class SubscribeRightTest {
     }
 
     @Test
-    void temporaryDestinationsAreNotLogged() {
+    void temporaryDestinationsAreNotAddedToTheReplayLog() {
         ReplayLogs.enable(engine.administration());
         denyAllTopics();
 

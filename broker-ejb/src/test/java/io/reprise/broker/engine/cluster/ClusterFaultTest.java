@@ -54,7 +54,7 @@ class ClusterFaultTest {
     private final InMemoryCluster cluster = InMemoryCluster.start(NODES);
     private final Set<String> stored = ConcurrentHashMap.newKeySet();
     private final Set<String> rejected = ConcurrentHashMap.newKeySet();
-    /** The transaction managers' logs. */
+    /** The XA branches that the test decided to commit. It stands in for the transaction managers' recovery logs. */
     private final Set<Xid> toCommit = ConcurrentHashMap.newKeySet();
 
     private final AtomicLong numbers = new AtomicLong();
@@ -68,7 +68,7 @@ class ClusterFaultTest {
     }
 
     @Test
-    void losesAndRepeatsNothing() {
+    void noMessageIsLostOrDuplicated() {
         Random random = new Random(Seeds.seed());
         cluster.node(0)
                 .administration()
@@ -92,7 +92,7 @@ class ClusterFaultTest {
         }
         running = false;
         clients.forEach(CompletableFuture::join);
-        // A new epoch ends the steps that a failed node may still have in transit.
+        // Restarting the owner discards the requests that a failed node may still have in transit.
         cluster.owner(Broker.DEFAULT_VPN).restart();
         MessageVpn vpn = cluster.node(0).vpn();
         vpn.preparedBranches()

@@ -55,7 +55,7 @@ public final class ClusterSteps {
         return texts;
     }
 
-    /** Returns an id in WildFly's format. */
+    /** Returns an XA branch id in WildFly's format. */
     public static BranchId xid(String node, long number) {
         byte[] name = node.getBytes(StandardCharsets.UTF_8);
         return new BranchId(

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The owner loses its database but not the other nodes, with one send being written and more queued behind it. */
+/**
+ * The node that owns the VPN loses its database connection but still reaches the other nodes. One send is being written, and more
+ * are queued behind it.
+ */
 class ReplacedOwnerTest {
     private static final List<String> QUEUED =
             IntStream.range(0, 50).mapToObj(Integer::toString).toList();
@@ -56,11 +59,11 @@ class ReplacedOwnerTest {
         assertQueuedSendsMove(cluster.node(sender).vpn());
     }
 
-    /** A committer that waits for a new connection cannot be interrupted. */
+    /** The commit thread cannot be interrupted while it waits for a new database connection, so the sends must move without it. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     @Tag("system")
-    void queuedSendsDoNotWaitForACommitterThatHangs(int sender) {
+    void queuedSendsDoNotWaitForACommitThreadThatHangs(int sender) {
         try {
             assertQueuedSendsMove(cluster.node(sender).vpn());
         } finally {
@@ -68,7 +71,7 @@ class ReplacedOwnerTest {
         }
     }
 
-    /** Returns a send that the committer has put in its current entry. No later send joins that entry. */
+    /** Returns a send that the commit thread has put in the commit that it is building. No later send joins that commit. */
     private PendingOutcome beginWriting(MessageVpn vpn) {
         Blocker pause = core.offer(new Blocker());
         pause.reached.join();
@@ -94,7 +97,7 @@ class ReplacedOwnerTest {
         assertThat(beingWritten.await()).isInstanceOf(CommitOutcome.Unknown.class);
     }
 
-    /** Blocks the committer at this position in the publish queue. It ends the current entry if that is not empty. */
+    /** Blocks the commit thread at this position in the publish queue. It ends the current commit if that is not empty. */
     private static final class Blocker extends Operation {
         final CompletableFuture<Boolean> reached = new CompletableFuture<>();
         final CompletableFuture<Boolean> released = new CompletableFuture<>();

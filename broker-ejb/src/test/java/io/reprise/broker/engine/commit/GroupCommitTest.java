@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** Tests when a commit waits briefly for the callers of the previous one, so that their next operations share one write. */
 class GroupCommitTest {
     private static final long WRITE_NANOS = 500_000;
 
@@ -18,7 +19,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void waitsUntilTheCallersOfTheLastEntryHaveReturned() {
+    void waitsUntilTheCallersOfTheLastCommitHaveSubmittedAgain() {
         group.arrived();
         group.written(2, 1, 2048, WRITE_NANOS);
 
@@ -29,7 +30,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void doesNotWaitAfterBackgroundWorkManyCallersOrALargeEntry() {
+    void doesNotWaitAfterBackgroundWorkManyCallersOrALargeCommit() {
         assertThat(group.expectsCallers()).isFalse();
         group.written(15, 15, 2048, WRITE_NANOS);
         assertThat(group.expectsCallers()).isFalse();

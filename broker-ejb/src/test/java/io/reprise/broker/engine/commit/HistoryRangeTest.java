@@ -22,7 +22,7 @@ class HistoryRangeTest {
 
     @ParameterizedTest
     @CsvSource({"5000, 100, 2", "1000, 10000, 3", "1000, 50000, 8"})
-    void readsSmallEntriesInLargePages(int lastCommitNo, int bodyBytes, int pages) {
+    void readsSmallLogEntriesInLargePages(int lastCommitNo, int bodyBytes, int pages) {
         byte[] body = new byte[bodyBytes];
         for (long commitNo = 2; commitNo <= lastCommitNo; commitNo++) {
             store.append(new LogEntry(

@@ -25,8 +25,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * L3: the committer decides on the committed state plus the batch's draft, and applies an entry only after it is
- * stored. A failed batch leaves no trace.
+ * Tests the {@link Committer}, which writes each batch of operations as one log entry (a database row). It decides on the
+ * committed state plus the batch's earlier changes, and applies an entry only after it is stored. A failed batch therefore leaves
+ * no trace [LOG.md L3].
  */
 class L3CommitterTest {
     private TestVpn broker = TestVpn.start();
@@ -192,8 +193,8 @@ class L3CommitterTest {
     }
 
     /**
-     * The placements of messages on endpoints count towards the entry size. Only the oversized unit is rejected, and
-     * the rest of its batch is stored.
+     * An entry lists every endpoint that receives each message, so fan-out adds to its size. Only the oversized transaction is
+     * rejected, and the rest of its batch is stored.
      */
     @Test
     void onlyTheTransactionWhoseFanOutMakesTheEntryTooLargeIsRejected() {

@@ -26,7 +26,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** L5: tests the intake's separate queues, and which operations a timeout can withdraw. */
+/**
+ * Tests the input queues of the {@link Committer}, the thread that writes batches of operations as log entries. Publishes and
+ * settlements have separate queues, and a timeout can withdraw only an operation that is still queued [LOG.md L5].
+ */
 class L5IntakeTest {
     private TestVpn broker = TestVpn.start();
 

@@ -23,7 +23,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** L6: the committer plans, writes and applies each configuration change, in an entry of its own. */
+/**
+ * The commit thread plans, writes and applies each configuration change in a log entry (one commit's row) of its own [LOG.md L6].
+ */
 class L6ConfigurationCommandTest {
     private TestVpn broker = TestVpn.start();
 

@@ -24,7 +24,7 @@ class OutcomeListenerTest {
     }
 
     @Test
-    void deletesTheUploadOfARefusedPublishThatHasAListener() {
+    void deletesTheUploadedBodyOfARefusedPublishThatHasAListener() {
         try (TestVpn broker = TestVpn.start()) {
             broker.createQueue("q", TestVpn.queue().with(Map.of("maxMsgSize", 10L)), "q");
             ScriptedStore.Gate gate = broker.holdCommitter();

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests publishes that wait for space in the replay log. The log's quota is 1 MB, and each test sets how much of it is
- * free.
+ * Tests publishes that are parked until the replay log has space. The {@link Committer} thread retries them. The log's quota is 1
+ * MB, and each test sets how much of it is free.
  */
 class ParkedPublishesTest {
     private static final int QUOTA_BYTES = 1_000_000;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The released interfaces, including their deprecated methods, work on the real engine. */
+/** The interfaces of the public API, including their deprecated methods, work on the real engine. */
 @SuppressWarnings("deprecation")
 class BrokerAdapterTest {
     private static final Message MESSAGE =
@@ -101,7 +101,7 @@ class BrokerAdapterTest {
     }
 
     @Test
-    void anApplicationsProxyInheritsAWorkingPublisher() {
+    void defaultOpenPublisherWorksOnAnApplicationsOwnImplementation() {
         InvocationHandler handler = (proxy, method, arguments) -> method.isDefault()
                 ? InvocationHandler.invokeDefault(proxy, method, arguments)
                 : method.invoke(vpn, arguments);

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The deprecated consumer types keep their released meaning on the real engine. */
+/** The deprecated consumer types behave on the real engine as they did in earlier versions. */
 @SuppressWarnings("deprecation")
 class ReleasedConsumerApiTest {
 
@@ -133,7 +133,7 @@ class ReleasedConsumerApiTest {
     }
 
     @Test
-    void remoteReceiverWithholdsEnlistsAndExemptsThroughAForwardingFlow() throws InterruptedException {
+    void withholdEnlistAndExemptWorkOnAWrappedFlow() throws InterruptedException {
         publish("withheld", "enlisted", "exempt", "open");
         Events events = new Events();
         RemoteConnection connection = connect();

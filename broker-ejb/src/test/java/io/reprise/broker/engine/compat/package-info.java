@@ -1,4 +1,4 @@
-/** Tests that run the adapters for the released interfaces on the real engine. */
+/** Tests that run the adapters from the public API to the internal SPI on the real engine. */
 @NullMarked
 package io.reprise.broker.engine.compat;
 

@@ -5,7 +5,10 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.model.delivery.Delivery;
 import java.util.Objects;
 
-/** Shows tests the backlog generation of a delivery, which the SPI does not expose. */
+/**
+ * Tells tests which generation of a backlog a delivery belongs to, which the SPI does not expose. A replay starts a new
+ * generation.
+ */
 public final class BacklogRefs {
     private BacklogRefs() {}
 

@@ -51,7 +51,10 @@ class ConsumerCostTest {
         assertThat(many.wakeUps()).as("wake-ups against %s", few).isLessThanOrEqualTo(few.wakeUps() * 5 / 4);
     }
 
-    /** With a thousand flows, each may hold about a thousand routed matches. */
+    /**
+     * An endpoint remembers a limited number of selector matches: about a thousand for each of a thousand flows. The slow
+     * consumer here has more.
+     */
     @Test
     void aConsumerThatFallsFarBehindTheOthersMissesNothing() {
         try (TestVpn broker = TestVpn.start()) {
@@ -124,7 +127,7 @@ class ConsumerCostTest {
                 .build();
     }
 
-    /** The largest transactions are stored as uploads. */
+    /** The bodies of the largest transactions are stored in separate rows, outside their commit's row. */
     @ParameterizedTest
     @CsvSource({"1, 0, ''", "20, 0, ''", "500, 0, ''", "20, 4, ''", "20, 0, JMSPriority >= 0"})
     void aPriorityBacklogBeyondTheCacheIsReadOnce(int perTransaction, int partitions, String selector) {

@@ -87,7 +87,7 @@ public class DeliveryBatchTest {
     }
 
     @Test
-    void aBatchEndsBeforeAMessageThatMustRunAlone() {
+    void aBatchEndsBeforeAMessageThatMustBeRetriedSingly() {
         DeliverySession session = broker.consume("q");
         Delivery earlier = Objects.requireNonNull(session.takeNow());
         publish("c");

@@ -108,8 +108,8 @@ class DeliveryRaceTest {
         }
 
         /**
-         * A message that failed before is marked in the log before its delivery, and the test rejects some of those
-         * writes.
+         * Returns null if the receive fails. A redelivery attempt is written to the database before the message is delivered, and
+         * this test makes some of those writes fail.
          */
         private @Nullable Delivery receive() {
             try {
@@ -233,8 +233,8 @@ class DeliveryRaceTest {
     }
 
     /**
-     * Samples the number of prefetched messages after each entry. A session has up to five unpresented messages, of
-     * which one is being read and counts as in flight.
+     * Samples the number of prefetched messages after each commit. A session holds up to five messages that the application has
+     * not seen yet: four prefetched, and one being read, which counts as in flight.
      */
     private AtomicInteger trackMaxPrefetched() {
         EndpointDispatch dispatch =

@@ -84,7 +84,7 @@ class DeliveryWorkTest {
     }
 
     @Test
-    void aBrowserBuildsTheIndexToo() {
+    void aBrowserAlsoBuildsTheIndexOfMessageIds() {
         fill(300, 0);
         assertThat(browse("JMSMessageID = 'ID:1'")).containsExactly("1");
         reads.set(0);
@@ -122,7 +122,7 @@ class DeliveryWorkTest {
     }
 
     @Test
-    void aDrainEndsALongSearchAndNewCreditContinuesIt() {
+    void drainingCreditEndsALongSelectorScanAndNewCreditContinuesIt() {
         fill(100, 0);
         Flow flow = bind("JMSCorrelationID LIKE '%99'");
         RecordingHandler handler = new RecordingHandler();

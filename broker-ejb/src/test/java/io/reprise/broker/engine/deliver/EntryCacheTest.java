@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the cache of log entries. An entry is the database row of one commit, with the bodies of its messages. */
 class EntryCacheTest {
     private static LoadedEntry entry(int bytes) {
         LoadedEntry empty = new LoadedEntry(List.of(), new byte[0]);

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
+/** Tests the set of an endpoint's messages that are ready for delivery ("free"). */
 class FreeMessagesTest {
     private final FreeMessages free = new FreeMessages(new Partitions());
 
     @Test
-    void loadsConsecutiveIdsOfALaneInOneStep() {
+    void loadsConsecutiveIdsOfOnePriorityAndPartitionAsOneRange() {
         long[] high = LongStream.rangeClosed(65_535, 200_000)
                 .filter(id -> id != 131_074)
                 .toArray();

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A key waits for its failed message. All keys share one partition, and a message's key is the first letter of its text. */
+/**
+ * Later messages with the same partition key wait until a failed message has been redelivered. All keys share one partition, and
+ * a message's key is the first letter of its text.
+ */
 class KeyOrderTest {
     private static final BranchId BRANCH = new BranchId(7, new byte[] {1}, new byte[] {2});
     private static final Duration DELAY = Duration.ofSeconds(1);

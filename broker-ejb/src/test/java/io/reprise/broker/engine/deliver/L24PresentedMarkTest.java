@@ -26,8 +26,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which deliveries count as attempts after a crash: those that were presented to application code, and no others
- * [LOG.md L24].
+ * Tests which deliveries count as attempts after a crash: those that were passed to application code, and no others [LOG.md L24].
+ *
+ * <p>A <em>mark</em> records such a delivery in the database log. It is normally written only if the delivery stays unsettled for
+ * a while. After a crash, messages that may have been delivered are <em>suspect</em>, and are marked before their next delivery.
  */
 class L24PresentedMarkTest {
     private static final Duration NEVER = Duration.ofDays(1);
@@ -213,7 +215,7 @@ class L24PresentedMarkTest {
         next(broker.consume("q"));
 
         broker.awaitCommitter();
-        // The horizon is reserved again, but no delivery is marked.
+        // The broker again stores up to which id it may deliver, but it marks no delivery.
         assertThat(broker.entriesFrom(commits + 1))
                 .allSatisfy(entry -> assertThat(entry.effects()).noneMatch(effect -> effect instanceof Presented));
     }
@@ -252,7 +254,8 @@ class L24PresentedMarkTest {
     }
 
     /**
-     * The mark falls due while the delivery is part of a unit. It must still be written after that unit is rejected.
+     * The mark falls due while the delivery's acknowledgement waits to be committed. It must still be written after that commit
+     * is rejected.
      */
     @Test
     void deliveryIsStillRecordedIfItsTransactionIsRejected() {
@@ -271,8 +274,8 @@ class L24PresentedMarkTest {
     }
 
     /**
-     * The mark falls due while a newer value is about to replace the message. It must still be written after that entry
-     * is rejected.
+     * The mark falls due while a newer value is about to replace the message. It must still be written after that commit is
+     * rejected.
      */
     @Test
     void deliveryIsStillRecordedIfItsLastValueReplacementIsRejected() {
@@ -289,11 +292,11 @@ class L24PresentedMarkTest {
     }
 
     /**
-     * A session claims the message before recovery has stored its count. That count must not take the message from the
-     * session and leave the new mark behind.
+     * A session claims the message before recovery has stored the attempt that the crash interrupted. Storing that attempt must
+     * not take the message from the session and leave the session's new mark behind.
      */
     @Test
-    void receiveThatRacesWithTheCrashCountAddsNoAttempt() throws Exception {
+    void receiveDuringTheCountOfInterruptedDeliveriesAddsNoAttempt() throws Exception {
         broker.publish("q", "m");
         awaitMark(next(broker.consume("q")));
         ScriptedStore.Gate gate = crashAndBlockTheNextEntry();

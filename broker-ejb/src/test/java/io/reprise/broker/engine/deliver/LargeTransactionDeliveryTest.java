@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The messages of a large transaction are stored in an upload, and delivered from there [LOG.md L4]. */
+/**
+ * The bodies of a large transaction are uploaded to separate rows before its log entry (the commit's row) is written, and are
+ * delivered from there [LOG.md L4].
+ */
 class LargeTransactionDeliveryTest {
     private TestVpn broker = TestVpn.start();
 

@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Adds up the objects that the state and the dispatch keep, which does not depend on the garbage collector. */
+/**
+ * Measures heap per message by adding up the objects that the VPN's state and its dispatchers keep. Unlike heap usage, this sum
+ * does not depend on the garbage collector.
+ */
 class MessageFootprintTest {
     private static final int MESSAGES = 5_000;
     private static final int OBJECT_BYTES = 32;
@@ -92,7 +95,7 @@ class MessageFootprintTest {
                         bytes(Arrays.asList(state, dispatch), Collections.newSetFromMap(new IdentityHashMap<>())));
     }
 
-    /** Leaves out the entry index, whose size depends on how operations happened to share entries. */
+    /** Leaves out the {@link EntryIndex}, whose size depends on how operations happened to be grouped into commits. */
     private static long bytes(@Nullable Object object, Set<Object> seen) {
         if (object == null
                 || object instanceof DispatchContext

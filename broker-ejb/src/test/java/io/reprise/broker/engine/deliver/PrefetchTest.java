@@ -154,7 +154,7 @@ class PrefetchTest {
 
     /** In the same scenario, TIBCO documents that EMS moves all five messages to the undelivered queue. */
     @Test
-    void closingWithoutSettlingCountsOnlyThePresentedMessage() {
+    void closingWithoutSettlingCountsOnlyTheMessageThatTheApplicationReceived() {
         createQueue(new Prefetch(5));
         publish(5);
         for (int attempt = 1; attempt <= 4; attempt++) {

@@ -281,9 +281,9 @@ class QueueDeliveryTest {
         assertThat(broker.spooled("q")).isZero();
     }
 
-    /** One entry both counts the failure and replaces the message. */
+    /** One commit both counts the failure and replaces the message. */
     @Test
-    void lastValueFailedAndReplacedInOneEntryIsNotRedelivered() {
+    void lastValueFailedAndReplacedInOneCommitIsNotRedelivered() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
         DeliverySession session = broker.consume("q");
         broker.publish("q", "v1");

@@ -163,7 +163,7 @@ class SelectorDeliveryTest {
         assertThat(nextText(red)).isEqualTo("r2");
 
         all.giveBack(taken);
-        broker.awaitCommitter(); // removes the delivery mark, if one was written
+        broker.awaitCommitter(); // the return may need a commit before the message is offered again
 
         assertThat(nextText(red)).isEqualTo("r1");
     }

@@ -22,7 +22,10 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Delayed topic messages that no endpoint holds. */
+/**
+ * Tests the storage of delayed topic messages that match no endpoint, and are kept only for topic subscribers and as retained
+ * messages.
+ */
 class DelayedSubjectStorageTest {
     private static final TopicName SUBJECT = TopicName.of("a");
 
@@ -47,13 +50,13 @@ class DelayedSubjectStorageTest {
     private LiveSubscription subscribe(LiveStart start) {
         LiveSubscription subscription =
                 broker.vpn.live().subscribe(LiveRequest.of(List.of(TopicFilter.of("a")), start, "test"), () -> {});
-        // Runs after the subscription in the live loop.
+        // Waits until the subscription is active: one thread handles both requests, in order.
         broker.vpn.live().snapshot(SUBJECT);
         return subscription;
     }
 
     @Test
-    void survivesReclaimingAndSnapshotExpiryAndIsNotCountedTwice() {
+    void survivesLogCleanupAndRetainedMessageExpiryAndIsNotCountedTwice() {
         broker.withoutHistory();
         broker.administration.changeVpn(
                 broker.administration.vpn().settings().with(VpnAttributes.SNAPSHOT_EXPIRE_TIME, 60L), -1);

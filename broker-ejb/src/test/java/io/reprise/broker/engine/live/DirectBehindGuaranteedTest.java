@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests that a direct message waits behind undecided guaranteed messages on its subject [LOG.md L28], and the ways in
- * which that wait ends.
+ * Tests that a direct message waits behind guaranteed messages on its topic that are undecided (neither committed nor rejected
+ * yet), and the ways in which that wait ends [LOG.md L28].
  */
 @Timeout(60)
 class DirectBehindGuaranteedTest {
@@ -55,7 +55,7 @@ class DirectBehindGuaranteedTest {
         gate.open();
 
         assertThat(isBehind).isTrue();
-        // A message queued while the previous one is being forwarded is processed in a later committer round.
+        // A message queued while the previous one is being forwarded is processed in a later round of the commit loop.
         Awaitility.await("nothing is undecided").atMost(TestVpn.SOON).until(() -> !queueBehindUndecided(() -> {}));
         assertThat(isNextBehind).containsExactly(true);
     }

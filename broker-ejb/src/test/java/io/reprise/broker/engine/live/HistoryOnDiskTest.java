@@ -24,7 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The history keeps only its own messages in the log, and is rebuilt across the gaps between them [LOG.md L28]. */
+/**
+ * Tests the storage of the history, the recent messages that are kept for reconnecting topic subscribers. It keeps only its own
+ * messages in the database log, and a restart rebuilds it although the commits between them were deleted [LOG.md L28].
+ */
 class HistoryOnDiskTest {
     private static final String QUEUE = TopicName.QUEUE_PREFIX + "q";
     private static final String LARGE = "x".repeat(400_000);
@@ -42,7 +45,7 @@ class HistoryOnDiskTest {
     }
 
     @Test
-    void historyOfAnIdleTopicSurvivesRestartsAndPinsNoOtherMessages() {
+    void historyOfAnIdleTopicSurvivesRestartsAndKeepsNoOtherMessagesOnDisk() {
         long first = publish("quiet", "one");
         passThroughTheQueue();
         broker.vpn
@@ -82,7 +85,7 @@ class HistoryOnDiskTest {
     }
 
     @Test
-    void aSequenceIsNotRepeatedWhenItsLastMessageWasReclaimed() {
+    void topicStartsANewSequenceIfItsLastMessageWasDeletedFromDisk() {
         set(VpnAttributes.MAX_CACHE_BYTES, 500_000);
         broker.administration.addSubscription(EndpointKind.QUEUE, "q", TopicFilter.of("subject"));
         publish("subject", "stays on the queue");
@@ -153,7 +156,7 @@ class HistoryOnDiskTest {
     }
 
     private List<String> receivedEvents(LiveSubscription subscription) {
-        broker.vpn.live().snapshot(TopicName.of("none")); // waits for the live loop
+        broker.vpn.live().snapshot(TopicName.of("none")); // waits until all commits have been dispatched
         List<String> heard = new ArrayList<>();
         for (LiveEvent event = subscription.poll(); event != null; event = subscription.poll()) {
             if (event instanceof LiveEvent.Received received) {

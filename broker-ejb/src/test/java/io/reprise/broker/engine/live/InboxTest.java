@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class InboxTest {
     private final Inbox inbox = new Inbox(Inbox.Bounds.DEFAULT, new LiveCounters());
 
-    /** An event that appears in two batches can be delivered to every subscriber twice. */
+    /** If an event appeared in two batches, every subscriber could receive its message twice. */
     @Test
     void anEventAddedAfterAnEmptyTakeIsOnlyInTheNextBatch() {
         List<LoopEvent> first = inbox.take();

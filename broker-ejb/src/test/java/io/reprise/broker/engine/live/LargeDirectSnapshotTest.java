@@ -10,8 +10,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests large retained direct messages. Their content is uploaded before the entry that makes them snapshots [LOG.md
- * L3, L4].
+ * Tests large retained direct messages (snapshots). Their content is uploaded to separate rows before the log entry (one commit's
+ * row) that retains them is written [LOG.md L3, L4].
  */
 class LargeDirectSnapshotTest {
     private TestVpn vpn = TestVpn.start();

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the delivery of live messages: matching, buffer limits, notifications and conflation. */
+/**
+ * Tests delivery to live subscribers (topic subscribers without a queue): matching, buffer limits, notifications and conflation.
+ * The {@link Inbox} queues messages for the thread that distributes them to the subscribers' buffers.
+ */
 class LiveDeliveryTest {
     private static final LiveStart NOTHING = new LiveStart.Nothing();
 
@@ -62,7 +65,7 @@ class LiveDeliveryTest {
     }
 
     @Test
-    void directMessageRepeatsThePositionOfTheLastGuaranteedMessage() {
+    void directMessageRepeatsTheSequenceNumberOfTheLastGuaranteedMessage() {
         LiveSubscription subscription = fixture.subscribe(NOTHING, "a");
         fixture.publish("a", "1", false);
         fixture.publishDirect("a", "d", false);
@@ -88,7 +91,7 @@ class LiveDeliveryTest {
     }
 
     @Test
-    void retransmissionReachesOnlySubscribersWithoutInitialMessages() {
+    void duplicatePublishReachesOnlySubscribersThatRequestedNoEarlierMessages() {
         LiveSubscription plain = fixture.subscribe(NOTHING, "a");
         LiveSubscription fromSnapshot = fixture.subscribe(new LiveStart.Snapshot(), "a");
         fixture.publish("a", "1", true);

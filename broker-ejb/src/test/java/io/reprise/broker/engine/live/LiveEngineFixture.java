@@ -52,8 +52,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live engine on a fake log, which commits synchronously in place of the committer. Nothing runs in the background:
- * the test drives the clock and the executor.
+ * A {@link LiveEngine}, which serves topic subscribers without a queue, on a fake log whose entries (commits) are written
+ * synchronously. Nothing runs in the background: the test drives the clock and the executor. A subject is a topic, its snapshot
+ * is its last retained message, and its history is its recent guaranteed messages.
  */
 final class LiveEngineFixture implements LiveStore {
     final SettableClock clock = new SettableClock();
@@ -67,7 +68,7 @@ final class LiveEngineFixture implements LiveStore {
     VpnSettings settings = VpnSettings.DEFAULTS;
     LiveEngine engine;
 
-    /** The last position of each subject in the log. */
+    /** The last sequence position that the log has for each subject. */
     final Map<String, SubjectPosition> heads = new HashMap<>();
 
     final Map<String, MessageSlot> snapshots = new HashMap<>();

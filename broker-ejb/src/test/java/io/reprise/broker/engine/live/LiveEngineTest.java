@@ -29,7 +29,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that live subscribers on a complete engine receive committed, promoted, demoted and recovered messages. */
+/**
+ * Tests live subscribers (topic subscribers without a queue) on a complete engine. They receive guaranteed and direct messages,
+ * each topic's last retained message (its snapshot), and missed messages from the history of recent ones.
+ */
 class LiveEngineTest {
     private static final String IBM = "/Stocks/NYSE/IBM";
 
@@ -265,7 +268,7 @@ class LiveEngineTest {
     }
 
     @Test
-    void entriesAreNotReclaimedUntilTheirHistoryExpires() {
+    void logEntriesAreNotDeletedUntilTheirMessagesExpireFromTheHistory() {
         for (int i = 0; i < 1_500; i++) {
             publish("" + i, false);
         }

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies random steps to the live engine and to a model of it, and compares them. Each message's text is its number in
- * the run. In half of the runs, the history settings change and history is short of space. In the others they are
- * constant, so the model knows the history exactly.
+ * Applies random steps to the {@link LiveEngine} and to a model of it, and compares them. Each message's text is its number in
+ * the run. In half of the runs, the history (the recent messages kept for reconnecting subscribers) is short of space and its
+ * settings change. In the others they are constant, so the model knows the history exactly.
  */
 final class LiveModelRun {
     private static final List<String> TOPICS = List.of("a", "b", "c/1", "c/2", "!d");

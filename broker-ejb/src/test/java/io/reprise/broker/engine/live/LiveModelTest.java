@@ -6,9 +6,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks live subscribers against a model with random steps. The steps cover every kind of start, recovery, slow
- * subscribers, conflation, expiry, limits, changed settings and restarts. A failure reports its seed. For more runs,
- * use {@code -Dcampaign.live=100000}.
+ * Checks live subscribers (topic subscribers without a queue) against a model with random steps. The steps cover every kind of
+ * start, recovery, slow subscribers, conflation, expiry, limits, changed settings and restarts. A failure reports its seed. For
+ * more runs, use {@code -Dcampaign.live=100000}.
  */
 class LiveModelTest {
     private static final int STEPS = 250;
@@ -22,8 +22,8 @@ class LiveModelTest {
     }
 
     /**
-     * The default seeds are fixed, so that a build fails only because of a code change. A campaign uses new seeds each
-     * time.
+     * The default seeds are fixed, so that a build fails only because of a code change. A long run with {@code -Pcampaign} uses
+     * new seeds each time.
      */
     @Test
     void everyStreamMatchesTheModelAcrossManySeeds() {

@@ -34,7 +34,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Delivery times and expiry for live subscribers, taps, snapshots, history and recovery. */
+/**
+ * Tests delivery times and expiry for topic subscribers without a queue, including at-most-once ones ({@link LiveTap}). It also
+ * covers retained messages (snapshots) and the recent messages (history) from which a reconnecting subscriber recovers.
+ */
 public class LiveTimingTest {
     private static final TopicName SUBJECT = TopicName.of("a");
     private static final List<TopicFilter> FILTERS = List.of(TopicFilter.of("a"));
@@ -217,7 +220,7 @@ public class LiveTimingTest {
         publish(retained("expired").ttlMillis(1_000).deliveryMode(mode));
         publish(retained("last").ttlMillis(1_001));
         assertThat(snapshot()).isEqualTo("last");
-        // Over a link, this fetches all three.
+        // On a node that does not own the VPN, the first poll fetches all three messages from the owner.
         update(stream::poll);
         update(tap::poll);
 

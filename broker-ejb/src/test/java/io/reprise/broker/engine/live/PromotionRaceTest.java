@@ -70,7 +70,7 @@ class PromotionRaceTest {
         assertOrder();
     }
 
-    /** A promotion must wake the idle committer, rather than wait for the next operation. */
+    /** Queuing a direct message for storage must wake the idle commit thread, rather than wait for the next operation. */
     @Test
     void promotionAfterAGuaranteedMessageIsStoredWithoutFurtherTraffic() {
         vpn.createQueue("p", "p");

@@ -25,7 +25,7 @@ final class RacingSubscriber {
     private final SerialWork pollTask;
     private final Consumer<Throwable> failures;
 
-    /** The position of each subject's newest guaranteed message that was received, or that a snapshot reported. */
+    /** The sequence position of each topic's newest guaranteed message that was received, or that a retained message reported. */
     private final Map<String, SubjectPosition> positions = new HashMap<>();
 
     /** The number of each subject's newest direct message. */

@@ -23,8 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests recovery and history. A returning subscriber receives every missed message, or a status that says some are
- * unavailable.
+ * Tests how a reconnecting topic subscriber catches up from the history, the topic's recent messages. It receives every missed
+ * message and the status {@code SYNC}. If some are unavailable, it receives the last retained message (the snapshot) and
+ * {@code RESYNC}.
  */
 class RecoveryTest {
     private final LiveEngineFixture fixture = new LiveEngineFixture();
@@ -87,7 +88,7 @@ class RecoveryTest {
     }
 
     @Test
-    void otherEpochOrUnknownPositionGetsSnapshotAndResync() {
+    void positionFromAnotherSequenceOrUnknownPositionGetsSnapshotAndResync() {
         fixture.publish("a", "snapshot", true);
         publishOnA(2, 3);
         long epoch = positionOnA(0).epoch();
@@ -192,7 +193,7 @@ class RecoveryTest {
     }
 
     @Test
-    void messageReclaimedBeforeItIsReadEndsTheSubscription() {
+    void messageDeletedFromDiskBeforeItIsReadEndsTheSubscription() {
         publishOnA(1, 3);
         LiveSubscription subscription = fixture.subscribe(new AfterPosition(positionOnA(0)), "a");
         fixture.clock.advance(Duration.ofMinutes(10));
@@ -283,7 +284,7 @@ class RecoveryTest {
     // ---- restart ----
 
     @Test
-    void restartKeepsUnexpiredHistoryInTheSameEpoch() {
+    void restartKeepsUnexpiredHistoryAndSequenceNumbers() {
         publishOnA(1, 2);
         fixture.clock.advance(Duration.ofMinutes(2));
         publishOnA(3, 5);
@@ -301,7 +302,7 @@ class RecoveryTest {
     }
 
     @Test
-    void unrecoverableLastSeqCausesResyncAfterARestart() {
+    void subscriberResyncsIfARestartLostTheTopicsLatestSequenceNumber() {
         fixture.publish("a", "1", true);
         SubjectPosition seen = positionOnA(1);
         fixture.publish("a", "2", false);
@@ -318,8 +319,8 @@ class RecoveryTest {
     }
 
     /**
-     * A message is stored without content if nothing needed it at the time. If it were in history, a subscriber
-     * recovering from before it would be told to reconnect forever.
+     * A message's body is not stored if nothing needs it when it is published. Such a message must stay out of the history:
+     * reading it would end the subscription, and so would every retry.
      */
     @Test
     void messageWithoutContentIsLeftOutOfHistory() {

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a broker during a stream of retained updates. After recovery, each snapshot must be a complete published
- * message. It must not be older than the previously recovered snapshot or the newest acknowledged guaranteed message.
- * For a longer run, use {@code -Dcampaign.snapshot.kills=50}.
+ * Kills a broker during a stream of retained updates. After recovery, each topic's snapshot (its last retained message) must be a
+ * complete published message. It must not be older than the previously recovered snapshot or the newest acknowledged guaranteed
+ * message. For a longer run, use {@code -Dcampaign.snapshot.kills=50}.
  */
 @Tag("system")
 class SnapshotCrashTest {

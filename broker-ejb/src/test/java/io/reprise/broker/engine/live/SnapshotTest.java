@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests snapshots, the newest retained message of each subject (see docs/snapshots.md). */
+/** Tests snapshots, the newest retained message of each subject, or topic (see docs/snapshots.md). */
 class SnapshotTest {
     private static final String IBM = "/Stocks/NYSE/IBM";
 
@@ -297,7 +297,10 @@ class SnapshotTest {
         assertThat(fixture.snapshot(IBM)).isEqualTo("3");
     }
 
-    /** The stored snapshot's content may leave memory, but the newer snapshot's content must stay. */
+    /**
+     * Once the older snapshot is stored, its content may be dropped from memory. The content of the newer, unstored one must
+     * stay.
+     */
     @Test
     void lateWriteOfAnOlderSnapshotDoesNotReplaceTheNewerOne() {
         fixture.set(VpnAttributes.MAX_SNAPSHOTS, 0L);

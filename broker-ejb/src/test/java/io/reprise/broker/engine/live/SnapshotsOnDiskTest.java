@@ -32,7 +32,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the log stores each subject's sequence numbers and newest retained message [LOG.md L27, L28]. */
+/**
+ * Tests how the log stores each subject's (topic's) sequence numbers and its snapshot, the newest retained message
+ * [LOG.md L27, L28]. An epoch is one run of consecutive sequence numbers. A log entry is one commit's row, and is reclaimed
+ * (deleted) when nothing needs it.
+ */
 class SnapshotsOnDiskTest {
     private static final String IBM = "/Stocks/NYSE/IBM";
 

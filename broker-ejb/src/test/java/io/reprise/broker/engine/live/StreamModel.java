@@ -165,8 +165,8 @@ final class StreamModel {
                     .toList();
         }
         SubjectPosition from = ((LiveStart.AfterPosition) request.start()).position();
-        // All later messages must be in the position's epoch. Messages of a newer epoch were missed too, and cannot be
-        // recovered.
+        // An epoch is one run of a topic's sequence numbers. All later messages must be in the position's epoch.
+        // Messages of a newer epoch were missed too, and cannot be recovered.
         long fromMsgId = publishedBefore.stream()
                 .filter(published -> published.position().equals(from))
                 .mapToLong(ModelMessage::msgId)

@@ -16,7 +16,10 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** Tests the stored format of an entry's head [LOG.md L11, L12]. */
+/**
+ * Tests the stored format of a log entry's head. An entry is one commit's row, and its head is the column with everything but the
+ * message bodies [LOG.md L11, L12].
+ */
 class EntryCodecTest {
     private static final int CHECKSUM_BYTES = 4;
 
@@ -150,7 +153,7 @@ class EntryCodecTest {
     }
 
     @Test
-    void openingEntryContainsOnlyItsEpoch() {
+    void entryWrittenAtATakeoverContainsOnlyTheOwnershipEpoch() {
         EntryHead head = EntryCodec.decode(EntryCodec.openingHead(7));
 
         assertThat(head).isEqualTo(new EntryHead(0, 0, 0, 0, List.of(), List.of(new EpochOpened(7))));

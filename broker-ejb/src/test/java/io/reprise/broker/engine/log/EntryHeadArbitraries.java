@@ -32,7 +32,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Generators of arbitrary entry heads, for property tests. */
+/** Generators of arbitrary {@link EntryHead}s (the metadata of one commit), for property tests. */
 final class EntryHeadArbitraries {
     private EntryHeadArbitraries() {}
 
@@ -112,7 +112,7 @@ final class EntryHeadArbitraries {
                         new Alias(root, dead, sourceEndpointId, name, death, dead ? failure.orElse(null) : null));
     }
 
-    /** Generates slots with ascending ids and otherwise arbitrary values. */
+    /** Generates message metadata with ascending ids and otherwise arbitrary values. */
     static Arbitrary<List<MessageSlot>> slots() {
         Arbitrary<MessageSlot> slot = Combinators.combine(
                         Arbitraries.longs().between(0, 1L << 40),

@@ -8,10 +8,13 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
-/** Tests the encoding of lane numbers, which are part of the stored format [LOG.md L14]. */
+/**
+ * Tests the encoding of lane numbers, which are part of the stored format. A lane groups the messages of a backlog that have the
+ * same priority, the same partition and a similar time to live [LOG.md L14].
+ */
 class LanesTest {
     @Property
-    void aLaneKeepsItsPriorityAndAtMostHalvesTheTimeToLive(
+    void aLaneKeepsThePriorityAndRoundsTheTimeToLiveDownByAtMostHalf(
             @ForAll @IntRange(max = 9) int priority, @ForAll @LongRange(min = 1) long timeToLiveMillis) {
         int lane = Lanes.backlog(priority, timeToLiveMillis);
 

@@ -16,7 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares effects with their golden files, one per tag. Databases hold these bytes, so the files never change. */
+/**
+ * Compares encoded {@link Effect}s (the changes that a commit records) with golden files, one per type tag. Databases hold these
+ * bytes, so the files never change.
+ */
 class StoredEffectsFormat1Test {
     private static final long TIME = 1_700_000_000_000L;
     private static final BranchId BRANCH = new BranchId(131_077, new byte[] {1, 2, 3}, new byte[] {4});

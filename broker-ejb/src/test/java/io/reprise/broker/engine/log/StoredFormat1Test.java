@@ -23,8 +23,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares an entry head with its golden file. Existing databases contain these bytes, so every future version must
- * read them. Never change the file.
+ * Compares an encoded {@link EntryHead} (the metadata of one commit) with its golden file. Existing databases contain these
+ * bytes, so every future version must read them. Never change the file.
  */
 class StoredFormat1Test {
     @Test

@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Like {@link StoredFormat1Test}, for later additions to format 1: moved messages, delivery marks, horizons and delays.
- * Never change the golden file.
+ * Like {@link StoredFormat1Test}, for later additions to format 1: moved messages, records of deliveries in progress (marks), the
+ * ids up to which an endpoint may deliver (horizons) and delays. Never change the golden file.
  */
 class StoredMovesFormat1Test {
     @Test
@@ -56,7 +56,7 @@ class StoredMovesFormat1Test {
     }
 
     @Test
-    void writesEarlierSourcesAfterTheKind() {
+    void writesADeadLettersEarlierSourceQueuesAfterTheAliasKind() {
         Alias alias = new Alias(
                 7, true, 2, "d", new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5), null, List.of(300L, 9L));
 

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.log;
 import io.reprise.broker.model.live.SubjectPosition;
 import java.util.List;
 
-/** Builds directory slots for tests. */
+/** Builds {@link MessageSlot}s, the metadata that a commit stores for each message. */
 public final class TestSlots {
     private TestSlots() {}
 

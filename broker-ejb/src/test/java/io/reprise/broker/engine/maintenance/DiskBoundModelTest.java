@@ -38,8 +38,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs random traffic of mixed sizes with failing storage tasks and restarts. Disk usage must stay bounded, and queues
- * and history must stay correct.
+ * Runs random traffic of mixed sizes with failing storage tasks and restarts. Disk usage must stay bounded, and queues and the
+ * history kept for reconnecting subscribers must stay correct.
  */
 @Tag("campaign")
 class DiskBoundModelTest {
@@ -184,13 +184,16 @@ class DiskBoundModelTest {
         broker.backgroundTasks.runAll();
     }
 
-    /** Checks that a complete recovery has every missed message, and that no position was assigned twice. */
+    /**
+     * Checks that a subscriber whose recovery is reported as complete got every missed message, and that no sequence position was
+     * assigned twice.
+     */
     private void recover() {
         long after = Math.max(0, published.size() - random.nextInt(12));
         List<Long> received = new ArrayList<>();
         LiveRequest request = LiveRequest.of(TestVpn.filters(">"), new LiveStart.AfterMessage(after), "test");
         try (LiveSubscription stream = broker.vpn.live().subscribe(request, () -> {})) {
-            broker.vpn.live().snapshot(TopicName.of("none")); // waits for the live loop
+            broker.vpn.live().snapshot(TopicName.of("none")); // waits until the subscription is active
             for (LiveEvent event = stream.poll(); event != null; event = stream.poll()) {
                 if (event instanceof LiveEvent.Received one) {
                     long msgId = one.covers().orElseThrow();
@@ -208,7 +211,7 @@ class DiskBoundModelTest {
         }
     }
 
-    /** Each fault that is still armed delays the background tasks by one run. */
+    /** Lets the background tasks finish, and checks disk usage. Each fault that is still armed costs them one extra run. */
     private void settle() {
         FAILING.forEach(unused -> broker.backgroundTasks.runAll());
         Storage.assertBound(broker);

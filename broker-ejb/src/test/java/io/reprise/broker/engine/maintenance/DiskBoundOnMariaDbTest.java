@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sums the rows of a real database, under a broker with default settings. */
+/**
+ * Tests that disk usage stays proportional to the messages that are still needed. It sums the row sizes in a real database, under
+ * a broker with default settings.
+ */
 @Tag("system")
 class DiskBoundOnMariaDbTest {
     private static final String DOCUMENTS = TopicName.QUEUE_PREFIX + "documents";
@@ -44,7 +47,7 @@ class DiskBoundOnMariaDbTest {
     private final String database = server.newDatabase();
 
     @Test
-    void smallMessagesDoNotPinTheLargeOnesOfTheirTransactions() {
+    void smallMessagesDoNotKeepTheLargeOnesOfTheirTransactionsOnDisk() {
         try (TestBroker broker = start()) {
             leaveNotes(broker, 40, "note");
 
@@ -56,7 +59,7 @@ class DiskBoundOnMariaDbTest {
     }
 
     @Test
-    void historyOfAnIdleTopicDoesNotPinConsumedQueueMessages() {
+    void historyOfAnIdleTopicDoesNotKeepConsumedQueueMessagesOnDisk() {
         try (TestBroker broker = start()) {
             broker.vpn.commit(WorkUnit.publishing(message("quiet", "hello"))).orThrow();
             passThrough(broker, 1_000, "x".repeat(100_000));
@@ -77,7 +80,10 @@ class DiskBoundOnMariaDbTest {
         }
     }
 
-    /** A trigger holds the rewrite after its new uploads were stored, or before its old ones are deleted. */
+    /**
+     * Compaction rewrites a commit's row and its uploads (large bodies in separate rows). A trigger blocks it after the new
+     * uploads were stored, or before the old ones are deleted.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"UPDATE ON log_entry", "DELETE ON body_chunk"})
     void killDuringARewriteLosesNoMessageAndLeavesNoOrphanedUpload(String step) throws IOException, SQLException {
@@ -120,7 +126,10 @@ class DiskBoundOnMariaDbTest {
         return TestBroker.onDatabase(server.url(database), server.user(), server.password());
     }
 
-    /** The documents are acknowledged together, so that no rewrite begins before the traffic has ended. */
+    /**
+     * Publishes a large document and a small note in each transaction, and consumes only the documents. They are acknowledged
+     * together, so that no compaction begins before the traffic has ended.
+     */
     private static void leaveNotes(TestBroker broker, int transactions, String note) {
         broker.createQueue("documents");
         broker.createQueue("notes");
@@ -152,7 +161,10 @@ class DiskBoundOnMariaDbTest {
         }
     }
 
-    /** Also waits until the metric equals the rows, which leaves no room for an unreferenced upload. */
+    /**
+     * Waits until disk usage is within its bound, and until the stored-bytes metric equals the size of the rows. The latter
+     * proves that no orphaned upload is left.
+     */
     private void awaitBound(TestBroker broker, long neededBytes) {
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofSeconds(1))

@@ -46,7 +46,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rows hold at most twice the needed bytes plus a constant, whatever made the rest unnecessary [LOG.md L16]. */
+/**
+ * The database holds at most twice the bytes of the messages that are still needed, plus a constant, however the others were
+ * removed [LOG.md L16]. An entry is one commit's row, and an upload holds a large transaction's bodies in separate rows.
+ */
 class DiskBoundTest {
     /** A body size that is stored in the entry itself. */
     private static final int INLINE = 200_000;
@@ -71,7 +74,7 @@ class DiskBoundTest {
 
     @ParameterizedTest
     @CsvSource({"200000,false", "400000,false", "200000,true", "400000,true"})
-    void aSmallMessageDoesNotPinTheLargeOneOfItsTransaction(int size, boolean restart) {
+    void aSmallMessageDoesNotKeepTheLargeOneOfItsTransactionOnDisk(int size, boolean restart) {
         commitRounds(i -> documentAndNote(size, i));
         assertBound();
 
@@ -289,7 +292,7 @@ class DiskBoundTest {
     }
 
     @Test
-    void theEntriesOfAReleasedVersionAreMeasuredAndCompacted() {
+    void entriesWrittenByAnEarlierVersionAreMeasuredAndCompacted() {
         commitRounds(i -> documentAndNote(UPLOADED, i));
         broker.drain(broker.consume("documents"));
         broker.checkpointWholeLog();
@@ -320,7 +323,9 @@ class DiskBoundTest {
         return new EntryBlock("default", 0, out.toByteArray());
     }
 
-    /** The publish comes first in the entry, so compaction moves the branch's bodies. */
+    /**
+     * Commits a publish and an XA prepare in one entry. The publish comes first, so compacting it away moves the branch's bodies.
+     */
     private void prepareInOneEntry(BranchId branch, WorkUnit prepared, WorkUnit published) {
         ScriptedStore.Gate gate = broker.holdCommitter();
         PendingOutcome publishing = broker.vpn.submit(published);

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * With the default settings, the disk bound holds 30 s after the last message, although nothing else is written. Each
- * background task runs at its own interval. The traffic comes as a burst, or with a pause after each message.
+ * With the default settings, disk usage is within its {@link DiskBound} 30 s after the last message, although nothing else is
+ * written. Each background task runs at its own interval. The traffic comes as a burst, or with a pause after each message.
  */
 class DiskBoundTimingTest {
     private static final String DOCUMENTS = TopicName.QUEUE_PREFIX + "documents";
@@ -39,7 +39,7 @@ class DiskBoundTimingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2_000})
-    void notesDoNotKeepTheDocumentsOfTheirTransactions(int pauseMillis) {
+    void smallMessagesDoNotKeepTheLargeOnesOfTheirTransactionsOnDisk(int pauseMillis) {
         passThrough(10, 1_000_000, pauseMillis, message(TopicName.QUEUE_PREFIX + "notes", "note"));
 
         assertThat(assertBoundAfterThirtySeconds().neededBytes()).isLessThan(10 * 200);

@@ -38,7 +38,7 @@ class FaultTolerantTaskTest {
     }
 
     @Test
-    void leavesAnOutageToTheAlarmEvenIfTheTaskNoticesItFirst() {
+    void doesNotLogADatabaseOutageEvenIfItNoticesItBeforeTheAlarm() {
         fail(REFUSED, 5);
         databaseFault = "refused";
         fail(REFUSED, 100);

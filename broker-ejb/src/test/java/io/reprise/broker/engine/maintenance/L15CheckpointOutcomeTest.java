@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** L15: a checkpoint row stays dirty until its write is confirmed, whatever the outcome of its batch. */
+/** A changed checkpoint row stays dirty until its write is confirmed, whatever the outcome of its batch [LOG.md L15]. */
 class L15CheckpointOutcomeTest {
     private static final int BLOCK = 512;
 
@@ -46,8 +46,8 @@ class L15CheckpointOutcomeTest {
     }
 
     /**
-     * The committer copies the batch after the checkpointer has timed out. The rows are never written, so they must
-     * stay dirty.
+     * The commit thread copies the dirty rows into a batch after the task that requested them has timed out. The rows are never
+     * written, so they must stay dirty.
      */
     @Test
     void batchCopiedAfterItsCallerTimedOutIsNotLost() throws Exception {

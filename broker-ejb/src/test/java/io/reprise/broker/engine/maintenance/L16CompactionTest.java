@@ -26,11 +26,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * L15, L16: unneeded entries are deleted, entries that are mostly waste are rewritten in place, and all others stay
- * unchanged.
+ * Tests the cleanup of log entries (one row per commit). Unneeded entries are deleted, those that are mostly unneeded bytes are
+ * rewritten in place, and all others stay unchanged [LOG.md L15, L16].
  */
 class L16CompactionTest {
-    /** The number of entries in an index block. A checkpoint contains whole blocks. */
+    /** The number of entries in a block of the log's index. A checkpoint contains whole blocks. */
     private static final int BLOCK = 512;
 
     private TestVpn broker =
@@ -145,7 +145,7 @@ class L16CompactionTest {
         }
     }
 
-    /** See LOG.md L4. */
+    /** A large body is uploaded to separate rows, which must stay exactly as long as its entry needs them [LOG.md L4]. */
     @Test
     void uploadIsDeletedWithItsEntry() {
         broker.createQueue("q", "q");
@@ -185,9 +185,9 @@ class L16CompactionTest {
         assertThat(TestVpn.text(next(session))).startsWith("0x");
     }
 
-    /** See LOG.md L4. */
+    /** A large body is uploaded before its commit, so after a rejection no entry refers to it [LOG.md L4]. */
     @Test
-    void uploadOfARejectedUnitIsDeletedImmediately() {
+    void uploadOfARejectedPublishIsDeletedImmediately() {
         broker.createQueue("small", queue().with(EndpointAttributes.MAX_MSG_SIZE, 10L), "q");
         broker.createQueue("out", "out");
 

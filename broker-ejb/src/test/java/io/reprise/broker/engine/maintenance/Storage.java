@@ -11,12 +11,18 @@ import io.reprise.broker.engine.vpn.TestVpn;
 public final class Storage {
     private static final int RUNS = 5;
 
-    /** The newest entries are not measured until the index block that lists them is checkpointed. */
+    /**
+     * The margin for the newest commits, whose needed bytes are not measured until a checkpoint has stored their part of the
+     * log's index.
+     */
     private static final int UNMEASURED_BYTES = 256 << 10;
 
     private Storage() {}
 
-    /** Runs the background tasks until they have nothing left to do, and checks the bound and the metrics. */
+    /**
+     * Runs the background tasks until they have nothing left to do, and checks disk usage against its {@link DiskBound} and the
+     * storage metrics.
+     */
     public static DiskBound assertBound(TestVpn broker) {
         for (int i = 0; i < RUNS; i++) {
             broker.backgroundTasks.runAll();
@@ -31,7 +37,8 @@ public final class Storage {
         StorageUsage metrics = broker.core().entries().storage();
         assertThat(metrics.storedBytes()).isEqualTo(entryBytes + broker.rows().uploadedBytes());
         assertThat(metrics.neededBytes()).isLessThan(bound.neededBytes() + UNMEASURED_BYTES);
-        // With a history, the check counts the most that its limits admit.
+        // If recent messages are kept for subscribers, DiskBound counts the most that the limits allow, which may
+        // exceed the metric.
         if (broker.administration.vpn().settings().cacheExpireTime().isZero()) {
             assertThat(metrics.neededBytes()).isCloseTo(bound.neededBytes(), within(10_000L));
         }

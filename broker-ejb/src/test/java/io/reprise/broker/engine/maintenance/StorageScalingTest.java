@@ -76,7 +76,7 @@ class StorageScalingTest {
     }
 
     @Test
-    void compactionTakesNoLongerPerEntryWithTenTimesTheEntries() {
+    void compactionTakesNoLongerPerLogRowWithTenTimesTheRows() {
         broker.engine().createQueue("kept");
         double small = compaction(500);
 
@@ -125,7 +125,7 @@ class StorageScalingTest {
     }
 
     @Test
-    void publisherIdsDoNotSlowSendsAndTheLimitFreesThem() {
+    void publisherIdsDoNotSlowSendsAndThoseBeyondTheLimitAreDeleted() {
         long empty = heapBytes();
         double small = newPublishers(30_000);
         double large = newPublishers(270_000);

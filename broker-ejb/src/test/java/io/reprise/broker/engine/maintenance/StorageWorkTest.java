@@ -96,7 +96,7 @@ class StorageWorkTest {
     }
 
     @Test
-    void oneRunCompactsManyEntriesInFewTransactions() {
+    void oneRunCompactsManyLogRowsInFewTransactions() {
         fill(2_000, 20, 20, KIB);
 
         deleteDenseAndCompact();
@@ -125,7 +125,7 @@ class StorageWorkTest {
         broker.checkpointWholeLog();
         broker.vpn
                 .live()
-                .snapshot(TopicName.of("none")); // waits for the live loop, which pins the entries in its inbox
+                .snapshot(TopicName.of("none")); // compaction needs topic fan-out to have caught up
         broker.backgroundTasks.runAll();
     }
 
@@ -143,7 +143,7 @@ class StorageWorkTest {
     }
 
     @Test
-    void aSingleSnapshotReadsOnlyItsEntry() {
+    void readingOneRetainedMessageReadsOnlyItsOwnLogRow() {
         for (int i = 0; i < 50; i++) {
             broker.publish(Message.to(TopicName.of("s/" + i))
                             .retained(true)

@@ -18,6 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * Tests how long a node waits before it takes over a VPN whose owner sends no heartbeats. The view is the set of cluster members
+ * that the node can reach.
+ */
 @NullMarked
 class OwnerObservationsTest {
     private static final Set<String> SURVIVOR = Set.of("b");
@@ -50,7 +54,7 @@ class OwnerObservationsTest {
     }
 
     @Test
-    void aHeartbeatWithdrawsTheReport() {
+    void aHeartbeatCancelsTheOwnersReportOfALostDatabase() {
         read(BOTH);
         observations.cutOff("a");
 
@@ -92,7 +96,7 @@ class OwnerObservationsTest {
     }
 
     @Test
-    void restartsTheCountAfterAFailedRead() {
+    void restartsTheWaitAfterAFailedReadOfTheHeartbeats() {
         millisUntilDue(SURVIVOR);
 
         observations.readFailed();
@@ -103,7 +107,7 @@ class OwnerObservationsTest {
     }
 
     @Test
-    void restartsTheCountAfterASlowRead() {
+    void restartsTheWaitAfterASlowReadOfTheHeartbeats() {
         read(SURVIVOR);
 
         nowMillis += 1_001;
@@ -119,7 +123,7 @@ class OwnerObservationsTest {
     }
 
     @Test
-    void givesTheNodeWithFewerVpnsOneSecond() {
+    void waitsOneSecondSoThatANodeWithFewerVpnsCanTakeOverFirst() {
         rows = List.of(row("v", "a", 0, true), row("w", "b", 0, false));
 
         assertThat(millisUntilDue(Set.of("b", "c"))).isEqualTo(1_000);

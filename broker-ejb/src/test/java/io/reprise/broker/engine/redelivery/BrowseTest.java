@@ -127,7 +127,7 @@ class BrowseTest {
     }
 
     @Test
-    void returnsMessagesInDeliveryOrderAcrossPriorityLanes() {
+    void returnsMessagesInDeliveryOrderAcrossPriorities() {
         broker.createQueue(
                 "q",
                 queue().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true)

@@ -52,7 +52,7 @@ class ConsumerPolicyTest {
 
     @Test
     @SuppressWarnings("deprecation")
-    void releasedRedeliveryPolicyGivesTheSameAnswers() {
+    void redeliveryPolicyOfEarlierVersionsGivesTheSameAnswers() {
         for (RedeliveryOverride override : List.of(RedeliveryOverride.NONE, UNLIMITED_AT_ONCE, SLOWER)) {
             var released = override.over(SETTINGS);
             for (int deliveries = 1; deliveries <= 6; deliveries++) {

@@ -125,7 +125,10 @@ class DeadLetterChainTest {
         assertThat(retry(1).stayed()).isEqualTo(Map.of(RetryObstacle.ORIGIN_DELETED, 1L));
     }
 
-    /** Earlier releases stored only the last move, and left a message that was retried to a dead message queue as not dead. */
+    /**
+     * Earlier versions stored only the last move. If a retry moved a message back to another dead message queue, they no longer
+     * flagged it as a dead letter.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aMessageStoredByAnEarlierReleaseFindsItsSourceByName(boolean retriedOnce) {

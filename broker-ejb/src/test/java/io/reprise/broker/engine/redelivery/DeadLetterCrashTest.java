@@ -31,8 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A move to the dead message queue is one log entry, so the message is on exactly one queue after any fault [LOG.md L2,
- * L13].
+ * A move to the dead message queue is one log entry (a single database row), so the message is on exactly one queue after any
+ * fault [LOG.md L2, L13].
  */
 @Timeout(120)
 class DeadLetterCrashTest {
@@ -103,7 +103,7 @@ class DeadLetterCrashTest {
             DeliverySession session = broker.consume(QUEUE);
             Delivery first = next(session);
             if (TestVpn.text(first).equals("m")) {
-                // The delivery mark was not stored, so the attempt is repeated.
+                // The broker died before it recorded the delivery, so the attempt is repeated.
                 session.release(first);
                 Awaitility.await()
                         .atMost(SOON)

@@ -36,7 +36,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests when a message stops being redelivered, and where it is moved. */
+/**
+ * Tests when a message stops being redelivered, and where it is moved. A message that cannot be moved is held: it stays on its
+ * queue, but is not delivered.
+ */
 class DeadLetterTest {
     private static final String DMQ = "#DEAD_MSG_QUEUE";
 
@@ -120,7 +123,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void rejectingAnUnpresentedMessageReturnsItUncounted() {
+    void rejectingAMessageThatTheApplicationHasNotSeenReturnsItUncounted() {
         createQueue(0);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
@@ -199,7 +202,7 @@ class DeadLetterTest {
     }
 
     @Test
-    void prefetchedMessagesAreNotCountedWhenThePresentedOneFails() {
+    void prefetchedMessagesAreNotCountedWhenTheDeliveredOneFails() {
         createQueue(4);
         for (int i = 1; i <= 5; i++) {
             broker.publish("q", "m" + i);

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** L19: expiry and purge remove at most 1,000 messages per entry, and record their sizes. */
+/** Expiry and purge remove at most 1,000 messages per commit, and record their sizes [LOG.md L19]. */
 class L19BoundedRemovalTest {
     private static final int MESSAGES = 2_500;
 
@@ -56,7 +56,7 @@ class L19BoundedRemovalTest {
     }
 
     @Test
-    void expiryRemovesAtMostAThousandMessagesPerEntry() {
+    void expiryRemovesAtMostAThousandMessagesPerCommit() {
         fill();
         broker.clock.advance(Duration.ofSeconds(10));
 
@@ -66,7 +66,7 @@ class L19BoundedRemovalTest {
     }
 
     @Test
-    void purgeRemovesAtMostAThousandMessagesPerEntry() {
+    void purgeRemovesAtMostAThousandMessagesPerCommit() {
         fill();
 
         broker.administration.purge(EndpointKind.QUEUE, "q");

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * After a crash, a message's last allowed attempt runs alone, so that a crash caused by another message cannot use it
- * up.
+ * After a crash, a message's last allowed attempt runs while no other delivery is in progress, so that a crash caused by another
+ * message cannot use it up.
  */
 class LastAttemptTest {
     @AutoClose

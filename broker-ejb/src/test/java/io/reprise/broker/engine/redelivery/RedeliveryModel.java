@@ -7,7 +7,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A reference model of failures, redelivery delays, dead-lettering and retries. */
+/**
+ * A reference model of failures, redelivery delays, dead-lettering and retries.
+ *
+ * <p>A <em>mark</em> records a delivery in progress in the database log, so that it counts as an attempt after a crash. A
+ * <em>held</em> message stays on its queue undelivered, because it cannot be dead-lettered.
+ */
 final class RedeliveryModel {
     /** The state of a message. */
     enum State {

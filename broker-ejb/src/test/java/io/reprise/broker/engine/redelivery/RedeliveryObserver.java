@@ -24,9 +24,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the stored state of every message with the model: its queue, attempt count, delivery mark and delay. The
- * engine may choose when to dead-letter a message. This class checks only that the move was allowed and went to the
- * right queue.
+ * Compares the stored state of every message with the model: its queue, attempt count, recorded delivery in progress and delay.
+ * The engine may choose when to dead-letter a message. This class checks only that the move was allowed and went to the right
+ * queue.
  */
 final class RedeliveryObserver {
     private final RedeliveryModel model;
@@ -179,7 +179,7 @@ final class RedeliveryObserver {
         assertThat(spooled + acknowledged + deleted).as("what was sent").isEqualTo(model.copies.size());
     }
 
-    /** Returns the highest suspect message id of each queue. */
+    /** Returns for each queue the highest id of a suspect message, one that may have been delivered before a crash. */
     Map<Queue, Long> suspects(TestVpn broker) {
         return broker.core().callOnCommitter(state -> {
             Map<Queue, Long> result = new HashMap<>();

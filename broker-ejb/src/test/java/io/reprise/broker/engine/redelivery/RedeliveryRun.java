@@ -131,8 +131,8 @@ final class RedeliveryRun extends RedeliveryRunFixture {
     }
 
     /**
-     * Returns whether the consumer may have to wait, because another session has a delivery and a suspect message is at
-     * its last attempt for some consumer of the queue.
+     * Returns whether the consumer may have to wait, because another session has a delivery and a message that may have been
+     * delivered before a crash is at its last attempt for some consumer of the queue.
      */
     private boolean mayWaitForASoloAttempt(Consumer consumer) {
         List<Consumer> ofQueue =
@@ -430,8 +430,8 @@ final class RedeliveryRun extends RedeliveryRunFixture {
     }
 
     /**
-     * Lets every consumer receive and return all deliverable messages. Afterwards, each exhausted or expired message
-     * must have left its queue, or be held because it cannot.
+     * Lets every consumer receive and return all deliverable messages. Afterwards, each exhausted or expired message must have
+     * left its queue, or be held (kept but not delivered) because it cannot be dead-lettered.
      */
     private void quiesceAndVerify() {
         fault = AppendFault.NORMAL;

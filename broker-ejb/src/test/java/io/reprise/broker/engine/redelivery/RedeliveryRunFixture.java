@@ -46,7 +46,8 @@ abstract class RedeliveryRunFixture implements AutoCloseable {
 
     final Random random;
     /**
-     * Whether every delivery is marked in the log immediately. Otherwise, only failed and suspect messages are marked.
+     * Whether every delivery is recorded in the database immediately. Otherwise that happens only for messages that failed
+     * before, or may have been delivered before a crash.
      */
     final boolean marksEveryDelivery;
 
@@ -218,7 +219,7 @@ abstract class RedeliveryRunFixture implements AutoCloseable {
         return false;
     }
 
-    /** Its prepared acknowledgement was rolled back. */
+    /** Counts a failed attempt for a message whose prepared acknowledgement was rolled back. */
     void rolledBack(Copy copy) {
         int failures = Math.max(copy.attemptsOnDisk + 1, copy.markOnDisk);
         int limit = copy.preparedLimit < 0 ? copy.queue.limit : copy.preparedLimit;
@@ -290,7 +291,7 @@ abstract class RedeliveryRunFixture implements AutoCloseable {
         }
     }
 
-    /** Simulates {@code kill -9} between two entries. */
+    /** Simulates {@code kill -9} between two commits. */
     void crash() {
         fault = AppendFault.CUT_OFF_BEFORE;
         runWithFault(() -> broker.vpn.commit(WorkUnit.publishing(TestVpn.message("nobody's", "x"))));

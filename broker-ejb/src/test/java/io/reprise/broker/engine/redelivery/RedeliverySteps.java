@@ -5,7 +5,7 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 
-/** Queues single operations, for tests that need the outcome of exactly one log entry. */
+/** Queues single operations, for tests that need the outcome of exactly one commit. */
 public final class RedeliverySteps {
     private RedeliverySteps() {}
 

@@ -206,7 +206,7 @@ class RedeliveryTest {
     }
 
     /**
-     * Settlements are served before publishes. A failure must still not overtake an earlier unit that publishes and
+     * Settlements are served before publishes. A failure must still not overtake an earlier transaction that publishes and
      * acknowledges, or the acknowledged message would be redelivered.
      */
     @Test
@@ -219,7 +219,7 @@ class RedeliveryTest {
         PendingOutcome blocker = broker.vpn.submit(WorkUnit.publishing(message("elsewhere", "x")));
         gate.awaitReached();
         for (int i = 0; i < 6; i++) {
-            // Fills the next entry, so that the unit has to wait for the one after it.
+            // Fills the next commit, so that the transaction has to wait for the one after it.
             assertThat(broker.vpn.submit(WorkUnit.publishing(message("elsewhere", "x".repeat(250_000)))))
                     .isNotNull();
         }

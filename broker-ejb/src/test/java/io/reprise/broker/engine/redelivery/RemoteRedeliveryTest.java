@@ -22,8 +22,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the rules for remote consumers in docs/guarantees.md. When a connection is lost, the oldest unsettled message
- * of each link gets a strike. A probe is a suspect message that is sent alone.
+ * Tests the rules for remote consumers in docs/guarantees.md. A link is one consumer on a connection, as in AMQP. When a
+ * connection is lost, its unsettled messages become suspect (possibly delivered), and the oldest of each link is blamed with a
+ * strike. Prefetch then pauses while a suspect message is sent alone, as a probe.
  */
 class RemoteRedeliveryTest extends ReceiverFixture {
     private record Link(RemoteConnection connection, RemoteReceiver receiver, RecordingHandler handler) {
@@ -291,7 +292,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void anExemptDeliveryIsNeitherCountedNorFlaggedAtConnectionLoss() {
+    void aDeliveryThatItsProtocolResumesIsNeitherCountedNorFlaggedAtConnectionLoss() {
         publish("q", "a");
         Link link = connect();
         link.receiver.exempt(link.token(0));
@@ -302,7 +303,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
-    void aWithheldMessageGoesOnlyToOtherLinks() {
+    void aMessageReturnedAsUndeliverableHereGoesOnlyToOtherLinks() {
         publish("q", "a");
         Link link = connect();
 

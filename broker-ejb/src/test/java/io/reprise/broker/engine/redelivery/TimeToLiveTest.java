@@ -197,7 +197,7 @@ class TimeToLiveTest {
         assertThat(broker.queueStatistics("q").expiredMsgs()).isZero();
     }
 
-    /** A full batch of in-flight messages at the head of a lane must not hide later messages from the sweeper. */
+    /** A full batch of in-flight messages at the front of the queue must not hide later messages from the sweeper. */
     @Test
     void sweeperFindsExpiredMessagesBehindManyInFlight() {
         broker.createQueue("q", "q");

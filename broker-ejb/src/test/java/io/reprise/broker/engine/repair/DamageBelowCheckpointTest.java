@@ -23,6 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests a corrupt log entry (one commit's row) that is older than the checkpoint. Recovery does not need it, so only its own
+ * messages are affected.
+ */
 class DamageBelowCheckpointTest {
     private TestVpn broker = TestVpn.start().withoutHistory();
     private long damagedCommitNo;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Damages each entry of a varied history in turn, and checks the VPN after the repair. */
+/** Writes a varied log, corrupts each entry (one commit's row) in turn, and checks the VPN after the repair. */
 class LogRepairTest {
     private static final ReplayRequest ALL = ReplayRequest.from(new ReplayStart.Beginning());
 
@@ -45,7 +45,7 @@ class LogRepairTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void onlyTheNamedMessagesAreLost(int checkpoints) {
+    void onlyTheMessagesInTheDamageReportAreLost(int checkpoints) {
         for (long commitNo = 1; commitNo <= writeHistory(checkpoints); commitNo++) {
             long lastMsgId = broker.core().callOnCommitter(VpnState::lastMsgId);
             broker.close();

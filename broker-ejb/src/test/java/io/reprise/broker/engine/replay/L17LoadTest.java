@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * L17 under load: publishers, XA transactions, a consumer and the background tasks run concurrently while the replay
- * log turns over many times. The committer asserts after each entry that the log is within its quota, and a failed
- * assertion would end its epoch.
+ * Tests the replay log's quota under load [LOG.md L17]. Publishers, XA transactions, a consumer and the background tasks run
+ * concurrently while the log turns over many times. The engine asserts after each commit that the log is within its quota, and a
+ * failed assertion would restart the VPN.
  */
 @Timeout(120)
 class L17LoadTest {

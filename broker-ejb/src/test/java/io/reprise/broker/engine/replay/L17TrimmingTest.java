@@ -32,7 +32,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** L17: the entry that would take the replay log past its threshold also trims the oldest entries. */
+/**
+ * The commit that would take the replay log past its threshold also trims its oldest messages [LOG.md L17]. An entry is the
+ * database row of one commit, which can hold many messages.
+ */
 @Timeout(60)
 class L17TrimmingTest {
     private static final BranchId BRANCH = new BranchId(7, new byte[] {1}, new byte[] {2});
@@ -122,7 +125,7 @@ class L17TrimmingTest {
         }
         assertThat(log().ids()).hasSize(90);
 
-        // The oldest entry has the message that blocked the committer. The entry with the forty messages is next.
+        // The oldest entry has the message that blocked the commit thread. The entry with the forty messages is next.
         publish(10_000).orThrow();
         assertThat(log().ids()).hasSize(90);
         publish(10_000).orThrow();
@@ -239,7 +242,7 @@ class L17TrimmingTest {
         assertThat(broker.vpn.preparedBranches()).isEmpty();
     }
 
-    /** See LOG.md L26. */
+    /** Prepare reserves the space, because the commit of a prepared branch must not fail [LOG.md L26]. */
     @Test
     void preparedBranchReservesLogSpaceUntilItCompletes() throws Exception {
         log().create(1);
@@ -264,7 +267,7 @@ class L17TrimmingTest {
         }
     }
 
-    /** See LOG.md L26. */
+    /** A prepared branch must be able to commit, so limits that change after the prepare do not apply to it [LOG.md L26]. */
     @Test
     void branchCommitsEvenIfTheQuotaWasLoweredBelowItsSize() {
         log().create(3);

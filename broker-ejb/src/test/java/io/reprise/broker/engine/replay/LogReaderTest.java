@@ -20,8 +20,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the replay log is read in order in both directions, despite unlogged messages, corrupt entries and
- * concurrent trimming.
+ * Tests that the replay log is read in order in both directions, despite unlogged messages, corrupt entries and concurrent
+ * trimming. An entry is the database row of one commit, which can hold many messages.
  */
 class LogReaderTest {
     private static final long ALL = Long.MAX_VALUE;
@@ -162,7 +162,7 @@ class LogReaderTest {
         assertThat(readBackward(ALL)).hasSize(6_000).startsWith(6_000L, 5_999L).endsWith(2L, 1L);
     }
 
-    /** See LOG.md L11. */
+    /** A corrupt entry must not make the rest of the replay log unreadable [LOG.md L11]. */
     @Test
     void entryWithCorruptMetadataLosesOnlyItsOwnMessages() {
         commit(true, true);

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reference model of one endpoint and its replays, built on plain maps. {@link ReplayModelRun} compares the engine
- * with it.
+ * A reference model of one endpoint and its replays, built on plain maps. {@link ReplayModelRun} compares the engine with it. A
+ * replay sets the existing backlog aside, and delivers copies of the logged messages in its place.
  */
 final class ModelEndpoint {
     final EndpointKind kind;
@@ -308,8 +308,8 @@ final class ModelEndpoint {
     }
 
     /**
-     * Applies a crash of the broker. {@code marked} says whether the attempts in progress are known to be marked in the
-     * log.
+     * Applies a crash of the broker. {@code marked} says whether the attempts in progress are known to be recorded in the
+     * database.
      */
     void crash(boolean marked) {
         for (Map<Long, Item> items : List.of(live, setAside, heldBack)) {

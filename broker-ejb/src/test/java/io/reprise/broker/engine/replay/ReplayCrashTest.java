@@ -152,8 +152,8 @@ class ReplayCrashTest {
     }
 
     /**
-     * Checks the events. Replayed copies have an even generation, and the live messages that follow have the next odd
-     * one.
+     * Checks the events. The generation numbers the queue's successive backlogs: replayed copies have an even one, and the live
+     * messages that follow have the next odd one.
      */
     private static void verify(List<Event> events) {
         TreeSet<Long> published = new TreeSet<>();

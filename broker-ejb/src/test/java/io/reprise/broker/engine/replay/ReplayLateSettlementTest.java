@@ -21,9 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A consumer settles a delivery from before a cancelled replay, which made the message deliverable again. Failing or
- * returning the old delivery must not take the message from its new consumer. Each test runs with and without delivery
- * marks.
+ * A consumer settles a delivery from before a cancelled replay, which made the message deliverable again. Failing or returning
+ * the old delivery must not take the message from its new consumer. Each test runs with and without recording deliveries in
+ * progress in the database.
  */
 class ReplayLateSettlementTest {
     private @Nullable TestVpn started;

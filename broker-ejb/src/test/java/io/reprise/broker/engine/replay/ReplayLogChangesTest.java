@@ -188,7 +188,7 @@ class ReplayLogChangesTest {
         assertRefused(ErrorCode.INVALID_PARAMETER, () -> broker.administration.createReplayLog("a*", OFF));
     }
 
-    /** See LOG.md L6. */
+    /** A configuration change and its row in the commit log are one transaction [LOG.md L6]. */
     @Test
     void rejectedWriteCreatesNoLog() {
         broker.rows().refuseNextAppend("disk full");
@@ -199,9 +199,9 @@ class ReplayLogChangesTest {
         broker.administration.createReplayLog("all", ON);
     }
 
-    /** See LOG.md L6. */
+    /** Configuration changes are committed separately, so that a failure affects only that change [LOG.md L6]. */
     @Test
-    void aChangeHasAnEntryOfItsOwn() {
+    void aChangeHasACommitOfItsOwn() {
         broker.administration.createReplayLog("all", ON);
         long from = broker.lastCommitNo() + 1;
 

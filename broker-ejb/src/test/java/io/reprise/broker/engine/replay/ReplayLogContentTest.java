@@ -188,9 +188,9 @@ class ReplayLogContentTest {
         assertThat(allIds()).isEmpty();
     }
 
-    /** Trims one entry of ten messages several times, across a restart. The counts must stay exact. */
+    /** Trims the ten messages of one commit in several steps, across a restart. The counts must stay exact. */
     @Test
-    void trimsPartOfAnEntryBeforeAMessage() {
+    void trimsPartOfACommitsMessagesBeforeAGivenMessage() {
         new ReplayLogFixture(broker).create(1);
         ScriptedStore.Gate gate = broker.holdCommitter();
         List<PendingOutcome> pending = new ArrayList<>();
@@ -217,7 +217,7 @@ class ReplayLogContentTest {
     }
 
     @Test
-    void twoTrimsOfOneEntryCountEachMessageOnce() {
+    void twoTrimsWithinOneCommitsMessagesCountEachMessageOnce() {
         createAndPublish(5);
         ScriptedStore.Gate gate = broker.script.holdAppends();
         broker.vpn.submit(WorkUnit.publishing(message("t", "holds the committer")));

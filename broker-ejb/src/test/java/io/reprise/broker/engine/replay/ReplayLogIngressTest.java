@@ -168,7 +168,7 @@ class ReplayLogIngressTest {
         assertThat(log().topics()).endsWith("a/8/x");
     }
 
-    /** L13: a dead-lettered message gets a new id, but is not logged a second time. */
+    /** A dead-lettered message gets a new id, but is not logged a second time [LOG.md L13]. */
     @Test
     void deadLetteredMessageIsNotLoggedAgain() {
         log().create(1);
@@ -183,7 +183,7 @@ class ReplayLogIngressTest {
         assertThat(log().texts()).containsExactly("poison");
     }
 
-    /** L26: the messages of a branch are logged only at its commit, in commit order. */
+    /** The messages of an XA branch are logged only at its commit, in commit order [LOG.md L26]. */
     @Test
     void branchIsLoggedAtItsCommit() {
         log().create(1);
@@ -203,7 +203,7 @@ class ReplayLogIngressTest {
         assertThat(log().texts()).containsExactly("between", "first prepared", "last");
     }
 
-    /** See LOG.md L26. */
+    /** Prepare only reserves space in the replay log. The commit must succeed even if that log has been deleted [LOG.md L26]. */
     @Test
     void branchIsNotLoggedAfterRollbackOrDeletionOfTheLog() {
         log().create(1);
@@ -220,7 +220,7 @@ class ReplayLogIngressTest {
     }
 
     /**
-     * Logged messages remain when no endpoint needs them, even if their entries are compacted and others are
+     * Logged messages remain when no endpoint needs them, even if the database rows that hold them are compacted and others are
      * deleted [LOG.md L16].
      */
     @Test

@@ -28,8 +28,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * One seeded random run of {@link ReplayLogModelTest}, which compares a replay log with a list of its expected
- * contents.
+ * One seeded random run of {@link ReplayLogModelTest}, which compares a replay log with a list of its expected contents. An entry
+ * is the database row of one commit, which can hold many messages.
  */
 final class ReplayLogRun {
     private static final int LARGEST_BYTES = 150_000;
@@ -136,7 +136,10 @@ final class ReplayLogRun {
         updateModel();
     }
 
-    /** Publishes enough entries to help fill an index block, so that earlier entries can be compacted and deleted. */
+    /**
+     * Publishes enough entries to help fill a block of the engine's index of entries, so that earlier entries can be compacted
+     * and deleted.
+     */
     private void publishMany() {
         trace("publish many");
         for (int i = 0; i < 260; i++) {

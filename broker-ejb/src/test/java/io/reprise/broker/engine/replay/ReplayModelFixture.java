@@ -49,7 +49,10 @@ abstract class ReplayModelFixture implements AutoCloseable {
     private static final int EVENTS_SHOWN = 60;
 
     final Random random;
-    /** If true, every delivery is marked in the log at once. Otherwise only mandatory marks are written. */
+    /**
+     * If true, every delivery is recorded in the database at once. Otherwise only those that must be recorded in advance are,
+     * such as redeliveries.
+     */
     final boolean marksEveryDelivery;
 
     TestVpn broker;
@@ -63,7 +66,7 @@ abstract class ReplayModelFixture implements AutoCloseable {
     long trimmedThroughMsgId;
     InjectedFault fault = InjectedFault.NORMAL;
 
-    /** The fault to inject: none, or a crash before or after an entry is stored. */
+    /** The fault to inject: none, or a crash before or after a commit is stored. */
     enum InjectedFault {
         NORMAL,
         CRASH_BEFORE_APPEND,
@@ -193,7 +196,7 @@ abstract class ReplayModelFixture implements AutoCloseable {
     /**
      * Runs a step with the current {@link #fault}.
      *
-     * @param before the number of entries that are stored normally before the fault
+     * @param before the number of commits that are stored normally before the fault
      */
     void runWithFault(int before, Supplier<CommitOutcome> step) {
         int[] entriesLeft = {before};
@@ -223,7 +226,7 @@ abstract class ReplayModelFixture implements AutoCloseable {
         }
         trace("done under " + fault + ": " + outcome);
         if (fault != InjectedFault.NORMAL && !broker.script.hasNoInterceptor()) {
-            // The step wrote too few entries to trigger the fault.
+            // The step made too few commits to trigger the fault.
             broker.script.stopIntercepting();
             fault = InjectedFault.NORMAL;
         }

@@ -177,7 +177,7 @@ final class ReplayModelRun extends ReplayModelFixture {
         deliveries.add(inFlight);
     }
 
-    /** Returns whether the message is live in the backlog generation that the delivery refers to. */
+    /** Returns whether the message is still in the backlog that the delivery came from. A replay replaces that backlog. */
     private boolean isInBacklog(Delivery delivery) {
         AckRef ref = BacklogRefs.of(broker.core(), delivery);
         return broker.core()
@@ -257,8 +257,8 @@ final class ReplayModelRun extends ReplayModelFixture {
                 inFlight.item.presentedAttempt = 0;
                 inFlight.item.claim = null;
             } else if (settlementHasEffect(inFlight) && inFlight.item.claim == null) {
-                // The delivery mark may or may not be removed, because the engine no longer knows which delivery set
-                // it.
+                // The stored record of the attempt may or may not be removed, because the engine no longer knows which
+                // delivery wrote it.
                 inFlight.item.maxAttempts = Math.max(inFlight.item.maxAttempts, inFlight.item.presentedAttempt);
                 inFlight.item.presentedAttempt = 0;
             }
@@ -471,7 +471,7 @@ final class ReplayModelRun extends ReplayModelFixture {
         }
     }
 
-    /** Simulates kill -9 between two entries. */
+    /** Simulates kill -9 between two commits. */
     private void crash() {
         fault = InjectedFault.CRASH_BEFORE_APPEND;
         runWithFault(0, () -> broker.vpn.commit(WorkUnit.publishing(TestVpn.message("nobody's", "x"))));

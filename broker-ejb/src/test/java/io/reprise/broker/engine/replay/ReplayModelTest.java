@@ -21,7 +21,10 @@ class ReplayModelTest {
         run(seed, 600);
     }
 
-    /** Every build uses the same seeds, so that a failure points to a code change. Campaigns use new seeds. */
+    /**
+     * Every build uses the same seeds, so that a failure points to a code change. Long runs with {@code -Pcampaign} use new
+     * seeds.
+     */
     @Test
     void endpointsMatchTheModelInManyShortRuns() {
         int runs = Integer.getInteger("campaign.replay", RUNS);

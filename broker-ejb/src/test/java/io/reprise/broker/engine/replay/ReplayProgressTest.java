@@ -106,7 +106,7 @@ class ReplayProgressTest {
     }
 
     @Test
-    void heldMessagesDoNotStallTheReplay() {
+    void messagesThatCannotBeDeadLetteredDoNotStallTheReplay() {
         broker.createQueue("dead", queue().with(EndpointAttributes.INGRESS_ENABLED, false));
         broker.change("q", EndpointAttributes.DEAD_MSG_QUEUE, "dead");
         broker.change("q", EndpointAttributes.MAX_REDELIVERY, 1L);
@@ -394,7 +394,7 @@ class ReplayProgressTest {
         awaitFeederIdle();
     }
 
-    /** Waits until the feeder has nothing left to do. */
+    /** Waits until the task that copies messages from the replay log has nothing left to do. */
     private void awaitFeederIdle() {
         try {
             do {

@@ -65,7 +65,7 @@ class ReplayRaceTest {
         broker.close();
     }
 
-    /** Identifies a message within one backlog generation. */
+    /** Identifies a message within one generation of the queue's backlog. Each replay starts a new generation. */
     private record Key(int generation, long msgId) {}
 
     /** A queue that subscribes to every n-th topic, and a record of its consumers' deliveries. */

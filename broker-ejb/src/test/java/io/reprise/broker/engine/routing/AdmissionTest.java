@@ -81,7 +81,7 @@ class AdmissionTest {
     }
 
     @Test
-    void quotaIsEnforcedWithinOneTransactionAndWithinOneEntry() {
+    void quotaIsEnforcedWithinOneTransactionAndWithinOneGroupCommit() {
         broker.createQueue("q", oneMegabyteQueue(), "q");
         WorkUnit tooMuch = new WorkUnit();
         for (int i = 0; i < 1_001; i++) {

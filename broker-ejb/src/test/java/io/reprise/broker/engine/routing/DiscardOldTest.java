@@ -186,7 +186,7 @@ class DiscardOldTest {
     }
 
     /**
-     * A message that cannot be dead-lettered is neither lost nor held. The queue rejects new messages, like any full
+     * A message that cannot be dead-lettered is not lost, and stays deliverable. The queue rejects new messages, like any full
      * queue.
      */
     @Test
@@ -212,7 +212,7 @@ class DiscardOldTest {
         assertThat(broker.spooled(DMQ)).isEqualTo(spooledBefore + 1 - 1_000);
     }
 
-    /** Until eviction catches up, the queue may exceed its quota by at most a tenth plus one entry. */
+    /** Until eviction catches up, the queue may exceed its quota by at most a tenth plus the messages of one commit. */
     @Test
     void queueFarAboveItsQuotaRejectsUntilEvictionCatchesUp() {
         broker.createQueue("q", discarding(), "q");
@@ -248,7 +248,7 @@ class DiscardOldTest {
         assertThat(drainNames(DMQ)).containsExactly("m0");
     }
 
-    /** Simulates a stop after the entry that stored the new message, but before the entry that evicts the oldest. */
+    /** Simulates a stop after the commit that stored the new message, but before the commit that evicts the oldest. */
     @Test
     void excessLeftAtARestartIsEvictedAfterwards() {
         broker.createQueue("q", discarding().with(EndpointAttributes.DEAD_MSG_QUEUE, ""), "q");

@@ -27,7 +27,7 @@ class HeuristicOutcomeTest {
 
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-    void aDecisionTakesEffectOnceAndIsKeptUntilItIsForgotten(boolean commit, boolean checkpoint) {
+    void aHeuristicDecisionTakesEffectOnceAndIsKeptUntilXaForget(boolean commit, boolean checkpoint) {
         broker.createQueue("q", "t");
         WorkUnit unit = WorkUnit.acknowledging(broker.publishAndReceive(broker.consume("q"), "t", "consumed"));
         unit.publish(TestVpn.message("t", "published"));

@@ -23,8 +23,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a query for the outcome of a one-phase commit gets a correct and final answer. The limit on publisher ids
- * does not affect it.
+ * Tests that a query for the outcome of a one-phase commit, identified by its {@link CommitTicket}, gets a correct and final
+ * answer. If the commit has not arrived yet, the query cancels it. Outcomes are stored like publisher sequences, but the limit on
+ * publisher ids does not affect them [LOG.md L25].
  */
 class L25TicketTest {
     private static final CommitTicket TICKET = new CommitTicket(-7, 100);
@@ -61,7 +62,7 @@ class L25TicketTest {
     }
 
     @Test
-    void outcomesSurviveTheReclaimingOfTheirEntriesAndARestart() {
+    void outcomesSurviveTheDeletionOfTheirLogRowsAndARestart() {
         CommitTicket cancelled = new CommitTicket(-8, 100);
         commit(TICKET).await().orThrow();
         resolve(cancelled);

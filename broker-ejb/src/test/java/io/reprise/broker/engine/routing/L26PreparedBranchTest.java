@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** L26: prepare checks the limits and durably reserves resources, so that the commit always succeeds. */
+/** An XA prepare checks the limits and durably reserves resources, so that the commit always succeeds [LOG.md L26]. */
 class L26PreparedBranchTest {
     private static final BranchId BRANCH = new BranchId(7, new byte[] {1, 2}, new byte[] {3});
 
@@ -300,8 +300,8 @@ class L26PreparedBranchTest {
     }
 
     /**
-     * The rollback must see a branch that the same entry prepares. Otherwise it is reported as unknown and stays in
-     * doubt.
+     * The rollback must see a branch that is prepared in the same database write. Otherwise it is reported as unknown and stays
+     * in doubt.
      */
     @Test
     void rollbackInTheSameBatchAsItsPrepareSucceeds() throws Exception {

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A non-persistent send returns after admission, and is stored with the next commit. */
+/**
+ * A non-persistent send returns once the endpoints have admitted the message, before its log entry (the next commit's row) is
+ * stored.
+ */
 class NonPersistentTest {
     private TestVpn broker = TestVpn.start();
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the limit on the number of publisher ids that the broker remembers for duplicate detection. */
 class PublisherLimitTest {
     private TestVpn broker = TestVpn.start(settings -> settings.withMaxPublisherIds(2));
 

@@ -146,7 +146,7 @@ public class PublisherSequenceTest {
     }
 
     @Test
-    void duplicateAndWindowChecksApplyWithinOneEntry() {
+    void duplicateAndWindowChecksApplyWithinOneGroupCommit() {
         ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome blocker = broker.vpn.submit(WorkUnit.publishing(TestVpn.message("elsewhere", "x")));
         gate.awaitReached();
@@ -164,7 +164,7 @@ public class PublisherSequenceTest {
     }
 
     @Test
-    void duplicateFailsIfTheEntryWithTheOriginalFails() {
+    void duplicateFailsIfTheCommitOfTheOriginalFails() {
         ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome blocker = broker.vpn.submit(WorkUnit.publishing(TestVpn.message("elsewhere", "x")));
         gate.awaitReached();

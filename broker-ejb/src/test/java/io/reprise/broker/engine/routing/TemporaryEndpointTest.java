@@ -223,7 +223,7 @@ class TemporaryEndpointTest {
     }
 
     @Test
-    void restartHidesLeftoverEndpointsAndDeletesThemInTheFirstEntry() {
+    void restartHidesLeftoverEndpointsAndDeletesThemInTheFirstCommit() {
         TemporaryEndpoint queue = queue();
         TemporaryEndpoint endpoint = subscription("t");
         broker.createQueue("kept", "t");
@@ -309,7 +309,7 @@ class TemporaryEndpointTest {
                         .isZero();
                 assertThat(next.administration.endpointCount(EndpointKind.QUEUE))
                         .isOne();
-                // The first entry after the restart deletes the temporary endpoints.
+                // The first commit after the restart deletes the temporary endpoints.
                 Awaitility.await()
                         .atMost(SOON)
                         .until(() -> next.administration.statistics().spooledMsgCount() == 0);

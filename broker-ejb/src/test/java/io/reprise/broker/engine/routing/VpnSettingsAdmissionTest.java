@@ -83,7 +83,7 @@ class VpnSettingsAdmissionTest {
     }
 
     @Test
-    void earlierPublishesInTheSameEntryCountAgainstTheQuota() {
+    void earlierPublishesInTheSameGroupCommitCountAgainstTheQuota() {
         broker.createQueue("a", "a");
         set(VpnAttributes.MAX_SPOOL_USAGE, 1L);
         ScriptedStore.Gate gate = broker.holdCommitter();

@@ -253,7 +253,7 @@ class SelectorTest {
     }
 
     /**
-     * LIKE must not backtrack exponentially. Selectors run on the committer thread, so a slow one would stall the whole
+     * LIKE must not backtrack exponentially. Selectors run on the VPN's only commit thread, so a slow one would stall the whole
      * VPN.
      */
     @Test

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the rows of a checkpoint batch, and the {@code tail_from} at which recovery starts [LOG.md L15]. */
+/** Tests the rows of a checkpoint batch, and {@code tail_from}, the log entry (commit) at which recovery starts [LOG.md L15]. */
 class CheckpointCopierTest {
     private static final long QUEUE = 1;
 
@@ -89,7 +89,7 @@ class CheckpointCopierTest {
         assertThat(retry.checkpoint().asOf()).isEqualTo(fixture.state().lastCommitNo());
     }
 
-    /** Deleting a large part of the log empties many blocks at once. */
+    /** Deleting a large part of the log empties many blocks of its index at once. */
     @Test
     void batchStaysWithinTheRowLimit() {
         fixture.commit(new EndpointCreated(QUEUE));

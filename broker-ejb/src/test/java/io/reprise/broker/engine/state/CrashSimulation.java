@@ -26,9 +26,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates one VPN across several owners, from one seed. Random steps commit and apply entries, delete unreferenced
- * entries and compact others. They also copy and write checkpoints, whose write or confirmation may be lost. The owner
- * can crash between any two steps. The recovered state must always match the reference model [LOG.md L15, L16].
+ * Simulates one VPN across several owners, from one seed. Random steps commit and apply log entries (one row per commit), delete
+ * unreferenced entries and compact others. They also copy and write checkpoints, whose write or confirmation may be lost. The
+ * owner can crash between any two steps. The recovered state must always match the reference model [LOG.md L15, L16].
  */
 final class CrashSimulation {
     private static final int EVENTS_SHOWN = 40;
@@ -288,8 +288,8 @@ final class CrashSimulation {
     }
 
     /**
-     * Checks that the log still has the slot of every message on an endpoint or in the replay log, and of the original
-     * of every moved message.
+     * Checks that the log still has the metadata of every message on an endpoint or in the replay log, and of the original of
+     * every moved message.
      */
     private void assertBodiesInTheLog() {
         Set<Long> storedIds = new HashSet<>();

@@ -13,8 +13,8 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Generates random delivery effects: counts, marks, delays and horizons. Some refer to messages or endpoints that do
- * not exist.
+ * Generates random changes to delivery state: attempt counts, records of deliveries in progress (marks), delays, and the ids up
+ * to which an endpoint may deliver (horizons). Some refer to messages or endpoints that do not exist.
  */
 final class DeliveryEffectGenerator {
     private final Random random;

@@ -32,7 +32,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Generates random entries that are valid for the current state of the reference model. */
+/**
+ * Generates random log entries (the messages and changes of one commit) that are valid for the current state of the reference
+ * model.
+ */
 final class EntryGenerator {
     /** The ids of the publishers that send with sequence numbers. */
     static final List<String> PUBLISHERS = List.of("p0", "p1", "p2");
@@ -48,9 +51,9 @@ final class EntryGenerator {
             double logProbability) {
         /** Few messages, ids close together. */
         static final Profile SMALL = new Profile("small", 4, 3, 4, 3, 0.6, 0.4);
-        /** Ids are so far apart that a chunk holds at most two of them. */
+        /** Ids are so far apart that a chunk (one stored bitmap of a backlog's ids) holds at most two of them. */
         static final Profile FAR_APART = new Profile("far apart", 4, 3L << 30, 2, 2, 0.6, 0.4);
-        /** Many messages on few lanes, so that chunks fill up. */
+        /** Many messages in few lanes (groups by priority and time to live), so that chunks fill up. */
         static final Profile DENSE = new Profile("dense", 120, 5_000, 2, 1, 0.4, 0.2);
         /** Mostly acknowledgements, which produces blocks of entries without messages. */
         static final Profile IDLE = new Profile("idle", 1, 1, 2, 1, 0.9, 0);
@@ -208,7 +211,7 @@ final class EntryGenerator {
         return vpn.endpoints.containsKey(1L) ? anyEndpoint() : 1;
     }
 
-    /** Returns placements on random endpoints, occasionally including a deleted one. */
+    /** Chooses random endpoints to receive a message, occasionally including a deleted one. */
     private List<Placement> placements() {
         List<Placement> placements = new ArrayList<>();
         for (long endpoint : vpn.endpoints.keySet()) {
@@ -245,7 +248,7 @@ final class EntryGenerator {
         }
     }
 
-    /** Adds one removal effect for each backlog generation, some of which may no longer exist. */
+    /** Adds one removal for each generation (a replay starts a new one) of the backlog. Some generations may no longer exist. */
     private void remove(long endpoint, TreeMap<Long, ReferenceVpnState.Copy> copies) {
         TreeMap<Integer, TreeMap<Long, Integer>> byGeneration = new TreeMap<>();
         copies.forEach((msgId, copy) -> byGeneration
@@ -292,7 +295,8 @@ final class EntryGenerator {
 
     private TreeMap<Long, ReferenceVpnState.Copy> toRemove(long endpoint) {
         TreeMap<Long, ReferenceVpnState.Copy> copies = new TreeMap<>();
-        // Includes the set-aside backlog (late acknowledgements) and the held-back one (replacement by a newer value).
+        // Includes the backlog that a replay has set aside (late acknowledgements), and the new messages that it holds
+        // back (replacement by a newer value).
         vpn.endpoint(endpoint).parts().forEach(part -> copies.putAll(part.copies));
         for (MessageSlot slot : messages) {
             slot.placements().stream()

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Measures the index of a backlog that was sent one message at a time, which is its worst case. */
+/** Measures the {@link EntryIndex} of a backlog that was sent one message per commit, which is its worst case. */
 @Tag("bench")
 class EntryIndexScalingTest {
     @ParameterizedTest

@@ -7,6 +7,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the in-memory index of log entries (one row per commit). It counts the references to each entry's messages. As they are
+ * released, the entry becomes due for compaction, and finally reclaimable (deletable).
+ */
 class EntryIndexTest {
     private static final int BODY_BYTES = 100_000;
 
@@ -25,7 +29,7 @@ class EntryIndexTest {
     }
 
     @Test
-    void openingEntryIsNeverReclaimable() {
+    void entryWrittenAtATakeoverIsNeverReclaimable() {
         index.append(1, 0, 0, 0, 0, IndexBlock.OPENING, LoggedPart.NONE);
         index.append(2, 0, 0, 0, 0, 0, LoggedPart.NONE);
 
@@ -52,7 +56,7 @@ class EntryIndexTest {
     }
 
     @Test
-    void entryIsDueForCompactionWhenAThirdMayBeReleased() {
+    void entryIsDueForCompactionWhenAThirdOfItsBytesMayBeUnneeded() {
         append(1, 1, 100, 1_000);
 
         release(1, 33);

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Tests that queries on the replay log are answered from memory, in few steps regardless of its size [LOG.md L17]. */
+/**
+ * Tests that queries on the replay log are answered from memory, in few steps regardless of its size [LOG.md L17]. An entry is
+ * the database row of one commit, and is "logged" if it has messages in the replay log.
+ */
 class L17LoggedIndexTest {
     private static final int ENTRIES = 2_000_000;
     private static final int MESSAGES_PER_ENTRY = 5;

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 final class LogAssertions {
     private final ReferenceVpnState expected;
     private final LoggedIndex actual;
-    /** The expected logged part of each entry. */
+    /** For each commit, the messages that it is expected to have added to the replay log. */
     private final List<LoggedEntry> entries = new ArrayList<>();
 
     private final TreeMap<Long, Long> bytesOfEntries = new TreeMap<>();

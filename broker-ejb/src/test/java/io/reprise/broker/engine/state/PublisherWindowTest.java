@@ -37,7 +37,7 @@ class PublisherWindowTest {
         assertThat(window.statusOf(0)).as("1,025 below the highest").isEqualTo(SequenceStatus.BELOW_WINDOW);
     }
 
-    /** Advancing the window one number at a time would block the committer indefinitely. */
+    /** Advancing the window one number at a time would block the commit thread indefinitely. */
     @Test
     void jumpsToTheLargestSequenceQuickly() {
         PublisherWindow window = new PublisherWindow();

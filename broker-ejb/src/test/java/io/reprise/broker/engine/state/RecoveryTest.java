@@ -26,7 +26,10 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests specific cases of recovery from a checkpoint and the tail. {@link CrashRecoveryTest} covers random ones. */
+/**
+ * Tests specific cases of recovery from a checkpoint and the log entries (one row per commit) after it. {@link CrashRecoveryTest}
+ * covers random ones.
+ */
 class RecoveryTest {
     private static final long QUEUE = 1;
 
@@ -66,7 +69,7 @@ class RecoveryTest {
     }
 
     @Test
-    void recountsRunsOfIdsThatCoverEntriesWhollyOrInPart() {
+    void recountsReferencesFromIdRangesThatCoverEntriesWhollyOrInPart() {
         long other = QUEUE + 1;
         fixture.commit(new EndpointCreated(QUEUE), new EndpointCreated(other));
         List<Long> entries = LongStream.of(1, 5, 9)
@@ -84,7 +87,7 @@ class RecoveryTest {
     }
 
     @Test
-    void loggedEntryIsNotReclaimableAfterRecovery() {
+    void entryWithMessagesInTheReplayLogCannotBeDeletedAfterRecovery() {
         fixture.commit(new EndpointCreated(QUEUE));
         long logged = fixture.commit(List.of(message(1, true, QUEUE)));
         long unlogged = fixture.commit(List.of(message(2, false, QUEUE)));
@@ -100,7 +103,7 @@ class RecoveryTest {
                 .doesNotContain(logged);
     }
 
-    /** Blocks 512–1023 and 1024–1535 begin at the same id, and rows are loaded in any order. */
+    /** The index blocks for entries 512–1023 and 1024–1535 begin at the same message id, and their rows are loaded in any order. */
     @Test
     void findsAMessageAfterABlockOfEmptyEntries() {
         fixture.commit(new EndpointCreated(QUEUE));
@@ -116,7 +119,7 @@ class RecoveryTest {
     }
 
     @Test
-    void recoveryDoesNotNeedReclaimedEntries() {
+    void recoveryDoesNotNeedDeletedEntries() {
         fixture.commit(new EndpointCreated(QUEUE));
         fixture.publish(QUEUE, 10);
         fixture.commitEmpty(2 * IndexBlock.ENTRIES);
@@ -149,7 +152,7 @@ class RecoveryTest {
     }
 
     @Test
-    void rejectsACorruptHeadAndNamesItsEntry() {
+    void rejectsCorruptEntryMetadataAndNamesTheEntry() {
         long commitNo = fixture.commit(new EndpointCreated(QUEUE));
         LogEntry intact = fixture.store().log().get(1);
         byte[] head = intact.head().clone();
@@ -213,7 +216,10 @@ class RecoveryTest {
         assertCorruptCheckpoint("not 4");
     }
 
-    /** Rows of an obsolete generation stay in the table until they are deleted [LOG.md L22]. */
+    /**
+     * A replay replaces a backlog with a new generation. The rows of the old one stay in the table until they are deleted
+     * [LOG.md L22].
+     */
     @Test
     void rowsOfAnotherGenerationAreNotPartOfTheBacklog() {
         fixture.commit(new EndpointCreated(QUEUE));

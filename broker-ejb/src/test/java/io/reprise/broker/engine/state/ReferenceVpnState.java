@@ -41,8 +41,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * A simple reference model of {@link VpnState}. It applies entries to plain maps and sets, and recomputes every derived
- * value on demand.
+ * A simple reference model of {@link VpnState}. It applies log entries (one per commit) to plain maps and sets, and recomputes
+ * every derived value on demand.
  */
 final class ReferenceVpnState {
     /** A message on an endpoint. */
@@ -61,8 +61,9 @@ final class ReferenceVpnState {
     record Branch(long prepareCommitNo, PreparedWork work) {}
 
     /**
-     * One backlog of an endpoint (live, set aside or held back) and its delivery notes. The notes use the engine's own
-     * type, as if they had never been loaded from a checkpoint.
+     * One backlog of an endpoint: the current one, the one that a replay has set aside, or the new messages that a replay holds
+     * back. Its notes hold each message's delivery state. They use the engine's own type, as if they had never been loaded from a
+     * checkpoint.
      */
     static final class Part {
         final TreeMap<Long, Copy> copies = new TreeMap<>();
@@ -352,7 +353,7 @@ final class ReferenceVpnState {
                 .anyMatch(part -> part.copies.containsKey(msgId));
     }
 
-    /** Returns the endpoints that count for the VPN's quota, which excludes snapshots. */
+    /** Returns the endpoints that count for the VPN's quota, which excludes the pseudo endpoint for retained messages. */
     Collection<Endpoint> quotaEndpoints() {
         return endpoints.tailMap(VpnState.SNAPSHOTS, false).values();
     }
@@ -392,7 +393,7 @@ final class ReferenceVpnState {
         return result;
     }
 
-    /** Returns the entries without references, except opening entries [LOG.md L7]. */
+    /** Returns the entries without references, except those written at a takeover, which fence former owners [LOG.md L7]. */
     TreeSet<Long> unreferencedEntries(Map<Long, Integer> references) {
         TreeSet<Long> result = new TreeSet<>();
         entries.forEach((commitNo, entry) -> {

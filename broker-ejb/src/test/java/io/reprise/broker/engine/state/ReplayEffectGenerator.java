@@ -13,7 +13,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Generates random replay effects that are valid for the current state of the reference model. */
+/**
+ * Generates random replay effects (the changes that a commit, or log entry, records) that are valid for the current state of the
+ * reference model.
+ */
 final class ReplayEffectGenerator {
     private final Random random;
     private final ReferenceVpnState vpn;
@@ -59,7 +62,10 @@ final class ReplayEffectGenerator {
         return effects;
     }
 
-    /** Returns the other replay effects (feed, join and end), which go at the end of an entry. */
+    /**
+     * Returns the other replay effects (copying a batch, switching to live messages, and ending), which go at the end of an
+     * entry.
+     */
     List<Effect> steps() {
         List<Effect> effects = new ArrayList<>();
         vpn.endpoints.forEach((id, endpoint) -> {

@@ -14,9 +14,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SessionTableTest {
-    /** A checkpoint row may be newer than the entry at which recovery starts. */
+    /**
+     * A checkpoint row may be newer than the commit at which recovery starts, so recovery may apply changes that the row already
+     * has.
+     */
     @Test
-    void applyingAnyTailOverALaterRowGivesTheSameRecords() {
+    void reapplyingChangesToANewerCheckpointRowGivesTheSameRecords() {
         List<SessionChange> log = List.of(
                 set("a", 1),
                 set("b", 2),
@@ -44,7 +47,7 @@ class SessionTableTest {
     }
 
     @Test
-    void recordsOutliveTheEntriesThatWroteThem() {
+    void recordsOutliveTheLogRowsThatWroteThem() {
         try (InMemoryBroker first = InMemoryBroker.start()) {
             first.vpn().commit(new WorkUnit().change(set("kept", 1))).orThrow();
             long written = first.administration().statistics().lastCommitNo();

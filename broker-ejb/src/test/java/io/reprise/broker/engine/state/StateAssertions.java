@@ -21,7 +21,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Compares a {@link VpnState} with its reference model, using the queries that the engine uses. */
+/**
+ * Compares a {@link VpnState} with its reference model, using the queries that the engine uses. An entry is one commit's row in
+ * the log.
+ */
 final class StateAssertions {
     private final ReferenceVpnState expected;
     private final VpnState actual;

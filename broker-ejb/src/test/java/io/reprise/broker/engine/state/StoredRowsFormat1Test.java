@@ -11,8 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares checkpoint rows with golden bytes. Existing databases contain these bytes, so every future version must read
- * them. Never change them.
+ * Compares checkpoint rows with golden bytes. Existing databases contain these bytes, so every future version must read them.
+ * Never change them. A chunk is a bitmap of a backlog's message ids. A block indexes 512 log entries (one row per commit).
  */
 class StoredRowsFormat1Test {
     private static final HexFormat HEX = HexFormat.of();
@@ -24,7 +24,8 @@ class StoredRowsFormat1Test {
     private static final String WINDOW = "30" + "00".repeat(127);
 
     /**
-     * An opening entry, an entry with 3 messages from id 10 and 300 body bytes, a deleted entry, and 509 empty entries.
+     * An entry written at a takeover, an entry with 3 messages from id 10 and 300 body bytes, a deleted entry, and 509 empty
+     * entries.
      */
     private static final String BLOCK = "01" + "03010000" + "010903ac02" + "00030000" + "01000000".repeat(509);
 
@@ -37,14 +38,15 @@ class StoredRowsFormat1Test {
             + "09000101" + "0100" + "80808080107f" + "01010000" + "01000000".repeat(507);
 
     /**
-     * In format 3, from id 5 on: two deleted entries; the first entry of {@link #LOGGED_BLOCK}, with 1,000 bytes of head and uploads,
-     * 200 of waste, one dead message and a tolerance of 2; and one more deleted entry, after which the next id is 14.
+     * In format 3, from id 5 on: two deleted entries; the first entry of {@link #LOGGED_BLOCK}, with 1,000 bytes of metadata and
+     * uploaded bodies, 200 unneeded bytes, one unneeded message, and 2 references that may be released before it is due for
+     * compaction; and one more deleted entry, after which the next id is 14.
      */
     private static final String OPEN_BLOCK = "030501" + "02" + "090503ac02" + "0201ac02e807" + "e807c8010102" + "0104";
 
     /**
-     * The horizon and the suspect limit for priorities 0 to 9. Priority 4 has 70,000 and 68,999, priority 9 has 1,000
-     * and 0, and the rest are 0.
+     * Two ids for each priority from 0 to 9: the highest that may be delivered (the horizon), and the highest that may have been
+     * delivered before a crash. Priority 4 has 70,000 and 68,999, priority 9 has 1,000 and 0, and the rest are 0.
      */
     private static final String HORIZONS = "00".repeat(8) + "f0a204" + "879b04" + "00".repeat(8) + "e807" + "00";
 

@@ -16,7 +16,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A VPN in which a test commits entries one by one. Each entry is stored in memory and applied to the state. */
+/**
+ * A VPN in which a test commits log entries (one row per commit) one by one. Each entry is stored in memory and applied to the
+ * state.
+ */
 final class VpnStateFixture {
     static final String VPN = "v";
     static final int MESSAGE_BYTES = 100;

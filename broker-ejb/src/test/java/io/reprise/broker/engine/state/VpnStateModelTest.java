@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Applies random entries to {@link VpnState} and to its reference model. They must be equal after each of the first 500
- * entries, and then after every tenth.
+ * Applies random log entries (commits) to {@link VpnState} and to its reference model. They must be equal after each of the first
+ * 500 entries, and then after every tenth.
  */
 class VpnStateModelTest {
     @ParameterizedTest
@@ -26,7 +26,7 @@ class VpnStateModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void matchesTheModelWithFullChunks(long seed) {
+    void matchesTheModelWithFullBacklogBitmaps(long seed) {
         compare(Profile.DENSE, seed, 300);
     }
 

@@ -15,8 +15,8 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A VPN owner in a separate process, which a test can pause with signals. It takes over each VPN named on standard
- * input, and appends entries until an append fails.
+ * A VPN owner in a separate process, which a test can pause with signals. It takes over each VPN named on standard input, and
+ * appends log entries (one row per commit) until an append fails.
  *
  * <p>It prints {@code OPEN epoch commitNo}, then {@code ACK commitNo nonce} for each confirmed entry, and finally
  * {@code END kind commitNo}.

@@ -43,7 +43,7 @@ class DeletedVpnCleanerTest {
         }
     }
 
-    /** See LOG.md L7. */
+    /** The log row that a takeover writes is what fences the former owner, so deleting the VPN must keep it [LOG.md L7]. */
     @Test
     void aFormerOwnerStaysFencedFromALaterVpnOfTheSameName() {
         try (VpnStore former = database.openVpn(vpn, "former")) {

@@ -24,10 +24,10 @@ import java.util.TreeMap;
  * Compares the bytes in a VPN's rows with the bytes of the messages that are still needed. It works from the rows alone, and uses
  * neither the engine's reference counts nor its metrics. Use it while nothing is being written.
  *
- * @param storedBytes heads, bodies, uploads and index blocks
+ * @param storedBytes the size of the log's rows, of separately stored large bodies and of the log's index
  */
 public record DiskBound(long storedBytes, long neededBytes) {
-    /** The constant of the promise in docs/guarantees.md. */
+    /** The fixed allowance in the limit on disk usage that docs/guarantees.md promises. */
     public static final long ALLOWANCE_BYTES = 1 << 20;
 
     /** The overhead allowed for each needed message, in addition to its content and topic. */
@@ -75,7 +75,9 @@ public record DiskBound(long storedBytes, long neededBytes) {
                         .sum();
     }
 
-    /** Returns the ids of the newest messages that fit within the history limits. */
+    /**
+     * Returns the ids of the newest messages that fit within the limits of the history that is kept for reconnecting subscribers.
+     */
     private static Set<Long> history(NavigableMap<Long, MessageSlot> slots, VpnSettings settings, long nowMillis) {
         Set<Long> kept = new HashSet<>();
         Map<String, Integer> perSubject = new HashMap<>();

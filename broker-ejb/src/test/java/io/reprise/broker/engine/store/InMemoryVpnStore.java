@@ -25,8 +25,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory {@link VpnStore} with the same guarantees as the real one. The commit number fences {@link #append}, the
- * epoch fences every other write, and checkpoint rows are loaded in no particular order.
+ * An in-memory {@link VpnStore} with the same guarantees as the real one. The commit number fences {@link #append}, the ownership
+ * epoch (a counter of takeovers) fences every other write, and checkpoint rows are loaded in no particular order.
  *
  * <p>{@link #takeOver} creates another owner of the same rows. Tests can inject faults. Thread-safe.
  */
@@ -105,7 +105,7 @@ public final class InMemoryVpnStore implements VpnStore {
         }
     }
 
-    /** Returns the total size of all uploads. */
+    /** Returns the total size of all uploads (large bodies stored outside their log entry). */
     public long uploadedBytes() {
         synchronized (rows) {
             return rows.uploads.values().stream()
@@ -136,7 +136,7 @@ public final class InMemoryVpnStore implements VpnStore {
         }
     }
 
-    /** Flips one bit in the head of an entry. A second call restores it. */
+    /** Flips one bit in the metadata of a log entry. A second call restores it. */
     public void flipHeadBit(long commitNo) {
         synchronized (rows) {
             Objects.requireNonNull(rows.log.get(commitNo)).head()[1] ^= 1;

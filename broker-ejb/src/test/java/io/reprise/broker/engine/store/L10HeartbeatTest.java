@@ -9,7 +9,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** {@link Database#openVpn} takes the named lock and raises the epoch with the same statements as the first release. */
+/**
+ * Tests ownership of a VPN by heartbeat, also against a "lock owner": a broker that relies on a named database lock instead.
+ * {@link Database#openVpn} plays that broker, because it takes over with the same statements as the first version of the product.
+ */
 @NullMarked
 class L10HeartbeatTest {
     private final Database database = TestDatabase.shared();

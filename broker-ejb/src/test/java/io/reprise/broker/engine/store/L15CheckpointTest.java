@@ -38,7 +38,7 @@ class L15CheckpointTest {
     }
 
     @Test
-    void newVpnHasNoCheckpointAndEndsAtItsOpeningEntry() {
+    void newVpnHasNoCheckpointAndItsLogEndsAtTheTakeover() {
         List<Object> rows = new ArrayList<>();
 
         CheckpointHeader header = store.loadCheckpoint(rows::add);
@@ -49,7 +49,7 @@ class L15CheckpointTest {
     }
 
     @Test
-    void keepsTheOriginAcrossTakeovers() {
+    void keepsTheMessageIdPrefixAcrossTakeovers() {
         long origin = store.loadCheckpoint(row -> {}).originBits();
         store.close();
         store = TestDatabase.shared().openVpn(vpn, "node");

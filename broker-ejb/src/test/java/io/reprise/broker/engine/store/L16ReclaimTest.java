@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests reading, deleting and rewriting log entries [LOG.md L11, L15, L16, L18]. */
+/** Tests reading, deleting and rewriting log entries, the rows that hold one commit each [LOG.md L11, L15, L16, L18]. */
 @Timeout(60)
 class L16ReclaimTest {
     private final String vpn = TestDatabase.newVpn();

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests that an entry is written by one prepared statement, outside any transaction [LOG.md L1]. */
+/** Tests that a log entry (one commit's row) is written by one prepared statement, outside any transaction [LOG.md L1]. */
 @Timeout(60)
 class L1OneStatementTest {
     private static final long ENTRIES = 50;

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that a retry writes the same bytes under the same commit number, however the connection fails [LOG.md L2]. */
+/**
+ * Tests that a retried insert of a log entry (one commit's row) writes the same bytes under the same commit number, however the
+ * connection fails [LOG.md L2].
+ */
 @Timeout(120)
 class L2AmbiguousCommitTest {
     private static final int ENTRIES = 400;

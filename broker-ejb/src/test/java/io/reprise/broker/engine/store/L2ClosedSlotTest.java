@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests that a rejected entry fails only after an empty entry has taken its commit number, or "closed its slot" [LOG.md
- * L2, L3].
+ * Tests that a log entry (one commit's row) that the database rejects is reported as failed only after an empty entry has taken
+ * its commit number, or "closed its slot". A delayed insert can then no longer store it [LOG.md L2, L3].
  */
 @Timeout(60)
 class L2ClosedSlotTest {

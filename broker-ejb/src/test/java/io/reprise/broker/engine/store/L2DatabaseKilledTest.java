@@ -13,7 +13,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Kills and restarts the database while entries are being written [LOG.md L1, L2]. */
+/** Kills and restarts the database while log entries (one row per commit) are being written [LOG.md L1, L2]. */
 @Timeout(120)
 class L2DatabaseKilledTest {
     private static final int ROUNDS = 4;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests that large bodies are uploaded in advance, can be read in parts, and are deleted when no entry refers to them
+ * Tests that large bodies are uploaded in advance, can be read in parts, and are deleted when no commit refers to them
  * [LOG.md L4].
  */
 @Timeout(60)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that a configuration change and its entry are one transaction [LOG.md L6]. */
+/** Tests that a configuration change and its log entry (the row that records the commit) are one transaction [LOG.md L6]. */
 @Timeout(60)
 class L6ConfigurationTest {
     private static FaultyProxy proxy;

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests that a takeover raises the epoch, writes an opening entry, and fences every write of the former owner [LOG.md
- * L7].
+ * Tests that a takeover fences every write of the former owner [LOG.md L7]. It increments the ownership epoch, and writes an
+ * "opening" log entry under the commit number that the former owner would use next.
  */
 @Timeout(60)
 class L7TakeoverTest {

@@ -19,9 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests two processes on one database [LOG.md L7, L10]. The owner is paused during a commit, another process takes
- * over, and the former owner resumes. All its confirmed entries must be stored, and none of its entries may follow the
- * takeover.
+ * Tests two processes on one database [LOG.md L7, L10]. The owner is paused during a commit, another process takes over, and the
+ * former owner resumes. All its confirmed log entries (commits) must be stored, and none of its entries may follow the takeover.
  */
 @Timeout(120)
 @Tag("system")

@@ -10,7 +10,10 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that no writer continues on a database that has lost one of its commits [LOG.md L9]. */
+/**
+ * Tests that no writer continues on a database that has lost one of its commits [LOG.md L9]. A log entry is the row of one
+ * commit.
+ */
 @NullMarked
 class L9RollbackTest {
     private final String vpn = TestDatabase.newVpn();
@@ -61,7 +64,7 @@ class L9RollbackTest {
     }
 
     @Test
-    void aStandbyThatReachedTheLaggingCopyFirstLearnsOfTheLoss() {
+    void aStandbyThatReachedTheLaggingReplicaFirstLearnsOfTheLoss() {
         loseLastEntry();
         TestDatabase.loseLivenessLock(vpn);
 
@@ -73,7 +76,7 @@ class L9RollbackTest {
     }
 
     @Test
-    void anEntryThatTheNextOwnerReclaimedIsNotReportedAsLost() {
+    void anEntryThatTheNextOwnerDeletedIsNotReportedAsLost() {
         TestDatabase.loseLivenessLock(vpn);
 
         try (VpnStore next = open()) {
@@ -85,7 +88,7 @@ class L9RollbackTest {
     }
 
     @Test
-    void aCheckpointBeyondTheTailIsRejectedAtEveryAttempt() {
+    void aCheckpointBeyondTheEndOfTheLogIsRejectedAtEveryAttempt() {
         checkpoint();
         store.close();
         TestDatabase.execute("UPDATE checkpoint SET as_of = " + (last + 1) + whereVpn);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests that the owner detects a database that lacks its last entry, as after a failover or a restored backup [LOG.md
- * L9].
+ * Tests that the owner detects a database that lacks its last log entry (commit), as after a failover or a restored backup
+ * [LOG.md L9].
  */
 @Timeout(60)
 class L9SameDatabaseTest {
@@ -102,7 +102,7 @@ class L9SameDatabaseTest {
 
     private void recover() {
         try (VpnStore store = database.openVpn(vpn, "node")) {
-            // The heads that these tests write are arbitrary bytes.
+            // These tests write arbitrary bytes as entry metadata, so the real decoder would reject them.
             Recovery.recoverWith(store, entry -> EntryCodec.decode(EntryCodec.emptyHead()));
         }
     }

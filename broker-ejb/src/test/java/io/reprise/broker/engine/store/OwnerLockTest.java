@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** At a reload the server's pool may invalidate a connection's wrapper at any moment and leave the connection open. */
+/**
+ * When WildFly reloads, its pool may invalidate a connection's wrapper at any moment and leave the connection open. The database
+ * lock on that connection must still be released.
+ */
 class OwnerLockTest {
     private final AtomicInteger callsUntilShutdown = new AtomicInteger(Integer.MAX_VALUE);
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class RangeReaderTest {
     @Test
-    void readsRangesAcrossEntriesAndChunksAndOmitsMissingOnes() {
+    void readsByteRangesAcrossLogRowsAndBodyChunksAndOmitsMissingOnes() {
         byte[] bytes = new byte[Uploads.CHUNK_BYTES + 1_000];
         new Random(1).nextBytes(bytes);
         try (VpnStore store = TestDatabase.shared().openVpn(TestDatabase.newVpn(), "node")) {

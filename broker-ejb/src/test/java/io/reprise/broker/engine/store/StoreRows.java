@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * object's monitor.
  */
 final class StoreRows {
-    /** Content that was uploaded before the entry that refers to it. */
+    /** Content that was uploaded before the commit that refers to it. */
     record Upload(byte[] content) {}
 
     final TreeMap<Long, LogEntry> log = new TreeMap<>();

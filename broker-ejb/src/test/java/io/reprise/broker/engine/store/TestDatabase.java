@@ -15,7 +15,7 @@ import org.awaitility.Awaitility;
 
 /** One schema on the shared server, opened once for all tests of the JVM. Each test creates its own VPN. */
 final class TestDatabase {
-    /** Occurs in every entry that this class creates, so that a proxy can recognise the insert. */
+    /** Occurs in every log entry (one commit's row) that this class creates, so that a proxy can recognise the insert. */
     static final String MARKER = TestEntries.MARKER;
 
     static final DatabaseOptions OPTIONS = DatabaseOptions.defaults().withLiveOwnerWait(Duration.ofMillis(100));

@@ -4,7 +4,10 @@ import io.reprise.broker.model.store.LogEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Creates log entries for tests. Each has one message, and its head and default body contain the commit number. */
+/**
+ * Creates log entries (one row per commit) for tests. Each has one message, and its metadata and default body contain the commit
+ * number.
+ */
 final class TestEntries {
     /** Part of every default body, so that {@link FaultyProxy} can recognise the insert. */
     static final String MARKER = "%entry%";

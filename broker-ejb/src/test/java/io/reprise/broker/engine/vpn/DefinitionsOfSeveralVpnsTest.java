@@ -88,7 +88,7 @@ class DefinitionsOfSeveralVpnsTest {
     }
 
     @Test
-    void tenThousandQueuesAreImportedInOneEntry() {
+    void tenThousandQueuesAreImportedInOneCommit() {
         List<EndpointDefinition> queues = IntStream.range(0, 10_000)
                 .mapToObj(i -> new EndpointDefinition(
                         EndpointKind.QUEUE,

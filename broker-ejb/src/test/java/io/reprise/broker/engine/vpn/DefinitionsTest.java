@@ -165,7 +165,7 @@ class DefinitionsTest {
     }
 
     @Test
-    void importWritesOneLogEntry() {
+    void importIsOneCommit() {
         configureEveryKindOfObject();
         DefinitionsDocument document = new DefinitionsDocument(exported(), List.of());
         broker.close();

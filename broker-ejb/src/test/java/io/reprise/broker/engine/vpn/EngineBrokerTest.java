@@ -131,7 +131,7 @@ class EngineBrokerTest {
         assertThat(again.receive(NOW)).isNull();
     }
 
-    /** Writes enough entries to fill a row of the entry index. */
+    /** Makes enough commits to fill a block of the log's index, which a checkpoint stores as one row. */
     @Test
     void theReplayLogIsTheSameAfterARestart() {
         broker.administration.createReplayLog(

@@ -24,7 +24,9 @@ public final class EngineInternals {
         engine.supervisor(vpn).tryOpen();
     }
 
-    /** Returns the core of the current ownership epoch, or null if the engine does not serve the VPN. */
+    /**
+     * Returns the core that currently serves the VPN, or null if this engine does not serve it. Each recovery creates a new core.
+     */
     public static @Nullable VpnCore core(EngineBroker engine, String vpn) {
         OwnedVpn owned = engine.supervisor(vpn).epochOrNull();
         return owned == null ? null : owned.core();

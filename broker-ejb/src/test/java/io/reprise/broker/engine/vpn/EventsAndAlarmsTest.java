@@ -97,7 +97,7 @@ class EventsAndAlarmsTest {
     }
 
     @Test
-    void heldMessagesRaiseAnAlarmUntilTheyAreRemoved() {
+    void messagesThatCannotBeDeadLetteredRaiseAnAlarmUntilTheyAreRemoved() {
         broker.createQueue("dead", onceOnly());
         broker.createQueue("q", onceOnly().with(EndpointAttributes.DEAD_MSG_QUEUE, "dead"), "q");
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "dead", -1);

@@ -29,7 +29,7 @@ class FaultCampaignTest {
     private static final int MESSAGES_BETWEEN_FAULTS = 10;
     private static final List<String> WRITTEN_TABLES = List.of("log_entry", "checkpoint");
 
-    /** "Table is full" is retried until it passes. The other error makes the broker reject the entry. */
+    /** MariaDB error codes. The broker retries 1114 ("table is full") until the write succeeds, and rejects the commit on 1644. */
     private static final List<Integer> WRITE_ERRORS = List.of(1114, 1644);
 
     private enum Fault {

@@ -66,7 +66,7 @@ class IdleCostTest {
     }
 
     @Test
-    void idleEndpointsCostTheCommitterNothing() throws Exception {
+    void idleEndpointsCostTheCommitThreadNothing() throws Exception {
         createQueuesWithAMessage(0, 3, EXPIRING.with(EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD));
         ExpirySweeper sweeper = new ExpirySweeper(broker.core(), broker.clock);
         OverflowEvictor evictor = new OverflowEvictor(broker.core(), Runnable::run, "overflow");
@@ -171,7 +171,7 @@ class IdleCostTest {
         assertThat(many).isLessThan(20 * few);
     }
 
-    /** The median of one round of all background tasks and alarms, without the committer's share. */
+    /** Returns the median CPU time of one round of all background tasks and alarms, without the commit thread's share. */
     private long idleCpuMicros() {
         VpnAlarmMonitor watch = new VpnAlarmMonitor(
                 broker.supervisor,

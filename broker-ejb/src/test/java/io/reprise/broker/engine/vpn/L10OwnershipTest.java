@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** [LOG.md L10] One of the brokers on a database serves all VPNs, and only while it can confirm its ownership. */
+/** One of the brokers on a database serves all VPNs, and only while it can confirm its ownership [LOG.md L10]. */
 @NullMarked
 @Tag("system")
 class L10OwnershipTest {
@@ -71,7 +71,10 @@ class L10OwnershipTest {
         }
     }
 
-    /** The first delivery of a queue needs a commit. The following ones come from memory. */
+    /**
+     * Consumes the first of three messages. A queue's first delivery needs a commit, so only the other two can be delivered
+     * without the database.
+     */
     private static DeliverySession sessionWithTwoMessages(BrokerNode node) {
         List.of("a", "b", "c").forEach(text -> node.publish(text).orThrow());
         DeliverySession session = node.consume();

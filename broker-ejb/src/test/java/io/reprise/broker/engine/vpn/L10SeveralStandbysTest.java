@@ -19,10 +19,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * [LOG.md L10] Standing by for many VPNs that other brokers own must leave threads for the VPNs that this broker
- * serves.
- */
+/** Standing by for many VPNs that other brokers own must leave threads for the VPNs that this broker serves [LOG.md L10]. */
 class L10SeveralStandbysTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 

@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** L10: a broker that loses its VPN to another stands by, and serves the VPN again when the other has stopped. */
+/** A broker that loses its VPN to another stands by, and serves the VPN again when the other has stopped [LOG.md L10]. */
 class L10StandbyTest {
     private final TestVpn broker = TestVpn.start();
 

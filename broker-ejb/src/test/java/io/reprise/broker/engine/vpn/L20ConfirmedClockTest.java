@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** L20: a jump of the wall clock is ignored unless the database's clock confirms it. */
+/** A jump of the wall clock is ignored unless the database's clock confirms it [LOG.md L20]. */
 class L20ConfirmedClockTest {
     private final SettableClock wall = new SettableClock();
     private final SettableClock database = new SettableClock();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The engine's part of L29: it drains and stops in order on request, and interrupts do not abort its waits. */
+/** The engine drains and stops in order on request, and interrupts do not abort its waits [LOG.md L29]. */
 class L29StopTest {
     private TestVpn broker = TestVpn.start();
 
@@ -145,7 +145,7 @@ class L29StopTest {
     }
 
     @Test
-    void anInterruptOfTheCommitterIsIgnored() {
+    void anInterruptOfTheCommitThreadIsIgnored() {
         broker.interruptCommitter();
 
         assertThat(broker.publish("q", "x")).isInstanceOf(Stored.class);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** [LOG.md L9] The database is replaced or reconfigured under a running broker. */
+/** The database is replaced or reconfigured under a running broker [LOG.md L9]. */
 @NullMarked
 @Tag("system")
 class L9ChangedDatabaseTest {
@@ -43,10 +43,10 @@ class L9ChangedDatabaseTest {
         server.execute("SET GLOBAL innodb_flush_log_at_trx_commit = 1, read_only = 0");
     }
 
-    /** 600 entries cross a block of the entry index. */
+    /** Losing 600 commits spans more than one block of the in-memory log index ({@code EntryIndex}); losing 30 does not. */
     @ParameterizedTest
     @ValueSource(ints = {30, 600})
-    void keepsMessagesPublishedAfterALaggingCopyIsPromoted(int lost, @TempDir Path copy) throws IOException {
+    void keepsMessagesPublishedAfterAFailoverToALaggingReplica(int lost, @TempDir Path copy) throws IOException {
         try (BrokerNode node = new BrokerNode(server.url(schema)).withQueue()) {
             long origin = origin(node);
             publish(node, 5);
@@ -119,7 +119,7 @@ class L9ChangedDatabaseTest {
         try (BrokerNode node = new BrokerNode(server.url(schema)).withQueue()) {
             server.execute("SET GLOBAL read_only = 1");
             if (publishing) {
-                // The committer is now blocked, and so are all background task threads.
+                // The commit thread is now blocked, and so are all background task threads.
                 node.vpn().submit(WorkUnit.publishing(TestVpn.message(BrokerNode.QUEUE, "m")));
             }
 
@@ -133,7 +133,7 @@ class L9ChangedDatabaseTest {
     }
 
     @Test
-    void readsTheDatabaseClockCorrectlyInTheRepeatedHour() {
+    void readsTheDatabaseClockCorrectlyWhenDaylightSavingTimeEnds() {
         // In this zone, daylight saving time ended ten minutes ago.
         server.execute("INSERT INTO mysql.time_zone VALUES (9000, 'N')");
         server.execute("INSERT INTO mysql.time_zone_name VALUES ('Autumn', 9000)");

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The engine's buffers of all VPNs share one budget. */
+/** The engine's buffers of all VPNs share one memory budget. */
 class MemoryPressureTest {
     private static final long BUDGET_BYTES = 8 << 20;
     private static final String BODY = "x".repeat(200_000);

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Monitoring does not depend on the committer. The bench stage also prints its cost for docs/benchmarks.md. */
+/**
+ * Monitoring does not depend on the committer, the thread that writes a VPN's changes. The benchmark stage of the build also
+ * prints the cost of monitoring for docs/benchmarks.md.
+ */
 class MonitoringCostTest {
     private static final int ENDPOINTS = 10_000;
     private static final int PUBLISHES = 20_000;

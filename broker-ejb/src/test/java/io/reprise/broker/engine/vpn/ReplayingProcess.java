@@ -63,7 +63,7 @@ public final class ReplayingProcess implements AutoCloseable {
     private final Process process;
     private final BufferedReader output;
 
-    /** The entry at which the process stops. */
+    /** The commit at which the process stops, identified by the replay step that it records. */
     public enum Step {
         START(Effect.ReplayStarted.class::isInstance),
         FEED(Effect.ReplayFed.class::isInstance),
@@ -100,7 +100,7 @@ public final class ReplayingProcess implements AutoCloseable {
     /**
      * Starts the process.
      *
-     * @param step the entry before or after which it stops
+     * @param step the commit before or after which it stops
      * @param forceNewReplay whether it starts a replay even if one is running
      */
     public static ReplayingProcess start(

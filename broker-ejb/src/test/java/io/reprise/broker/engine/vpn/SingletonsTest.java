@@ -46,7 +46,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The lifecycle and the client rules of the three singletons, without a container. */
+/** The lifecycle and the client rules of the Routing, Replay and Redelivery singletons, without a container. */
 class SingletonsTest {
     private static final Caller ALICE = Caller.client("default", ClientIdentity.inServer("alice"));
     private static final Caller BOB = Caller.client("default", ClientIdentity.inServer("bob"));
@@ -180,7 +180,7 @@ class SingletonsTest {
     }
 
     @Test
-    void concurrentFilterChangesShareAnEntry() throws InterruptedException {
+    void concurrentFilterChangesShareACommit() throws InterruptedException {
         List<String> queues =
                 IntStream.range(0, 8).mapToObj(number -> "q" + number).toList();
         queues.forEach(this::createQueue);

@@ -29,7 +29,7 @@ class StateMachineTest {
     }
 
     @Test
-    void onlyPresentedOrSentDeliveriesCanFail() {
+    void onlyDeliveriesPassedToTheApplicationOrSentToAClientCanFail() {
         for (DeliveryState deliveryState : DeliveryState.values()) {
             assertThat(deliveryState.next().contains(DeliveryState.FAILED))
                     .isEqualTo(deliveryState == DeliveryState.PRESENTED || deliveryState == DeliveryState.SENT);

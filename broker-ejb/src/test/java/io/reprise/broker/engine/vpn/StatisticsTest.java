@@ -20,7 +20,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that VPN statistics are exact after each entry, and can be read while the committer is blocked. */
+/** Tests that VPN statistics are exact after each commit, and can be read while the commit thread is blocked. */
 class StatisticsTest {
     private TestVpn broker = TestVpn.start(settings -> settings.withPublishTimeout(SOON.multipliedBy(60)));
 
@@ -57,7 +57,7 @@ class StatisticsTest {
     }
 
     @Test
-    void endpointStatisticsNeverShowAHalfAppliedEntry() throws Exception {
+    void endpointStatisticsNeverShowAHalfAppliedCommit() throws Exception {
         broker.createQueue("in", "in");
         broker.createQueue("out", "out");
         Delivery delivery = broker.publishAndReceive(broker.consume("in"), "in", "request");
@@ -68,7 +68,8 @@ class StatisticsTest {
         assertThat(waiting.receiveNow()).isNull();
         waiting.whenAvailable(() -> {});
         broker.backgroundTasks.awaitIdle();
-        // The committer submits the wake-up after it has offered the reply and before it counts the acknowledgement.
+        // The commit thread submits this wake-up halfway through applying the commit: after it has queued the reply,
+        // and before it counts the acknowledgement.
         broker.backgroundTasks.onSubmit = () -> {
             broker.backgroundTasks.onSubmit = () -> {};
             reader.start();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class StorageAlarmTest {
     @Test
-    void isRaisedWhenWasteStaysForAMinuteAndClearedWhenItIsReclaimed() {
+    void isRaisedWhenUnneededDataStaysForAMinuteAndClearedWhenItIsDeleted() {
         try (TestVpn broker = TestVpn.start().withoutHistory()) {
             Alarms alarms = new Alarms();
             VpnAlarmMonitor watch = new VpnAlarmMonitor(
@@ -41,7 +41,7 @@ class StorageAlarmTest {
     }
 
     @Test
-    void isNotRaisedByTheRecentEntriesOfABusyVpn() {
+    void isNotRaisedByTheRecentCommitsOfABusyVpn() {
         StorageAlarm alarm = new StorageAlarm();
         long perSecond = 20_000_000;
 

@@ -66,14 +66,14 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A complete VPN on a scripted in-memory store. The test drives its clock and background tasks. It steps down and
- * recovers like a real VPN.
+ * A complete VPN on a scripted in-memory store. The test drives its clock and background tasks. It steps down and recovers like a
+ * real VPN. Its one commit thread, the committer, writes each batch of operations as one log entry.
  *
- * <p>By default, deliveries are not marked in the log as they age. That entry is written after a few milliseconds of
- * real time, so it could consume a fault that a test scripted for another entry.
+ * <p>By default, a delivery that stays unsettled is not recorded (marked) in the log. That entry is written after a few
+ * milliseconds of real time, so it could consume a fault that a test scripted for another entry.
  *
- * <p>Unlike the fixtures in {@code engine.fixture}, this one assembles package-private classes, so it has to stay in
- * their package.
+ * <p>Unlike the fixtures in {@code engine.fixture}, this one assembles package-private classes, so it has to stay in their
+ * package.
  */
 public final class TestVpn implements AutoCloseable {
     public static final Duration SOON = Duration.ofSeconds(10);
@@ -167,7 +167,7 @@ public final class TestVpn implements AutoCloseable {
         return alarms.list("default");
     }
 
-    /** Ends all flows, and waits up to {@code wait} for presented deliveries to be settled. */
+    /** Ends all flows, and waits up to {@code wait} for the deliveries that applications have received to be settled. */
     public void drainForStop(Duration wait) {
         supervisor.drain(wait);
     }
@@ -247,7 +247,10 @@ public final class TestVpn implements AutoCloseable {
         return start(settings, clock, clock);
     }
 
-    /** Restores the production mark ages, for tests in which marks should race with other operations. */
+    /**
+     * Restores the production delays after which an unsettled delivery is marked, for tests in which marks should race with other
+     * operations.
+     */
     public static TestSettings withTimedMarks(TestSettings settings) {
         EngineSettings defaults = EngineSettings.defaults("test");
         return settings.withMarkAges(defaults.leastMarkAge(), defaults.forcedMarkAge());
@@ -287,8 +290,8 @@ public final class TestVpn implements AutoCloseable {
     // ---- test helpers ----
 
     /**
-     * Disables the history for live subscribers, so that entries are reclaimed as soon as no endpoint or replay log
-     * needs them.
+     * Keeps no recent messages for reconnecting topic subscribers, so that entries are deleted as soon as no endpoint or replay
+     * log needs them.
      */
     public TestVpn withoutHistory() {
         VpnSettings settings = administration.vpn().settings();
@@ -426,7 +429,7 @@ public final class TestVpn implements AutoCloseable {
                 .toList();
     }
 
-    /** Fills the current index block and writes a checkpoint, so that recovery applies none of the entries so far. */
+    /** Fills the current block of the log's index and writes a checkpoint, so that recovery applies none of the entries so far. */
     public void checkpointWholeLog() {
         long last = CommitBlock.blockEnd(lastCommitNo());
         while (lastCommitNo() <= last) {
@@ -439,7 +442,7 @@ public final class TestVpn implements AutoCloseable {
         return core().callOnCommitter(VpnState::lastCommitNo);
     }
 
-    /** Waits until the VPN has stepped down and is served again in a new epoch. */
+    /** Waits until the VPN has stepped down and is served again after a new takeover. */
     public void awaitServing() {
         Awaitility.await()
                 .atMost(SOON)

@@ -34,7 +34,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Memory and disk stay bounded for the bytes that quotas or entries do not count: headers, non-ASCII properties and uploads. */
+/**
+ * Memory and disk stay bounded for bytes that are easily left uncounted: headers, non-ASCII properties, and large bodies that are
+ * uploaded to the database before their commit. "Charged" means counted against the memory budget.
+ */
 class UncountedBytesTest {
     private static final int CHARACTERS = 50_000;
 
@@ -66,7 +69,7 @@ class UncountedBytesTest {
     }
 
     @Test
-    void aSnapshotAndADelayedMessageAreChargedForTheirHeaders() {
+    void aRetainedAndADelayedMessageAreChargedForTheirHeaders() {
         try (InMemoryBroker engine = InMemoryBroker.start(InstantSource.system(), settings -> settings)) {
             MessageBuilder delayed = withTextIn("header").deliveryTimeMillis(System.currentTimeMillis() + 3_600_000);
             engine.vpn()
@@ -104,7 +107,7 @@ class UncountedBytesTest {
     }
 
     @Test
-    void uploadedMessagesThatWaitForTheCommitterAreCharged() throws InterruptedException {
+    void uploadedMessagesThatWaitForTheirCommitAreCharged() throws InterruptedException {
         int budgetBytes = 8 << 20;
         try (TestVpn broker = TestVpn.start(settings -> settings.withMemoryBytes(budgetBytes))) {
             ScriptedStore.Gate gate = broker.holdCommitter();
@@ -121,7 +124,7 @@ class UncountedBytesTest {
     }
 
     @Test
-    void uploadedMessagesThatWaitForTheReplayLogCountTowardsTheIntakeSize() {
+    void uploadedMessagesThatWaitForTheReplayLogCountTowardsTheInputQueueLimit() {
         try (TestVpn broker =
                 TestVpn.start(settings -> settings.withIntakeKib(1_024).withReplayLogWait(Duration.ofHours(1)))) {
             broker.administration.createReplayLog(

@@ -137,10 +137,10 @@ class VpnAlarmsTest {
     }
 
     @Test
-    void stalledCommitterRaisesAnAlarmAndFailsTheHealthCheck() throws Exception {
+    void stalledCommitThreadRaisesAnAlarmAndFailsTheHealthCheck() throws Exception {
         VpnAlarmMonitor monitor =
                 newMonitor(new VpnAlarmMonitor.Thresholds(Duration.ZERO, 1_000, Duration.ofMinutes(1)));
-        // The publisher of the last entry may be notified before the committer becomes idle.
+        // The publisher of the last commit may be notified before the commit thread becomes idle.
         await().untilAsserted(() -> {
             monitor.runOnce();
             assertThat(isRaised(AlarmCode.COMMITTER_STALLED)).isFalse();

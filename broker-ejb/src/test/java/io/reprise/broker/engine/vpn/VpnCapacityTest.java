@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Each VPN keeps two connections, so the pool limits their number. */
+/** Each VPN keeps two database connections, so the pool size limits the number of VPNs. */
 @NullMarked
 class VpnCapacityTest {
     private final String url = MariaDbServer.shared().url(BrokerNode.newSchema(MariaDbServer.shared()));

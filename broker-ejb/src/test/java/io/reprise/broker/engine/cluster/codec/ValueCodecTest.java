@@ -103,7 +103,7 @@ class ValueCodecTest {
     }
 
     @Test
-    void refusesACaseThatTheSealedTypeDoesNotDeclare() {
+    void refusesASubtypeThatTheSealedTypeDoesNotPermit() {
         byte[] bytes = new WireWriter(16).writeString("java.lang.String").toByteArray();
 
         assertThatThrownBy(() -> ValueCodec.of(ReplayEnd.class).decode(bytes))

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consumers on {@code node1}, while {@code node0} owns the VPN. */
+/** Consumers on {@code node1}, while {@code node0} owns the VPN. A link is the connection between the two nodes. */
 class LinkedDeliveryTest {
     private static final Duration WAIT = Duration.ofSeconds(30);
     private final InMemoryCluster cluster = InMemoryCluster.start(2);
@@ -70,7 +70,10 @@ class LinkedDeliveryTest {
         return vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
     }
 
-    /** Formats a delivery as {@code text:count}, with {@code ?} if it may have been presented before. */
+    /**
+     * Formats a delivery as {@code text:count}, with {@code ?} if an application may have seen the message in an uncounted
+     * attempt.
+     */
     private static String describe(Delivery delivery) {
         return TestVpn.text(delivery) + ":" + delivery.deliveryCount() + (delivery.doubted() ? "?" : "");
     }

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the link protocol between two nodes, with a service whose requests the test answers. */
+/** Tests the protocol of a link, the connection from a node to a VPN's owner. The test itself answers the requests. */
 class LinksTest {
     private static final byte[] EMPTY = {};
 
@@ -166,7 +166,7 @@ class LinksTest {
     }
 
     @Test
-    void aRetiringOwnerAnswersAcceptedRequestsAndExecutesNoOthers() throws InterruptedException {
+    void aStoppingOwnerAnswersAcceptedRequestsAndExecutesNoOthers() throws InterruptedException {
         ClusterLink link = open();
         CompletableFuture<WireReader> taken = link.request(ServiceId.SEND, EMPTY);
         Reply reply = requests.take();

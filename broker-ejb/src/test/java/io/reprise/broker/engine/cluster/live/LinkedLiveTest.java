@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/** Tests live subscribers (topic subscribers without a queue) on a node that does not own the VPN. */
 class LinkedLiveTest {
     private static final List<TopicFilter> ALL = List.of(TopicFilter.ofDirectSubscriber(">"));
 
@@ -49,7 +50,7 @@ class LinkedLiveTest {
     }
 
     @Test
-    void aStreamSpansBatchesAndRecoversAtTheNextOwner() throws InterruptedException {
+    void subscriberGetsManyMessagesInOrderAndResumesAtTheNextOwner() throws InterruptedException {
         LiveSubscription first = live.subscribe(LiveRequest.of(ALL, new LiveStart.Nothing(), "c"), ready::release);
         assertThat(next(first::poll)).isInstanceOf(LiveEvent.Begun.class);
         publish(600);

@@ -3,6 +3,6 @@ package io.reprise.broker.engine.cluster.live;
 import io.reprise.broker.engine.fixture.OverLink;
 import io.reprise.broker.engine.live.LiveTimingTest;
 
-/** The same rules for a client on a node that does not own the VPN. */
+/** Runs {@link LiveTimingTest} with a client on a cluster node that does not own the VPN. */
 @OverLink
 class LinkedLiveTimingTest extends LiveTimingTest {}

@@ -227,7 +227,7 @@ class ClusterSendTest {
     }
 
     @Test
-    void recoveryFindsAVpnThatOnlyTheDatabaseKnows() {
+    void storedVpnNamesIncludeAVpnThatNoNodeHasOpenedYet() {
         cluster.catalog().createVpn(VpnName.of("new"), VpnSettings.DEFAULTS);
 
         assertThat(other.broker().storedVpnNames()).containsExactly("default", "new");
