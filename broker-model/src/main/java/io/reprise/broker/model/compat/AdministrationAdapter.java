@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Joins the administration of a VPN with the operations of the three singletons, as the released interface does. */
+/** Implements the {@link VpnAdministration} API by combining the internal administration interface with the three singletons. */
 public record AdministrationAdapter(
         Singletons singletons,
         Caller caller,

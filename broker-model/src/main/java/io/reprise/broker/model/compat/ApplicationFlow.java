@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * An application's own {@link Flow} as a flow of the consumer SPI.
  *
- * @deprecated only for programs that were written against a release
+ * @deprecated kept for applications built against earlier versions
  */
 @Deprecated
 record ApplicationFlow(Flow flow) implements ConsumerFlow {

@@ -8,7 +8,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 /**
  * An application's {@link DeliveryHandler} as a handler of the consumer SPI.
  *
- * @deprecated only for programs that were written against a release
+ * @deprecated kept for applications built against earlier versions
  */
 @Deprecated
 record ApplicationHandler(DeliveryHandler handler) implements ConsumerHandler {

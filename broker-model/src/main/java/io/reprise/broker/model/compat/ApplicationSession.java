@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An application's own {@link DeliverySession} as a session of the consumer SPI, so that a receiver can drive it.
  *
- * @deprecated only for programs that were written against a release
+ * @deprecated kept for applications built against earlier versions
  */
 @Deprecated
 record ApplicationSession(DeliverySession session) implements ConsumerSession {

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The broker as applications see it. */
+/** Implements the public {@link Broker} API on top of the internal {@link BrokerSpi}. */
 public record BrokerAdapter(BrokerSpi broker) implements Broker {
     @Override
     public MessageVpn vpn(String name) {

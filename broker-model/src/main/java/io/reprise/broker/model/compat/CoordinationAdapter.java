@@ -6,7 +6,7 @@ import io.reprise.broker.model.vpn.Coordination;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** The coordination of a cluster as applications see it. */
+/** Implements the public {@link Coordination} API on top of the internal {@link CoordinationSpi}. */
 record CoordinationAdapter(CoordinationSpi coordination) implements Coordination {
     @Override
     public Optional<ClusterLock> tryLock(String vpnName, String name, String demand, ClusterLock.Holder holder) {

@@ -9,9 +9,9 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.Optional;
 
 /**
- * The released {@link Flow} on the consumer SPI.
+ * Implements the {@link Flow} API of earlier versions on top of {@link ConsumerFlow}.
  *
- * @deprecated only for programs that were written against a release
+ * @deprecated kept for applications built against earlier versions
  */
 @Deprecated
 public record FlowAdapter(ConsumerFlow flow) implements Flow {

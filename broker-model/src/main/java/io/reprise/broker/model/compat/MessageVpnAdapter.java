@@ -26,7 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import javax.transaction.xa.Xid;
 
-/** A connection to a VPN as applications see it. The deprecated methods call the singletons. */
+/** Implements the public {@link MessageVpn} API. Its deprecated methods call the Routing and Redelivery singletons. */
 public record MessageVpnAdapter(Singletons singletons, Caller caller, VpnSpi vpn) implements MessageVpn {
     /** Implements the default of {@link MessageVpn#openPublisher} for an application's own implementation. */
     public static Publisher publisherOver(MessageVpn vpn, Executor executor) {

@@ -16,9 +16,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The released {@link Receiver} on the consumer SPI.
+ * Implements the {@link Receiver} API of earlier versions on top of the consumer SPI.
  *
- * @deprecated only for programs that were written against a release
+ * @deprecated kept for applications built against earlier versions
  */
 @Deprecated
 public class ReceiverAdapter implements Receiver {

@@ -18,9 +18,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The released {@link RemoteConnection} on the consumer SPI.
+ * Implements the {@link RemoteConnection} API of earlier versions on top of {@link NetworkReceivers}.
  *
- * @deprecated only for programs that were written against a release
+ * @deprecated kept for applications built against earlier versions
  */
 @Deprecated
 record RemoteConnectionAdapter(NetworkReceivers receivers) implements RemoteConnection {
@@ -30,7 +30,7 @@ record RemoteConnectionAdapter(NetworkReceivers receivers) implements RemoteConn
         return new RemoteReceiverAdapter(receivers.attach(toSpi(flow), new ApplicationHandler(handler)), handler);
     }
 
-    /** A connection in a cluster must see the broker's flow, and a local one opens the session through the application's decorators. */
+    /** Unwraps to the broker's own flow, which a cluster needs. On a single server, sessions still open through the decorators. */
     private static ConsumerFlow toSpi(Flow flow) {
         ConsumerFlow application = new ApplicationFlow(flow);
         if (!(ForwardingFlow.unwrap(flow) instanceof FlowAdapter adapter)) {

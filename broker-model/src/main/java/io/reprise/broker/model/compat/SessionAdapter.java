@@ -10,9 +10,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The released {@link DeliverySession} on the consumer SPI. Its {@code release} counts an attempt, and its {@code giveBack} does not.
+ * Implements the {@link DeliverySession} API of earlier versions on top of {@link ConsumerSession}. {@code release}
+ * counts as a failed delivery attempt; {@code giveBack} does not.
  *
- * @deprecated only for programs that were written against a release
+ * @deprecated kept for applications built against earlier versions
  */
 @Deprecated
 record SessionAdapter(ConsumerSession session) implements DeliverySession {

@@ -1,6 +1,6 @@
 /**
- * Adapters that implement the released interfaces on top of the SPI. The classes are not API, and product code creates them only where
- * it hands an object to an application.
+ * Adapters that implement the public interfaces on top of the SPI. The classes are not API, and product code creates
+ * them only where it hands an object to an application.
  */
 @NullMarked
 package io.reprise.broker.model.compat;

@@ -46,7 +46,7 @@ public interface Receiver extends AutoCloseable {
     void drain();
 
     /**
-     * Records that application code gets the message now, so that a failure or crash counts as an attempt. May wait for the log.
+     * Records that application code gets the message now, so that a failure or crash counts as an attempt. May wait for a database write.
      *
      * @return false if the message was removed or the receiver was closed; release the delivery without showing it
      * @throws io.reprise.broker.model.error.BrokerException if the attempt cannot be recorded; release the delivery
@@ -67,12 +67,12 @@ public interface Receiver extends AutoCloseable {
      * Settles a delivery. Failing or rejecting one that has reached neither application code nor a remote client only
      * releases it.
      *
-     * @return for {@code ACCEPT}, the outcome of the commit; after a rejection the delivery is still unsettled.
-     *     Otherwise as {@link io.reprise.broker.model.vpn.MessageVpn#fail}
+     * @return for {@code ACCEPT}, the outcome of the commit; if the commit is rejected, the delivery is still
+     *     unsettled. Otherwise as {@link io.reprise.broker.model.vpn.MessageVpn#fail}
      */
     PendingOutcome settle(long token, Outcome outcome);
 
-    /** Stops delivery and returns the unsettled messages, counting those seen. The flow stays bound. Idempotent. */
+    /** Stops delivery and requeues unsettled messages; those the application saw count as attempts. The flow stays bound. Idempotent. */
     @Override
     void close();
 }

@@ -20,7 +20,7 @@ public interface RemoteConnection extends AutoCloseable {
 
     /**
      * Reports that the connection broke without an orderly close. Closes all receivers; their open deliveries are
-     * requeued and marked as {@linkplain io.reprise.broker.model.delivery.Delivery#doubted doubted}.
+     * requeued and marked as {@linkplain io.reprise.broker.model.delivery.Delivery#doubted possibly seen}.
      */
     void lost();
 

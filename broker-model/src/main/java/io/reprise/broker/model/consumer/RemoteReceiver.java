@@ -6,10 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A receiver for a consumer in another process: an AMQP link or an MQTT session.
  *
- * <p>The broker cannot know when that consumer presents a message, so {@link #present} is not used. A delivery is <em>sent</em> when the
- * handler gets it, and <em>open</em> until it is settled, enlisted or acknowledged in a submitted work unit. {@link #close} is an orderly
- * close: open deliveries return unchanged, and enlisted ones stay with their transaction. From its third release by a receiver with credit, a message
- * returns only after a second. The broker does not retain the content of a sent delivery; keep only its token.
+ * <p>The broker cannot know when that consumer passes a message to its application, so {@link #present} is not used. A delivery is
+ * <em>sent</em> when the handler gets it, and <em>open</em> until it is settled, {@linkplain #enlist enlisted} or acknowledged in a
+ * submitted work unit. {@link #close} is an orderly close: open deliveries return unchanged, and enlisted ones stay with their transaction.
+ * If a receiver with credit releases the same message three or more times, its redelivery is delayed by a second. The broker does not
+ * retain the content of a sent delivery; keep only its token.
  *
  * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
  */
@@ -26,7 +27,7 @@ public interface RemoteReceiver extends Receiver {
     @Nullable
     Delivery enlist(long token);
 
-    /** Returns the message uncounted, and does not send it to this receiver again. It expires if it is due. */
+    /** Requeues the message without counting an attempt, and never sends it to this receiver again. It expires if its time is up. */
     void withhold(long token);
 
     /** Marks a delivery that its protocol resumes (MQTT QoS 2), so that a lost connection returns it unchanged. */

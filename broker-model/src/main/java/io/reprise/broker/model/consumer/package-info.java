@@ -1,4 +1,4 @@
-/** The outcomes of a delivery, and the released receiver interfaces, which are deprecated. */
+/** The outcomes of a delivery, and the deprecated receiver interfaces of earlier versions. */
 @NullMarked
 package io.reprise.broker.model.consumer;
 

@@ -2,10 +2,7 @@ package io.reprise.broker.model.definition;
 
 import java.util.List;
 
-/**
- * Exports and imports a broker's definitions; see docs/definitions.md. Thread-safe; calls block on the VPNs'
- * committers.
- */
+/** Exports and imports a broker's definitions; see docs/definitions.md. Thread-safe; calls wait for each VPN's commit thread. */
 public interface BrokerDefinitions {
     /**
      * Returns the configuration of the given VPNs. Each VPN is read as one consistent snapshot.

@@ -17,12 +17,12 @@ public record DeliveryFailure(String exceptionClass, String message) {
         message = storable(message, MAX_MESSAGE_CHARACTERS);
     }
 
-    /** Returns an upper bound on its size in a log entry. */
+    /** Returns an upper bound on its size in the database. */
     public int maxStoredBytes() {
         return 4 + 3 * (exceptionClass.length() + message.length());
     }
 
-    /** The round trip through UTF-8 replaces unpaired surrogates, which the log cannot store. */
+    /** The round trip through UTF-8 replaces unpaired surrogates, which cannot be stored. */
     private static String storable(String text, int maxCharacters) {
         String bounded = text.length() > maxCharacters ? text.substring(0, maxCharacters - 1) + "…" : text;
         return new String(bounded.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);

@@ -5,8 +5,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ordered sequence of deliveries from a flow. One thread at a time may receive, and any thread may settle. A message
- * that {@code receive} returns is <em>presented</em>: from then on a failure counts as an attempt.
+ * An ordered sequence of deliveries from a flow. One thread at a time may receive, and any thread may settle. A message that
+ * {@code receive} returns is <em>presented</em>, that is, passed to the application: from then on a failure counts as an attempt.
  *
  * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
  */
@@ -47,12 +47,11 @@ public interface DeliverySession extends AutoCloseable {
 
     /**
      * Marks a taken message as <em>presented</em>. Call it just before passing the message to application code. May
-     * wait for the log.
+     * wait for a database write.
      *
      * @return false if the message has been removed or the session is closed; do not pass it on, and call {@link
      *     #giveBack}
-     * @throws io.reprise.broker.model.error.BrokerException if the attempt cannot be recorded in the log; handle it
-     *     like a false result
+     * @throws io.reprise.broker.model.error.BrokerException if the attempt cannot be stored; handle it like a false result
      */
     default boolean present(Delivery taken) {
         return true;
@@ -60,15 +59,15 @@ public interface DeliverySession extends AutoCloseable {
 
     /**
      * Like {@link #present}, for the first message of a transaction that {@link #extendBatch} may add to. A message
-     * that has failed before or is {@linkplain Delivery#doubted doubted} is never batched with others.
+     * that has failed before or is {@linkplain Delivery#doubted possibly seen} is never batched with others.
      */
     default boolean beginBatch(Delivery taken) {
         return present(taken);
     }
 
     /**
-     * Takes and presents the next message of a batch, without waiting for one. If a batch of two or more messages fails in any way, no
-     * attempt is counted and its messages become {@linkplain Delivery#doubted doubted}.
+     * Takes and presents the next message of a batch, without waiting for one. If a batch of two or more messages fails
+     * in any way, no attempt is counted and its messages are marked as {@linkplain Delivery#doubted possibly seen}.
      *
      * @param previous the batch's last message so far
      * @return null if no message can join the batch
@@ -95,8 +94,8 @@ public interface DeliverySession extends AutoCloseable {
     void giveBack(Delivery delivery);
 
     /**
-     * Announces that the caller takes further messages as soon as it has acknowledged the latest one. A session of another node's VPN then
-     * fetches them during that commit, and {@link #takeNow} may return null while they are on their way.
+     * Requests read-ahead: the caller will take more messages as soon as it has acknowledged the latest one. If another node owns the VPN,
+     * the session then fetches them during that commit, and {@link #takeNow} may return null while they are on their way.
      *
      * @return whether the caller must call {@link #cancelWait} when it stops taking messages
      */

@@ -15,7 +15,7 @@ public record DurableSubscription(
     public enum Sharing {
         SHARED,
         UNSHARED,
-        /** Created unshared, but an existing one may be non-exclusive, so that a bean's sessions work in parallel. */
+        /** A new subscription is unshared. An existing one is accepted even if shared, so that a bean's sessions can work in parallel. */
         ANY
     }
 }

@@ -12,7 +12,7 @@ public interface StoredMessage {
     /** Returns the message's id within the VPN. */
     long msgId();
 
-    /** Returns the id in a text form that is unique across logs. */
+    /** Returns the id in a form that is unique across VPNs and brokers. */
     ReplicationGroupMsgId replicationGroupMsgId();
 
     /** Returns when the broker accepted the message, in Unix milliseconds. */

@@ -7,7 +7,7 @@ package io.reprise.broker.model.endpoint;
  * @param delayEnabled whether a failed message waits at all
  * @param initialIntervalMillis the wait after the first failure, ms
  * @param maxIntervalMillis the longest wait, ms
- * @param multiplierPercent by how much each wait is longer than the one before, in hundredths: 200 doubles
+ * @param multiplierPercent each wait as a percentage of the one before; 200 doubles it
  * @deprecated The broker does not use this type. Read the values from {@link EndpointSettings} and {@link RedeliveryOverride}.
  */
 @Deprecated

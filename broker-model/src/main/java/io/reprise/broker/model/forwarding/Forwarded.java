@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a method that a cluster node forwards to the VPN's owner, and says whether the call may be repeated. */
+/** Marks a method that a cluster node forwards to the node that owns the VPN, and says whether the call may be repeated. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Forwarded {

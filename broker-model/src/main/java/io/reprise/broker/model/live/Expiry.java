@@ -1,6 +1,6 @@
 package io.reprise.broker.model.live;
 
-/** Expiration times of live messages, in Unix milliseconds. 0 stands for a message that never expires. */
+/** Expiration times of messages for subscribers without a queue, in Unix milliseconds. 0 means that a message never expires. */
 public final class Expiry {
     private Expiry() {}
 

@@ -2,7 +2,7 @@ package io.reprise.broker.model.live;
 
 import java.util.OptionalLong;
 
-/** An immutable event of a live subscription: initial messages, then {@link Begun}, then live messages. */
+/** An immutable event of a live (queueless) topic subscription: initial messages, then {@link Begun}, then newly published ones. */
 public sealed interface LiveEvent {
     /**
      * A message.
@@ -16,10 +16,9 @@ public sealed interface LiveEvent {
             implements LiveEvent {}
 
     /**
-     * Ends a recovery. It is sent before {@link Begun}, and only if recovery was requested.
+     * Ends a recovery, in which a reconnecting subscriber catches up. It is sent before {@link Begun}, and only if recovery was requested.
      *
-     * @param complete true if all missed messages were sent (DATA_SYNC); false if snapshots were sent instead
-     *     (DATA_RESYNC)
+     * @param complete true if all missed messages were sent (DATA_SYNC); false if retained messages were sent instead (DATA_RESYNC)
      */
     record Recovered(boolean complete) implements LiveEvent {}
 

@@ -1,6 +1,6 @@
 package io.reprise.broker.model.live;
 
-/** The reason why a live subscriber receives a message. The constant names also appear in the HTTP API. */
+/** Why a live subscriber (one without a queue) receives a message. The constant names also appear in the HTTP API. */
 public enum LiveMessageType {
     /** A newly published message. */
     UPDATE,

@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A request for a live subscription. Immutable.
+ * A request for a live subscription, which receives a topic's messages without a queue. Immutable.
  *
  * @param filters one or more filters from {@link TopicFilter#ofDirectSubscriber}; a message that matches several is
  *     delivered once
  * @param start selects the initial messages
- * @param conflation if positive, only the newest message of each subject is delivered in each interval of this length
+ * @param conflation if positive, only the newest message of each topic is delivered in each interval of this length
  * @param bufferMessages the maximum number of buffered messages. On overflow the oldest direct messages are dropped; if
- *     a guaranteed message would be lost, the subscription ends so that the client can recover
+ *     a guaranteed message would be lost, the subscription ends so that the client can reconnect and catch up
  * @param bufferBytes the same limit in bytes, measured as for quotas; a single message always fits
  * @param clientName the name shown to administrators
  */

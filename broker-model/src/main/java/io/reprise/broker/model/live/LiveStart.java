@@ -1,6 +1,6 @@
 package io.reprise.broker.model.live;
 
-/** Selects the initial messages, which a live subscriber receives before the live ones. See docs/snapshots.md. */
+/** Selects the initial messages that a live subscriber (one without a queue) gets before new ones. See docs/snapshots.md. */
 public sealed interface LiveStart {
     /** The newest retained message of each matching topic, if it has one. */
     record Snapshot() implements LiveStart {}
@@ -31,7 +31,7 @@ public sealed interface LiveStart {
      * The messages of all matching topics after a message id, in publish order. Falls back to the retained messages if
      * they are unavailable.
      *
-     * @param msgId the {@code covers} value of an earlier event
+     * @param msgId the {@link LiveEvent.Received#covers} value of an earlier event
      */
     record AfterMessage(long msgId) implements LiveStart {}
 }

@@ -1,13 +1,14 @@
 package io.reprise.broker.model.live;
 
 /**
- * Statistics of live delivery. The counters start when this broker begins serving the VPN.
+ * Statistics of delivery to live subscribers (topic subscribers without a queue). The counters start when this broker
+ * begins serving the VPN.
  *
  * @param subscribers live subscriptions
- * @param subjects known subjects
- * @param snapshots subjects with a retained message
- * @param snapshotBytes size of the snapshots cached in memory
- * @param cachedMsgs messages in the history
+ * @param subjects known topics
+ * @param snapshots topics with a retained message
+ * @param snapshotBytes size of the retained messages cached in memory
+ * @param cachedMsgs messages in the history: the recent messages kept for new and reconnecting subscribers
  * @param cachedBytes size of the history, including 64 bytes per message
  * @param directMsgs direct messages published
  * @param demotedMsgs guaranteed messages delivered to at least one live subscriber
@@ -17,10 +18,10 @@ package io.reprise.broker.model.live;
  * @param directDiscards direct messages dropped from subscribers' buffers
  * @param intakeDiscards direct messages dropped before fan-out because of overload
  * @param slowSubscribersEnded subscriptions ended because they could not keep up with guaranteed messages
- * @param snapshotsServed snapshots served to subscribers
+ * @param snapshotsServed retained messages served to subscribers
  * @param historyHits messages served from the history
- * @param recoveriesInSync recoveries that ended in DATA_SYNC
- * @param recoveriesResynced recoveries that ended in DATA_RESYNC
+ * @param recoveriesInSync reconnects that got every missed message (DATA_SYNC)
+ * @param recoveriesResynced reconnects that got retained messages instead (DATA_RESYNC)
  * @param evictedMsgs messages evicted from the history by a size or count limit
  */
 public record LiveStatistics(

@@ -2,7 +2,7 @@ package io.reprise.broker.model.live;
 
 import org.jspecify.annotations.Nullable;
 
-/** A live subscriber's stream of events. Thread-safe, but only one thread may poll at a time. */
+/** The event stream of a live subscriber (a topic subscriber without a queue). Thread-safe, but only one thread may poll at a time. */
 public interface LiveSubscription extends AutoCloseable {
     /**
      * Returns the next event, or null if none is available or the subscription has ended. Retained, recent and

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An at-most-once live subscription whose filters can change without a gap. When its buffer is full, it drops its oldest messages, also
- * guaranteed ones. One thread at a time uses it, and reads may block for the database.
+ * An at-most-once topic subscription without a queue, whose filters can change without a gap. When its buffer is full, it drops its oldest
+ * messages, also guaranteed ones. One thread at a time uses it, and reads may block for the database.
  */
 public interface LiveTap extends AutoCloseable {
     /**
@@ -21,11 +21,10 @@ public interface LiveTap extends AutoCloseable {
     Snapshots change(List<TopicFilter> all, List<TopicFilter> directOnly, List<TopicFilter> snapshots);
 
     /**
-     * Returns the next message, or null. Messages that followed a change are held back until its snapshots have been
-     * read.
+     * Returns the next message, or null. Messages that followed a change are held back until its retained messages have been read.
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED} or {@code VPN_DOWN} if the broker has
-     *     ended the tap
+     *     ended the subscription
      */
     LiveEvent.@Nullable Received poll();
 

@@ -1,7 +1,7 @@
 package io.reprise.broker.model.live;
 
 /**
- * A subject's snapshot, as listed in the management API. Immutable.
+ * A topic's snapshot (its last retained message), as listed in the management API. Immutable.
  *
  * @param subject the topic
  * @param msgId the id of the retained message; 0 for a direct message that is not stored yet

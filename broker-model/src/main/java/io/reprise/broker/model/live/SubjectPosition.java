@@ -1,9 +1,9 @@
 package io.reprise.broker.model.live;
 
 /**
- * A position in a subject's message sequence. Immutable.
+ * A position in a topic's message sequence. Immutable.
  *
- * @param epoch identifies the sequence; a restarted sequence has a higher epoch than all earlier ones of the subject
+ * @param epoch identifies the sequence; a restarted sequence has a higher epoch than all earlier ones of the topic
  * @param seq the number of a guaranteed message within the epoch, starting at 1; 0 is before the first
  */
 public record SubjectPosition(long epoch, long seq) {

@@ -13,15 +13,15 @@ import java.util.Map;
  * @param firstSeen when the client was first seen
  * @param lastActive when it last connected, disconnected or published
  * @param flows its bound flows
- * @param subscriptions its live subscriptions
+ * @param subscriptions its live subscriptions (topic subscriptions without a queue)
  * @param publishedMsgs guaranteed messages that were stored, or admitted if the publisher does not wait for storage
  * @param duplicateMsgs resent messages that were acknowledged and dropped
  * @param rejections rejected guaranteed messages by reason, omitting zero counts
  * @param directMsgs direct messages published
  * @param promotedMsgs direct messages stored for an endpoint or the replay log
  * @param promotionDiscards direct messages not stored because of insufficient capacity
- * @param presentedMsgs messages presented to the client
- * @param redeliveredMsgs presented messages that were redeliveries
+ * @param presentedMsgs messages passed to the client
+ * @param redeliveredMsgs redeliveries among {@code presentedMsgs}
  * @param acknowledgedMsgs messages that it acknowledged, including those in a prepared branch
  * @param liveMsgs messages delivered to its live subscriptions
  * @param demotedMsgs guaranteed messages among {@code liveMsgs}

@@ -11,11 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Manages the durable endpoints of one VPN, for an administrator or for a client within its permissions. A change is
- * durable when its call returns. A rejected change has no effect, and throws a {@link
- * io.reprise.broker.model.error.BrokerException} that names the object and the actual and allowed values; the code is
- * {@code ACCESS_DENIED} if the client lacks permission. Thread-safe; the committer orders changes with publishes
- * [LOG.md L6].
+ * Manages the durable endpoints of one VPN, for an administrator or for a client within its permissions. A change is durable when its call
+ * returns. A rejected change has no effect, and throws a {@link io.reprise.broker.model.error.BrokerException} that names the object and
+ * the actual and allowed values; the code is {@code ACCESS_DENIED} if the client lacks permission. Thread-safe; one thread per VPN commits
+ * changes and publishes in a single order [LOG.md L6].
  */
 public interface EndpointAdministration {
     /**

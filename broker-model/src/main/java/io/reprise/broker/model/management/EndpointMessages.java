@@ -84,8 +84,8 @@ public interface EndpointMessages {
      * @param queue the source queue, which may be this endpoint
      * @param id the message's id, as shown by {@link MessageView}
      * @return the id of the copy on this endpoint
-     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} for the queue or the message, {@code
-     *     INVALID_PARAMETER} for an id of another origin, or the error with which this endpoint rejects the copy
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} for the queue or the message, {@code INVALID_PARAMETER} for
+     *     an id with a foreign prefix, or the error with which this endpoint rejects the copy
      */
     @Forwarded(CHANGE)
     long copyFrom(String queue, ReplicationGroupMsgId id);

@@ -6,7 +6,7 @@ package io.reprise.broker.model.management;
  * @param spooledMsgCount messages on the endpoint, including those in flight
  * @param spooledBytes quota used, in bytes
  * @param bufferedMsgCount prefetched messages
- * @param inFlightMsgCount messages presented but not settled
+ * @param inFlightMsgCount messages passed to a consumer but not settled
  * @param inDoubtMsgCount messages acknowledged in a prepared branch
  * @param reservedMsgCount messages that prepared transactions will add
  * @param delayedMsgCount messages waiting for a delivery or redelivery delay

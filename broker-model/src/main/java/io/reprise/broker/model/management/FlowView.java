@@ -14,10 +14,10 @@ import java.time.Instant;
  * @param sessions its open sessions
  * @param prefetch the prefetch limit of each session; 0 if disabled
  * @param maxUnacked the limit on its unacknowledged messages
- * @param bufferedMsgCount messages prefetched but not presented
- * @param unackedMsgCount messages taken or presented, but not settled
- * @param presentedMsgs messages presented
- * @param redeliveredMsgs presented messages that were redeliveries
+ * @param bufferedMsgCount messages prefetched but not yet passed to the application
+ * @param unackedMsgCount messages taken for or passed to the application, but not settled
+ * @param presentedMsgs messages passed to the application
+ * @param redeliveredMsgs redeliveries among {@code presentedMsgs}
  * @param acknowledgedMsgs messages acknowledged, including those in a prepared branch
  */
 public record FlowView(

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The data that repairing a VPN's log would lose.
+ * The data that repairing a VPN's storage log would lose. That log has one entry (database row) per commit.
  *
  * @param entries the damaged entries that recovery needs
- * @param removedMsgs the number of unreadable messages to be removed from each endpoint, according to the checkpoint
+ * @param removedMsgs the number of unreadable messages to be removed from each endpoint, according to the last checkpoint
  * @param failedReplays the endpoints whose running replay fails
  */
 public record LogDamage(List<Entry> entries, Map<String, Integer> removedMsgs, List<String> failedReplays) {

@@ -9,7 +9,7 @@ import java.util.Optional;
  * The current status of a message on an endpoint, without its payload.
  *
  * @param msgId its id within the VPN
- * @param replicationGroupMsgId its id across logs; for a dead message, that of the original
+ * @param replicationGroupMsgId its id that is unique across VPNs and brokers; for a dead message, that of the original
  * @param topic the topic that it was published to
  * @param sizeBytes the size charged to the quota
  * @param priority 0–9
@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param deliveryCount the deliveries counted so far; if positive, the next one is marked as redelivered
  * @param state its current state
  * @param delayedUntilMillis the end of its delay, in Unix milliseconds; 0 if it is not delayed
- * @param heldReason why it is held; empty if it is not
+ * @param heldReason why it is {@linkplain MessageState#HELD withheld from delivery}; empty if it is not
  * @param deadLetter details of its first dead-lettering, if it is on a dead message queue
  * @param lastFailure the last exception that a consumer threw for it, if known
  */

@@ -5,8 +5,8 @@ import io.reprise.broker.model.publish.BranchId;
 /**
  * A prepared XA branch.
  *
- * @param node the server that prepared it, in a cluster by its transaction node identifier; empty if its log entry is missing
- * @param preparedTimeMillis when it was prepared, in epoch milliseconds; 0 if its log entry is missing
+ * @param node the server that prepared it, in a cluster by its transaction node identifier; empty if the prepare record is missing
+ * @param preparedTimeMillis when it was prepared, in epoch milliseconds; 0 if the prepare record is missing
  * @param publishedMsgs the messages that a commit publishes
  * @param consumedMsgs the deliveries that a commit acknowledges
  */

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Administers one VPN's settings and endpoints, and reads its statistics. A change is durable when its call returns. A
- * rejected change has no effect, and throws a {@link io.reprise.broker.model.error.BrokerException} that names the
- * object and the actual and allowed values. Thread-safe; the committer orders changes with publishes [LOG.md L6].
+ * Administers one VPN's settings and endpoints, and reads its statistics. A change is durable when its call returns. A rejected change has
+ * no effect, and throws a {@link io.reprise.broker.model.error.BrokerException} that names the object and the actual and allowed values.
+ * Thread-safe; one thread per VPN commits changes and publishes in a single order [LOG.md L6].
  */
 public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration {
     String vpnName();
@@ -72,7 +72,7 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
     }
 
     /**
-     * Discards the damaged log entries that keep the VPN from starting. It then starts in the background.
+     * Discards the damaged commits (rows of the storage log) that keep the VPN from starting. The VPN then starts in the background.
      *
      * @param dryRun whether only to report the loss
      * @return the lost data; {@link LogDamage#NONE} if the VPN is running
@@ -97,11 +97,11 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
     /** Returns the number of rejected publishes since start-up, by reason. Zero counts are omitted. */
     Map<ErrorCode, Long> rejections();
 
-    /** Returns the statistics as of the last log entry. Does not block, even if the database is unavailable. */
+    /** Returns the statistics as of the last commit. Does not block, even if the database is unavailable. */
     VpnStatistics statistics();
 
     /**
-     * Returns the records of the client sessions. Each recovery of the VPN creates a new instance.
+     * Returns the stored state of the MQTT sessions. Each recovery of the VPN creates a new instance.
      *
      * @throws io.reprise.broker.model.error.BrokerException if the VPN is not served here
      */

@@ -67,17 +67,17 @@ public record VpnSettings(AttributeValues values) {
         return values.get(VpnAttributes.MAX_SNAPSHOT_BYTES);
     }
 
-    /** Returns how long a message is kept for history and recovery; zero keeps none. */
+    /** Returns how long a message is kept for subscribers without a queue that ask for history or reconnect; zero keeps none. */
     public Duration cacheExpireTime() {
         return Duration.ofSeconds(values.get(VpnAttributes.CACHE_EXPIRE_TIME));
     }
 
-    /** Returns how many recent messages are kept per topic for live subscribers. */
+    /** Returns how many recent messages are kept per topic for subscribers without a queue. */
     public int maxCachedMessagesPerSubject() {
         return Math.toIntExact(values.get(VpnAttributes.MAX_CACHED_MESSAGES));
     }
 
-    /** Returns the maximum total size of the recent messages kept for live subscribers. */
+    /** Returns the maximum total size of the recent messages kept for subscribers without a queue. */
     public long maxCacheBytes() {
         return values.get(VpnAttributes.MAX_CACHE_BYTES);
     }

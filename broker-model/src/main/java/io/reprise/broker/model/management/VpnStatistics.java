@@ -1,13 +1,14 @@
 package io.reprise.broker.model.management;
 
 /**
- * The current statistics of a VPN. Gauges are exact, and counters start when the broker starts.
+ * The current statistics of a VPN. Gauges are exact, and counters start when the broker starts. A <em>log entry</em> is
+ * the database row that one commit writes; it is not an entry of the replay log.
  *
  * @param state e.g. {@code STARTING}, {@code ACTIVE}, {@code RECOVERING}, {@code FENCED}, {@code STOPPED}
- * @param epoch the ownership epoch
+ * @param epoch the number of the current ownership period, which rises each time a broker takes the VPN
  * @param lastCommitNo the number of the last log entry
  * @param lastMsgId the last message id assigned
- * @param tailFromCommitNo the first log entry that recovery would apply
+ * @param tailFromCommitNo the first log entry that a restart would apply
  * @param spooledMsgCount messages on all endpoints, counted once per endpoint
  * @param spooledBytes quota used, in bytes
  * @param maxSpooledBytes the VPN's quota, {@code maxMsgSpoolUsage} in bytes; 0 means no limit
@@ -20,7 +21,7 @@ package io.reprise.broker.model.management;
  * @param lostMsgs accepted non-persistent messages whose commit failed or had an unknown outcome
  * @param commits log entries committed
  * @param bufferedMsgCount prefetched messages
- * @param inFlightMsgCount messages presented but not settled
+ * @param inFlightMsgCount messages passed to a consumer but not settled
  * @param inDoubtMsgCount messages acknowledged in prepared branches
  * @param delayedMsgCount messages waiting for a delivery or redelivery delay
  * @param heldMsgCount messages that are corrupt or cannot be dead-lettered
@@ -36,7 +37,7 @@ package io.reprise.broker.model.management;
  * @param failedReplays replays that failed or were cancelled
  * @param replayedMsgs messages added to endpoints by replays
  * @param voidAcks acknowledgements that had no effect, because a replay had removed their messages from the endpoint
- * @param checkpointLagEntries log entries that recovery would have to apply
+ * @param checkpointLagEntries log entries that a restart would have to apply
  * @param committerBusyMillis time spent on the current log entry; 0 when idle
  */
 public record VpnStatistics(

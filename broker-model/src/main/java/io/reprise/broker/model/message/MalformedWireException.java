@@ -1,6 +1,6 @@
 package io.reprise.broker.model.message;
 
-/** Thrown when stored bytes do not follow the stored format, which means that their message or log entry is corrupt. */
+/** Thrown when stored bytes do not follow the stored format, which means that their message or database row is corrupt. */
 public final class MalformedWireException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

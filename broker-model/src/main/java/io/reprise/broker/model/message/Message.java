@@ -147,7 +147,7 @@ public record Message(
         return copyWith(mode, publisher);
     }
 
-    /** Returns a copy whose publisher id is scoped to the given user, rather than to the user that commits it. */
+    /** Returns a copy whose publisher id (for duplicate detection) belongs to the given user, not to the user that commits it. */
     public Message of(String username) {
         return publisher == null
                 ? this
@@ -180,8 +180,8 @@ public record Message(
     }
 
     /**
-     * Returns the size that counts towards quotas: the body, properties, topic, origin and envelope. Property names,
-     * string values and the origin count as one byte per character.
+     * Returns the size that counts towards quotas: the body, properties, topic, {@link #origin} and {@link #envelope}.
+     * Property names, string values and the origin count as one byte per character.
      */
     public int sizeBytes() {
         int size = body.length + topic.utf8Length();

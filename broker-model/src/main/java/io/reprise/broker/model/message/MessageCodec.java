@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes the self-contained, versioned form in which a {@link Message} is stored in a log entry's body.
- * Encoding runs on the publisher's thread, and decoding on the consumer's.
+ * Encodes and decodes the self-contained, versioned form in which a {@link Message} is stored in the database. Encoding
+ * runs on the publisher's thread, and decoding on the consumer's.
  */
 public final class MessageCodec {
     private static final int VERSION = 1;

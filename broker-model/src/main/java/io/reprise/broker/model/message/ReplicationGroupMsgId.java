@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A message's id, which is the same on every endpoint, in the log and on replay. Its text form is {@code rmid1:}
- * followed by 32 hex digits in groups of 5, 11, 8 and 8: first the origin, then the message id.
+ * A message's id, which is the same on every endpoint, in the replay log and when replayed. Its text form is
+ * {@code rmid1:} followed by 32 hex digits in groups of 5, 11, 8 and 8: first the origin, then the message id.
  *
  * @param origin the random 64-bit value that identifies the VPN's id sequence
  * @param msgId the position in that sequence

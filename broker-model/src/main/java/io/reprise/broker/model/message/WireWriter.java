@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * Writes the primitives of the stored format to a growing array: LEB128 varints, zig-zag signed values and
- * length-prefixed UTF-8 strings. Log entries and their messages are built from these. Not thread-safe.
+ * length-prefixed UTF-8 strings. Stored commits and their messages are built from these. Not thread-safe.
  */
 public final class WireWriter {
     private byte[] buffer;

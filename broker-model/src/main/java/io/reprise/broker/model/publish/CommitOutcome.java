@@ -34,7 +34,7 @@ public sealed interface CommitOutcome {
     record Unknown(String text) implements CommitOutcome {}
 
     /**
-     * Returns the result of a stored or admitted unit; an admitted one has no ids. Otherwise throws with the
+     * Returns the result of a stored or admitted work unit; an admitted one has no ids. Otherwise throws with the
      * rejection's code or {@code OUTCOME_UNKNOWN}.
      */
     default Stored orThrow() {

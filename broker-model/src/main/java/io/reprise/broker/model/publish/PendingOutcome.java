@@ -16,14 +16,14 @@ public interface PendingOutcome {
         return of(new CommitOutcome.Stored(0, 0));
     }
 
-    /** Returns the outcome of work that was rejected before it reached the log. */
+    /** Returns the outcome of work that was rejected before it was queued for commit. */
     static PendingOutcome refused(BrokerException cause) {
         return of(new CommitOutcome.Rejected(cause.code(), String.valueOf(cause.getMessage())));
     }
 
     /**
-     * Waits up to {@code publishTimeout} for the outcome. On timeout the unit is withdrawn if it is still queued;
-     * otherwise the outcome is unknown.
+     * Waits up to {@code publishTimeout} for the outcome. On timeout the submitted {@link WorkUnit} is cancelled if it
+     * is still queued; otherwise the outcome is unknown.
      */
     CommitOutcome await();
 

@@ -10,7 +10,7 @@ import io.reprise.broker.model.message.Message;
  */
 public interface Publisher {
 
-    /** Commits a unit, as {@link io.reprise.broker.model.vpn.MessageVpn#submit} does. A refusal is an outcome, never an exception. */
+    /** Commits a work unit, as {@link io.reprise.broker.model.vpn.MessageVpn#submit} does. A refusal is an outcome, never an exception. */
     PendingOutcome submit(WorkUnit unit);
 
     /** Publishes a direct message. The outcome is {@link CommitOutcome.Admitted} or {@link CommitOutcome.Rejected}. */

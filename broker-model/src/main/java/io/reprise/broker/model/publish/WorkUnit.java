@@ -71,7 +71,7 @@ public final class WorkUnit {
         return this;
     }
 
-    /** Adds a change of a client session. A unit with such a change cannot be prepared. */
+    /** Adds a change to the stored state of an MQTT session. A unit with such a change cannot be prepared. */
     public WorkUnit change(SessionChange change) {
         sessionChanges.add(change);
         answeredAtAdmission = false;

@@ -6,7 +6,7 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
  * The metadata of a message in the replay log.
  *
  * @param msgId its id within the VPN, which is also its position in the log
- * @param id its id across logs
+ * @param id its id that is unique across VPNs and brokers
  * @param topic the topic that it was published to
  * @param sizeBytes the size of its body, properties and topic
  * @param priority 0–9

@@ -15,7 +15,7 @@ import java.util.Optional;
  * {@link io.reprise.broker.model.error.BrokerException} {@code NOT_FOUND} if the VPN has no replay log.
  */
 public interface ReplayLog {
-    /** Returns the statistics as of the last log entry, without blocking. */
+    /** Returns the statistics as of the last commit, without blocking. */
     @Forwarded(QUERY)
     ReplayLogStatus status();
 

@@ -1,7 +1,7 @@
 package io.reprise.broker.model.replay;
 
 /**
- * A replay log's statistics as of the last log entry. Times are in Unix milliseconds, and 0 if not applicable.
+ * A replay log's statistics as of the last commit. Times are in Unix milliseconds, and 0 if not applicable.
  *
  * @param usageBytes the size of the bodies, properties and topics in the log
  * @param messages the number of messages in the log

@@ -6,8 +6,8 @@ package io.reprise.broker.model.replay;
  * @param fromTimeMillis when the range's first message was accepted, in Unix milliseconds; 0 if the range is empty
  * @param firstMsgId the first message of the range; 0 if it is empty
  * @param lastMsgId the last message of the range; 0 if it is empty
- * @param loggedMsgs the number of logged messages in the range. It can be too high, because the first and last log
- *     entries are counted in full
+ * @param loggedMsgs the number of logged messages in the range. It can be too high, because all messages committed
+ *     together with the first or last one are counted
  */
 public record ReplayRange(long fromTimeMillis, long firstMsgId, long lastMsgId, long loggedMsgs) {
     public static final ReplayRange EMPTY = new ReplayRange(0, 0, 0, 0);

@@ -6,7 +6,7 @@ package io.reprise.broker.model.replay;
  * @param from the start of the range
  * @param to the end of the range
  * @param ratePerSecond the maximum number of messages added to the endpoint per second, 1–1,000,000; 0 for as fast as
- *     they are consumed. It does not limit the live messages that follow the range
+ *     they are consumed. It does not limit the newly published messages that follow the range
  */
 public record ReplayRequest(ReplayStart from, ReplayEnd to, int ratePerSecond) {
     public static final int MAX_RATE_PER_SECOND = 1_000_000;

@@ -18,10 +18,9 @@ package io.reprise.broker.model.replay;
  * @param lastTxTimeMillis when the replay last added messages to the endpoint
  * @param cursorMsgId the id up to which it has scanned the log
  * @param rangeEndMsgId the last id of its range
- * @param remainingLogMsgs logged messages not yet scanned; approximate for log entries that are only partly in the
- *     range
+ * @param remainingLogMsgs logged messages not yet scanned; approximate if the range starts or ends within a commit
  * @param estimatedEndMillis the estimated end time at the rate so far; 0 if unknown
- * @param heldBackMsgs live messages waiting behind the replay
+ * @param heldBackMsgs newly published messages waiting behind the replay
  * @param setAsideMsgs messages of the previous backlog, which are restored if the replay fails
  * @param skippedMsgs logged messages that the last replay could not read, whatever their topic
  */

@@ -25,8 +25,8 @@ public interface Replays {
     ReplayRange start(EndpointKind kind, String endpointName, ReplayRequest request);
 
     /**
-     * Reports the effect that {@link #start} would have, and throws the same errors. It reads the metadata of every log
-     * entry in the range, which can take a long time.
+     * Reports the effect that {@link #start} would have, and throws the same errors. It reads the metadata of every
+     * commit in the range, which can take a long time.
      */
     ReplayPreview preview(EndpointKind kind, String endpointName, ReplayRequest request);
 
@@ -40,8 +40,8 @@ public interface Replays {
     ReplayStatus status(EndpointKind kind, String endpointName);
 
     /**
-     * Returns the number of endpoints in each replay state as of the last log entry, without blocking. Endpoints that
-     * were never replayed are not counted. The map is empty while the VPN is not served.
+     * Returns the number of endpoints in each replay state as of the last commit, without blocking. Endpoints that were
+     * never replayed are not counted. The map is empty while the VPN is not served.
      */
     Map<ReplayState, Integer> counts();
 

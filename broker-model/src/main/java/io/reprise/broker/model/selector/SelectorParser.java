@@ -115,7 +115,7 @@ public final class SelectorParser {
         Operand field = left.type() == Type.FIELD ? left : right;
         Operand other = left.type() == Type.FIELD ? right : left;
         Object value = other.expression() instanceof Literal literal ? literal.value() : null;
-        // A float literal equals every whole number that rounds to it.
+        // Float literals are not indexed, because one equals every whole number that rounds to it.
         return operator.text().equals("=") && field.type() == Type.FIELD && value != null && !(value instanceof Float)
                 ? Indexable.oneOf(test, field.start().unquoted(), Set.of(value))
                 : test;

@@ -22,7 +22,7 @@ public final class SempDefaults {
 
     private SempDefaults() {}
 
-    /** Returns a new list that knows the table's attributes of this kind of object. */
+    /** Returns a new attribute list that already accepts the file's attributes for this kind of object. */
     public static AttributeList listFor(String objectType) {
         AttributeList list = new AttributeList(objectType);
         of(objectType).forEach(list::declareForeign);

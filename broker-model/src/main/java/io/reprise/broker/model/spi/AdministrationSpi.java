@@ -24,10 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Administers a VPN, apart from what the singletons offer. Thread-safe. For the contracts, see {@link
- * VpnAdministration}.
- */
+/** Administers a VPN, except for what Routing, Replay and Redelivery offer. Thread-safe. For contracts, see {@link VpnAdministration}. */
 public interface AdministrationSpi {
     @Forwarded(STATUS)
     VpnView vpn();

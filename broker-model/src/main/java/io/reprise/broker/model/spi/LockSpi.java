@@ -2,11 +2,11 @@ package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.vpn.ClusterLock;
 
-/** A cluster lock under which queues can be changed, such that a former holder's changes are rejected. */
+/** A cluster lock whose holder can change queues. A change is rejected if its node has lost the lock meanwhile. */
 public interface LockSpi extends ClusterLock {
     /**
-     * Changes a queue, unless the lock's link or ownership epoch has ended. The change is never repeated at another owner, and the
-     * lock's next holder sees it. Blocks.
+     * Changes a queue, unless the lock was lost because the VPN changed owner or this node lost its connection to the
+     * owner. The change is never repeated at another owner, and the lock's next holder sees it. Blocks.
      */
     void change(QueueChange change);
 }

@@ -104,7 +104,7 @@ public final class QueuedPublisher implements Publisher {
         return request;
     }
 
-    /** If a request times out waiting for room, the rest of its batch has waited as long and is rejected too. */
+    /** Runs all queued requests. If one times out waiting for the commit queue, the rest have waited as long and are rejected too. */
     private void run(@Nullable Rejected refusal) {
         AtomicReference<@Nullable Rejected> rejection = new AtomicReference<>(refusal);
         List<Request> batch = takeAll(queue);

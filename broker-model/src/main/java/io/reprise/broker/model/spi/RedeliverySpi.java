@@ -12,7 +12,7 @@ import io.reprise.broker.model.vpn.Redelivery;
 public interface RedeliverySpi {
     String JNDI_NAME = Redelivery.JNDI_NAME + "!io.reprise.broker.model.spi.RedeliverySpi";
 
-    /** Binds a consumer under the endpoint's redelivery policy and the request's overrides. The flow outlives the singleton. */
+    /** Binds a consumer with the endpoint's redelivery policy and the request's overrides. The flow stays usable after the EJB stops. */
     ConsumerFlow bindFlow(Caller caller, BindRequest request);
 
     Browse browse(Caller caller, EndpointKind kind, String endpointName, String selector);

@@ -13,7 +13,7 @@ import java.util.Set;
 public interface RoutingSpi {
     String JNDI_NAME = Routing.JNDI_NAME + "!io.reprise.broker.model.spi.RoutingSpi";
 
-    /** Returns the plain object through which the caller publishes and settles messages. It outlives the singleton. */
+    /** Returns the plain (non-EJB) object through which the caller publishes and settles messages. It stays usable after the EJB stops. */
     VpnSpi open(Caller caller);
 
     VpnEndpoints endpoints(Caller caller);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles unexpected failures of the broker's own threads, such as an {@code OutOfMemoryError}. The work is restarted, or else the broker
- * reports that it is not alive. No method throws, and marking the broker needs no memory. Thread-safe.
+ * reports that it is not alive. No method throws, and marking the broker as not alive allocates no memory. Thread-safe.
  */
 public final class ThreadFailures {
     private static final System.Logger LOG = SafeLogger.of(ThreadFailures.class);
@@ -27,7 +27,7 @@ public final class ThreadFailures {
         require(work, restart);
     }
 
-    /** Runs a step without which the work would never continue. */
+    /** Runs a step that the work needs in order to continue. If the step throws, the work is reported as {@link #lost}. */
     public void require(String work, Runnable step) {
         try {
             step.run();
@@ -42,7 +42,7 @@ public final class ThreadFailures {
         log(work, " failed and cannot be restarted; restart the server", cause);
     }
 
-    /** Returns a failed check once any work is lost. */
+    /** Returns a failed health check once any work has been reported as {@link #lost}. */
     public Optional<HealthCheck> check() {
         return Optional.ofNullable(lostWork)
                 .map(work -> new HealthCheck("threads", false, work + " failed; restart the server"));

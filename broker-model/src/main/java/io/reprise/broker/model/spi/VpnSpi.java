@@ -32,7 +32,7 @@ public interface VpnSpi extends DeliverySettler {
 
     List<Xid> preparedBranches();
 
-    /** Throws at once during an outage, in which other calls would wait for {@code publishTimeout}. A failover is not an outage. */
+    /** Throws at once if the VPN is unavailable, where other calls would wait for {@code publishTimeout}. A failover does not throw. */
     void requireAvailable();
 
     Message requirePublish(Message message);

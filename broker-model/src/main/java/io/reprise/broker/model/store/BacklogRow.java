@@ -64,7 +64,7 @@ public class BacklogRow extends CheckpointRow {
         return endpointId;
     }
 
-    /** Returns the number of the endpoint's backlog; each replay starts new ones [LOG.md L22]. */
+    /** Returns which of the endpoint's backlogs the row belongs to. Each replay starts new backlogs [LOG.md L22]. */
     public long generation() {
         return generation;
     }

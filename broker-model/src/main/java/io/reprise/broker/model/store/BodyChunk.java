@@ -8,7 +8,7 @@ import java.io.Serializable;
 
 /**
  * A chunk of a large message body or prepared branch. The sender's thread stores it first, and it takes effect only
- * when a log entry refers to it [LOG.md L4]. The database also records its creation time.
+ * when a committed {@link LogEntry} refers to it [LOG.md L4]. The database also records its creation time.
  */
 @Entity
 @Table(name = "body_chunk")

@@ -3,7 +3,7 @@ package io.reprise.broker.model.store;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 
-/** The point from which recovery reads the log, and the VPN's totals at the checkpoint [LOG.md L15]. */
+/** The commit from which a restart reads the {@link LogEntry} rows, and the VPN's totals at the checkpoint [LOG.md L15]. */
 @Entity
 @Table(name = "checkpoint")
 public class Checkpoint extends CheckpointRow {
@@ -61,7 +61,7 @@ public class Checkpoint extends CheckpointRow {
         this.newestLoggedMsgId = newestLoggedMsgId;
     }
 
-    /** Returns the oldest commit that some checkpoint row lacks. Only earlier entries may be deleted. */
+    /** Returns the oldest commit that the checkpoint does not fully reflect. Only earlier log entries may be deleted. */
     public long tailFrom() {
         return tailFrom;
     }
@@ -111,7 +111,7 @@ public class Checkpoint extends CheckpointRow {
         return newestLoggedMsgId;
     }
 
-    /** If a topic's newest message has an id above this one, that message is still in the log [LOG.md L28]. */
+    /** Bounds the history of live subscribers: if a topic's newest message has a higher id, it has not been deleted [LOG.md L28]. */
     public long historyFloor() {
         return historyFloor;
     }

@@ -2,7 +2,7 @@ package io.reprise.broker.model.store;
 
 import jakarta.persistence.MappedSuperclass;
 
-/** A row that contains the state that the log had produced up to a commit [LOG.md L15]. */
+/** A row of a checkpoint: part of a VPN's state as it was after a given commit ({@link LogEntry}) [LOG.md L15]. */
 @MappedSuperclass
 public abstract class CheckpointRow extends VpnRow {
     private long asOf;

@@ -6,7 +6,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** The checkpoint of one client session's records. */
+/** The stored state of one client session, such as an MQTT session, as of the last checkpoint. */
 @Entity
 @Table(name = "client_session")
 @IdClass(ClientSessionRow.Key.class)

@@ -55,7 +55,7 @@ public class EndpointTotal extends CheckpointRow {
         return sizeBytes;
     }
 
-    /** Returns the encoded ids up to which messages may have been delivered [LOG.md L24]; empty if none. */
+    /** Returns, encoded, the highest id per priority that may have been delivered without a record [LOG.md L24]; empty if none. */
     public byte[] horizons() {
         return horizons;
     }

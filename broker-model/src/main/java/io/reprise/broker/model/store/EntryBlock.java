@@ -6,7 +6,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** A sparse index block: how much of each log entry in a range is still referenced [LOG.md L16, L17]. */
+/** One block of the index of {@link LogEntry} rows: how much of each row in a range of commits is still in use [LOG.md L16, L17]. */
 @Entity
 @Table(name = "entry_block")
 @IdClass(EntryBlock.Key.class)

@@ -8,8 +8,8 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of a VPN's log, written as one row in one commit [LOG.md L1, L7, L11]. The primary key fences former
- * owners, because two owners cannot both insert the same commit number.
+ * One entry of a VPN's storage log: the row that holds all changes and messages of one commit [LOG.md L1, L7, L11]. The
+ * primary key fences former owners, because two owners cannot both insert the same commit number.
  */
 @Entity
 @Table(name = "log_entry")
@@ -85,7 +85,7 @@ public class LogEntry extends VpnRow {
         return commitNo;
     }
 
-    /** Returns the ownership epoch in which the entry was written. */
+    /** Returns the {@link VpnOwner} epoch (period of ownership) in which the entry was written. */
     public long epoch() {
         return epoch;
     }

@@ -55,7 +55,7 @@ public class PreparedBranch extends CheckpointRow {
         return bqual;
     }
 
-    /** Returns the commit number of the prepare entry, or 0 if the row holds a heuristic outcome. */
+    /** Returns the commit number of the {@link LogEntry} that prepared the branch, or 0 if the row holds a heuristic outcome. */
     public long prepareCommitNo() {
         return prepareCommitNo;
     }

@@ -3,7 +3,7 @@ package io.reprise.broker.model.store;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 
-/** The configuration of a VPN's replay log. A VPN has at most one, and its messages are stored in the log entries. */
+/** The configuration of a VPN's replay log. A VPN has at most one, and its messages are stored in {@link LogEntry} rows. */
 @Entity
 @Table(name = "replay_log")
 public class ReplayLogEntity extends SettingsRow {

@@ -4,8 +4,8 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 
 /**
- * The current owner of a VPN. A takeover increments the epoch. Every write transaction except the log append updates
- * this row first, and so detects that its broker has lost the VPN [LOG.md L7, L8].
+ * The broker that currently owns a VPN. A takeover increments the epoch. Every write transaction except the insert of a
+ * {@link LogEntry} updates this row first, and so detects that its broker has lost the VPN [LOG.md L7, L8].
  */
 @Entity
 @Table(name = "vpn_owner")
@@ -14,7 +14,7 @@ public class VpnOwner extends VpnRow {
     /** The ownership epoch, starting at 1. */
     private long epoch;
 
-    /** Every write transaction but a log append increments this, so a decrease reveals lost commits [LOG.md L9]. */
+    /** Every write transaction but a {@link LogEntry} insert increments this, so a decrease reveals lost commits [LOG.md L9]. */
     private long touch;
 
     private String node = "";

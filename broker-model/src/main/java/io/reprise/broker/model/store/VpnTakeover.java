@@ -7,8 +7,8 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 
 /**
- * Records a change of owner and the opening entry that it wrote. Opening entries are never deleted, because their
- * commit numbers are the only ones that a former owner could still try to insert [LOG.md L7].
+ * Records a change of owner and the first {@link LogEntry} that the new owner wrote. Such entries are never deleted,
+ * because their commit numbers are the only ones that a former owner could still try to insert [LOG.md L7].
  */
 @Entity
 @Table(name = "vpn_takeover")

@@ -129,7 +129,7 @@ public interface Broker {
 
     /**
      * Stops the broker. It stops delivering messages, waits up to {@code drain} for settlements in progress, and then
-     * stops the committers and closes the connections. The last adapter to stop calls it [LOG.md L29]. Idempotent.
+     * stops the commit threads and closes the connections. The last adapter to stop calls it [LOG.md L29]. Idempotent.
      */
     void close(Duration drain);
 }

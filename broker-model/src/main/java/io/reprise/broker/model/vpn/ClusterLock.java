@@ -8,14 +8,14 @@ public interface ClusterLock extends AutoCloseable {
     interface Holder {
         Holder NONE = () -> {};
 
-        /** The lock has ended, because the VPN has changed its owner or this node has lost its link to it. */
+        /** The lock has ended, because the VPN has changed its owner or this node has lost its connection to the owner. */
         void lost();
 
         /** Another caller wants the lock. */
         default void demanded(String demand) {}
     }
 
-    /** Returns the work unit, which now fails with {@code DELIVERY_LOST} if the lock has been lost. */
+    /** Ties the work unit to this lock and returns it. Its commit fails with {@code DELIVERY_LOST} if the lock has been lost. */
     WorkUnit fence(WorkUnit unit);
 
     /** Releases the lock, and waits until another node can take it. Idempotent; never throws. */

@@ -10,13 +10,14 @@ import java.util.concurrent.Executor;
  */
 public interface Coordination {
     /**
-     * Takes a lock, unless it is held. The VPN's owner keeps it in memory, so it ends with the ownership epoch and with this node's link.
+     * Takes a lock, unless it is held. The VPN's owner keeps it in memory, so it is lost when the VPN is taken over or
+     * reopened, or this node loses its connection to the owner.
      *
      * @param demand passed to the current holder, which may then release the lock; empty to leave the holder alone
      */
     Optional<ClusterLock> tryLock(String vpnName, String name, String demand, ClusterLock.Holder holder);
 
-    /** Returns a number that changes whenever a node may have left work unfinished: with each ownership epoch and each ended link. */
+    /** Returns a number that changes whenever a node may have left work unfinished: at each takeover, reopening or node disconnect. */
     long term(String vpnName);
 
     /** Returns an executor for calls that wait for an owner. */

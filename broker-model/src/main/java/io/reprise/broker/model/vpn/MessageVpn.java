@@ -45,10 +45,10 @@ public interface MessageVpn extends Settler {
     }
 
     /**
-     * Commits the unit atomically in the next log entry: either all its messages are stored and all its deliveries
-     * acknowledged, or none are. Blocks until the outcome is known. If a delivery has been requeued, or was made in an
-     * earlier ownership epoch, the unit is rejected with {@code DELIVERY_LOST}. If a replay, purge or deletion removed
-     * its message, the acknowledgement succeeds without effect.
+     * Stores the work unit atomically in the VPN's next commit: either all its messages are stored and all its
+     * deliveries acknowledged, or none are. Blocks until the outcome is known. If a delivery has been requeued, or was
+     * made before the VPN was last taken over or reopened, the unit is rejected with {@code DELIVERY_LOST}. If a
+     * replay, purge or deletion removed its message, the acknowledgement succeeds without effect.
      *
      * @return stored; rejected, in which case nothing has changed and the deliveries are still in flight; or unknown
      *     after {@code publishTimeout} or a lost database connection. These cases never throw
@@ -191,6 +191,6 @@ public interface MessageVpn extends Settler {
     @Deprecated
     EndpointAdministration endpoints();
 
-    /** Returns the operations on direct messages, live subscriptions, and retained and recent messages. */
+    /** Returns the operations on direct messages, subscriptions without a queue, and retained and recent messages. */
     LiveSubjects live();
 }

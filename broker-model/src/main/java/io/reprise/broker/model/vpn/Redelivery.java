@@ -13,7 +13,7 @@ import io.reprise.broker.model.management.EndpointMessages;
 public interface Redelivery {
     String JNDI_NAME = "java:global/broker-ear/broker-ejb/Redelivery";
 
-    /** Binds a consumer under the endpoint's redelivery policy and the request's overrides. The flow outlives the singleton. */
+    /** Binds a consumer with the endpoint's redelivery policy and the request's overrides. The flow stays usable after the EJB stops. */
     Flow bind(Caller caller, BindRequest request);
 
     /** Reads an endpoint's messages without consuming them. An empty selector matches all messages. */

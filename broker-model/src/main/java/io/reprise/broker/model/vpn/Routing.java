@@ -14,7 +14,7 @@ import java.util.Set;
 public interface Routing {
     String JNDI_NAME = "java:global/broker-ear/broker-ejb/Routing";
 
-    /** Returns the plain object through which the caller publishes and settles messages. It outlives the singleton. */
+    /** Returns the plain (non-EJB) object through which the caller publishes and settles messages. It stays usable after the EJB stops. */
     MessageVpn connect(Caller caller);
 
     /** Returns the operations on the durable queues and topic endpoints, restricted by the caller's permissions. */
@@ -22,7 +22,7 @@ public interface Routing {
 
     /**
      * Creates a durable subscription, or recreates it empty if its topic or selector differs [JMS 3.1 §8.3.3]. Refused with
-     * {@code NOT_ALLOWED} if that would affect a bound consumer, or if the existing one is shared differently.
+     * {@code NOT_ALLOWED} if that would affect a bound consumer, or if only one of the existing and the requested subscription is shared.
      */
     void subscribe(Caller caller, DurableSubscription subscription);
 

@@ -53,8 +53,8 @@ class MessageCodecTest {
     }
 
     /**
-     * The checksum is in the entry's directory, not in the encoded message. A flipped bit may therefore decode as a
-     * different message, but must not cause any other exception.
+     * The checksum is stored beside the encoded message, not in it. A flipped bit may therefore decode as a different
+     * message, but must not cause any other exception.
      */
     @Property(tries = 60)
     void flippedBitDecodesOrIsRejectedAsMalformed(@ForAll("messages") Message message) {
@@ -98,7 +98,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void originAndEnvelopeCountForQuotas() {
+    void noLocalClientIdAndProtocolEnvelopeCountForQuotas() {
         Message message = Message.to(TopicName.of("a"))
                 .text("bc")
                 .origin("def")

@@ -52,7 +52,7 @@ class ReplicationGroupMsgIdTest {
     }
 
     @Test
-    void comparesOnlyIdsOfTheSameOrigin() {
+    void comparesOnlyIdsWithTheSameVpnPrefix() {
         ReplicationGroupMsgId first = new ReplicationGroupMsgId(7, 1);
 
         assertThat(new ReplicationGroupMsgId(7, 2).isAfter(first)).isTrue();

@@ -13,7 +13,7 @@ public final class Seeds {
     /** Returns the seed, which is constant within a JVM, and prints the option that reproduces it. */
     public static long seed() {
         long seed = parse(System.getProperty(PROPERTY, "1"));
-        // Standard output is the channel between a child JVM and its test.
+        // Not System.out, which a child JVM uses to communicate with its test.
         System.err.println("Random seed: -D" + PROPERTY + "=" + seed);
         return seed;
     }

@@ -7,7 +7,7 @@ package io.reprise.broker.model.spi.consumer;
 public interface ConsumerConnection {
 
     /**
-     * Opens a {@link RemoteSession}, or an ordinary session if the flow is a live subscription.
+     * Opens a {@link RemoteSession}, or an ordinary session if the flow is a live subscription (one without a queue).
      *
      * @throws io.reprise.broker.model.error.BrokerException if the flow has ended
      */

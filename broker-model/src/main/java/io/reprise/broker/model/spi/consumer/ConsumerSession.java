@@ -24,15 +24,15 @@ public interface ConsumerSession extends AutoCloseable {
     Delivery takeNow(BooleanSupplier timedOut);
 
     /**
-     * Announces that the caller takes further messages as soon as it has acknowledged the latest one. A session of another node's VPN then
-     * fetches them during that commit, and {@link #takeNow} may return null while they are on their way.
+     * Requests read-ahead: the caller will take more messages as soon as it has acknowledged the latest one. If another node owns the VPN,
+     * the session then fetches them during that commit, and {@link #takeNow} may return null while they are on their way.
      *
      * @return whether the caller must call {@link #cancelWait} when it stops taking messages
      */
     boolean takeAhead();
 
     /**
-     * Records that application code gets the message now, so that a failure or crash counts as an attempt. May wait for the log.
+     * Records that application code gets the message now, so that a failure or crash counts as an attempt. May wait for a database write.
      *
      * @return false if the message was removed or the session was closed; release the delivery without showing it
      * @throws io.reprise.broker.model.error.BrokerException if the attempt cannot be recorded; release the delivery
@@ -41,7 +41,7 @@ public interface ConsumerSession extends AutoCloseable {
 
     /**
      * Like {@link #present}, for the first message of a transaction that {@link #extendBatch} may add to. A message
-     * that has failed before or is {@linkplain Delivery#doubted doubted} is never batched with others.
+     * that has failed before or is {@linkplain Delivery#doubted possibly seen} is never batched with others.
      */
     boolean beginBatch(Delivery taken);
 
@@ -55,8 +55,8 @@ public interface ConsumerSession extends AutoCloseable {
     Delivery extendBatch(Delivery previous);
 
     /**
-     * Presents a taken message as the next one of a batch. If a batch of two or more messages fails in any way, no attempt is counted and
-     * its messages become {@linkplain Delivery#doubted doubted}.
+     * Presents a taken message as the next one of a batch. If a batch of two or more messages fails in any way, no
+     * attempt is counted and its messages are marked as {@linkplain Delivery#doubted possibly seen}.
      *
      * @return false if the message cannot join; release it
      */

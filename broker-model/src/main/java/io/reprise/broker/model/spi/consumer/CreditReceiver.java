@@ -50,10 +50,10 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
 
     private volatile boolean sessionClosed;
 
-    /** While the handler has a delivery, new credit needs no signal: the loop reads the credit next. */
+    /** True while the handler has a delivery. New credit then need not wake the delivery loop, which reads the credit next anyway. */
     private volatile boolean handling;
 
-    /** Whether the session may be registered for a wake-up. Confined to the loop. */
+    /** Whether the session may be registered for a wake-up. Used only by the delivery loop. */
     private boolean waiting;
 
     CreditReceiver(
@@ -146,8 +146,8 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
      * Settles a delivery. Failing or rejecting one that has reached neither application code nor a remote client only
      * releases it.
      *
-     * @return for {@code ACCEPT}, the outcome of the commit; after a rejection the delivery is still unsettled.
-     *     Otherwise as {@link DeliverySettler#fail}
+     * @return for {@code ACCEPT}, the outcome of the commit; if the commit is rejected, the delivery is still
+     *     unsettled. Otherwise as {@link DeliverySettler#fail}
      */
     public PendingOutcome settle(long token, Outcome outcome) {
         Delivery delivery = session.find(token);
@@ -172,7 +172,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         session.close();
     }
 
-    /** Ends the loop without a callback. */
+    /** Stops the delivery loop without calling the handler. */
     void stop() {
         ended.set(true);
     }
@@ -304,7 +304,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         }
     }
 
-    /** The broker wakes one session per message, so a wake-up that is not used must be passed on. */
+    /** Stops waiting for a message. The broker wakes one session per message, so it must be able to wake another one instead. */
     private void cancelWait() {
         if (waiting) {
             waiting = false;

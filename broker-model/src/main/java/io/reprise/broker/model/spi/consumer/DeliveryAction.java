@@ -1,6 +1,6 @@
 package io.reprise.broker.model.spi.consumer;
 
-/** An action of a {@link ConsumerSession}. Cluster links carry the ordinal, so add constants at the end. */
+/** An action on a delivery of a {@link ConsumerSession}. Cluster nodes exchange the ordinal, so add constants at the end. */
 public enum DeliveryAction {
     /** Returns the message to its endpoint without counting an attempt. */
     RELEASE(true),
@@ -10,15 +10,15 @@ public enum DeliveryAction {
      * delivery turns out to be committed.
      */
     FAIL(true),
-    /** As {@link #RELEASE}, but from its third release by this session the message returns only after a second. */
+    /** As {@link #RELEASE}, but once this session has released the message three times, each redelivery is delayed by a second. */
     RELEASE_WITH_BACKOFF(true),
-    /** Releases the message, and does not deliver it to this session again. It expires if it is due. */
+    /** Releases the message, and does not deliver it to this session again. It expires if its time is up. */
     WITHHOLD(true),
     /** The consumer of a {@link RemoteSession} accepted the delivery in an unfinished transaction. It fails if the connection ends first. */
     ENLIST(false),
     /** The protocol of a {@link RemoteSession} resumes the delivery (MQTT QoS 2), so a lost connection only releases it. */
     EXEMPT(false),
-    /** The consumer's node is gone. Further attempts are recorded before they start, as after a crash [LOG.md L24]. */
+    /** The consumer's cluster node is gone. As after a crash, each further attempt is stored before it is delivered [LOG.md L24]. */
     SUSPECT(false);
 
     private final boolean settles;

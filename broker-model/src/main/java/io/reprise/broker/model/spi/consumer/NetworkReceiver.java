@@ -15,7 +15,7 @@ public final class NetworkReceiver extends CreditReceiver {
 
     private final ConsumerSession session;
 
-    /** Null for a live subscription, whose messages are never settled or redelivered. */
+    /** Null for a subscription without a queue, whose messages are never settled or redelivered. */
     private final @Nullable RemoteSession remote;
 
     private final Set<NetworkReceiver> connectionReceivers;

@@ -9,12 +9,12 @@ package io.reprise.broker.model.spi.consumer;
 public interface RemoteSession extends ConsumerSession {
 
     /**
-     * Reports the consumer's current credit, so that a session of another node's VPN can fetch that many messages. Does not block.
+     * Reports the consumer's current credit, so that the session can fetch that many messages if another node owns the VPN. Does not block.
      *
      * @param drain whether the credit lapses when no message is available
      */
     void request(int credit, boolean drain);
 
-    /** Whether {@link #takeNow} returned null only because the VPN's owner has not answered the request yet. */
+    /** Whether {@link #takeNow} returned null only because the node that owns the VPN has not answered the request yet. */
     boolean isFetching(boolean drain);
 }

@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts and logs events. There is one per broker: {@code broker.shared(Events.class, Events::new)}. Thread-safe. The
- * committer must not call it, because it writes to the server log.
+ * Counts and logs events. There is one per broker: {@code broker.shared(Events.class, Events::new)}. Thread-safe. A
+ * VPN's commit thread must not call it, because writing to the server log can block.
  */
 public final class Events {
     private static final System.Logger LOG = SafeLogger.of(Events.class);

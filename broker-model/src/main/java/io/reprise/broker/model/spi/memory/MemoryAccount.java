@@ -4,13 +4,13 @@ import java.util.concurrent.Executor;
 
 /**
  * Tracks one buffer's share of the {@link MemoryBudget}, and how long its client has made no progress. Thread-safe.
- * Methods may be called under the holder's lock unless they say otherwise.
+ * Methods may be called under the lock of the buffer's owner (the {@link MemoryHolder}) unless they say otherwise.
  */
 public final class MemoryAccount implements AutoCloseable {
     /** A client makes progress when it consumes this many bytes, or empties its buffer. */
     public static final long PROGRESS_BYTES = 64 * 1024;
 
-    /** A delay that a busy broker may have caused is divided by this factor. */
+    /** Time without progress is divided by this factor if a busy broker, rather than the client, may be the cause. */
     private static final int BROKER_DELAY_DIVISOR = 50;
 
     private final MemoryBudget budget;
@@ -54,7 +54,7 @@ public final class MemoryAccount implements AutoCloseable {
         }
     }
 
-    /** Holds a shared object until {@link #drop}, which must be called even after {@link #close}. */
+    /** Counts an object shared with other accounts until {@link #drop}, which must be called even after {@link #close}. */
     public synchronized void hold(SharedBytes shared) {
         fallBehind();
         sharedBytes += shared.bytes();
@@ -146,7 +146,7 @@ public final class MemoryAccount implements AutoCloseable {
         budget.shrinkCaches();
     }
 
-    /** Makes this holder free its memory, and counts the event. The caller must hold no lock. */
+    /** Disconnects the client or shrinks the cache, to free memory. Disconnects are counted. The caller must hold no lock. */
     public void shed(String reason) {
         if (use == MemoryUse.CACHE) {
             holder.shed(reason);

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 /**
  * The memory that the buffers of all protocols and VPNs of one broker may hold together. When it is exceeded, caches
  * shrink first. Then the slowest client loses its direct messages and, if that is not enough, its subscription or
- * connection; it is then <em>shed</em>. Thread-safe.
+ * connection. Ending a client in this way is called <em>shedding</em> it. Thread-safe.
  */
 public final class MemoryBudget {
     public static final String SETTING = "reprise.engine.memoryBudget";
@@ -87,7 +87,7 @@ public final class MemoryBudget {
         return account;
     }
 
-    /** Opens an account for a holder that has no messages to drop and is itself the cause of any delay. */
+    /** Opens an account for a client with no messages to drop. Any delay counts as the client's fault, and {@code shed} disconnects it. */
     public MemoryAccount open(MemoryUse use, Consumer<String> shed) {
         return open(use, new Shedder(shed));
     }
@@ -101,7 +101,7 @@ public final class MemoryBudget {
         return new MemoryAccount(this, MemoryUse.QUEUED, new Shedder(reason -> {}));
     }
 
-    /** Raises a default limit to twice the size that another setting gives to a buffer, so that this size can be used. */
+    /** Raises the limit to at least twice a buffer size that another setting allows, so that it fits. A configured limit is not raised. */
     public void allowFor(long bufferBytes) {
         if (!configured) {
             limitBytes.accumulateAndGet(2 * bufferBytes, Math::max);
@@ -172,7 +172,7 @@ public final class MemoryBudget {
         return limitBytes() / 8 * 7;
     }
 
-    /** Caches over their share never disconnect a client, and queued work leaves clients five eighths of the budget. */
+    /** Sheds clients if they exceed the budget minus queued work and caches (up to their share). They may always use five eighths. */
     private void shedClients() {
         long otherBytes = Math.min(usedBytes(MemoryUse.CACHE), cacheShareBytes()) + usedBytes(MemoryUse.QUEUED);
         long allowedBytes = Math.max(limitBytes() - otherBytes, limitBytes() / 8 * 5);

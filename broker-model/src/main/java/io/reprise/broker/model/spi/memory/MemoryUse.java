@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /** The purpose of a buffer, which determines how it is treated when the budget is exhausted; see docs/memory.md. */
 public enum MemoryUse {
-    /** Messages that wait for live subscribers. */
+    /** Messages that wait for live subscribers (topic subscribers without a queue). */
     LIVE(Duration.ofMillis(100)),
     /** Encoded data that a connection has not taken yet. */
     OUTBOUND(Duration.ofMillis(100)),

@@ -19,7 +19,7 @@ public final class MessageMemory {
                         + length(message.contentType())
                         + length(message.closure()));
         for (Map.Entry<String, Object> property : message.properties().entrySet()) {
-            // A character may take two bytes, of which the size has counted one.
+            // A character may take two bytes of heap, and sizeBytes() has counted only one.
             bytes += PROPERTY_OVERHEAD_BYTES + (property.getValue() instanceof String text ? text.length() : 0);
         }
         return (int) Math.min(bytes, Integer.MAX_VALUE);

@@ -14,10 +14,10 @@ import java.util.concurrent.Executor;
 final class ReaderGate {
     private static final System.Logger LOG = SafeLogger.of(ReaderGate.class);
 
-    /** A reader below this size may use the last quarter of the share, and others are shed to make room for it. */
+    /** Only a reader holding less than this may use the last quarter of that half. Stalled readers are shed to make room for it. */
     private static final long SMALL_READER_BYTES = 1 << 20;
 
-    /** A reader stalled for this many stall thresholds is shed without waiting for others to make room. */
+    /** A reader stalled for this multiple of {@link MemoryUse#stallNanos} is shed at once, without waiting for others to free memory. */
     private static final int LONG_STALL_FACTOR = 10;
 
     private final MemoryBudget budget;
