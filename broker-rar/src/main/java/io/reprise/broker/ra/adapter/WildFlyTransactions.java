@@ -34,7 +34,7 @@ final class WildFlyTransactions implements TransactionHost {
     private final InstantSource clock;
     private final Map<String, Raised> byRecord = new HashMap<>();
 
-    /** @param checked false until the first check, at which the record may not have been written yet */
+    /** @param checked false until the first periodic check, which keeps the alarm because WildFly may not have written the record yet */
     private record Raised(String vpnName, boolean checked) {}
 
     WildFlyTransactions(Alarms alarms, AdapterExecutor executor, InstantSource clock) {
@@ -48,7 +48,7 @@ final class WildFlyTransactions implements TransactionHost {
         return isJvmExiting() || WildFlyHost.isSuspended();
     }
 
-    /** The jmx subsystem stops early in a shutdown. Removing a hook that was never added does nothing, or fails while the JVM exits. */
+    /** Needed because JMX stops early in a shutdown. Removing a hook that was never added returns false, but throws while the JVM exits. */
     private static boolean isJvmExiting() {
         try {
             return Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
@@ -78,7 +78,7 @@ final class WildFlyTransactions implements TransactionHost {
         byRecord.put(record, new Raised(vpnName, false));
     }
 
-    /** The global transaction id begins with the five numbers of the record's id. */
+    /** Returns the id of the branch's record in the transaction log, whose five numbers begin the global transaction id. */
     private static String recordOf(BranchId branch) {
         ByteBuffer id = ByteBuffer.wrap(branch.getGlobalTransactionId());
         return LongStream.of(id.getLong(), id.getLong(), id.getInt(), id.getInt(), id.getInt())

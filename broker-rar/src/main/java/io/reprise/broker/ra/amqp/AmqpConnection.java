@@ -146,7 +146,7 @@ final class AmqpConnection {
         wire.runBlocking(stopLinks());
     }
 
-    /** Returns the blocking part of the clean-up. */
+    /** Stops all links, and returns the part of their clean-up that blocks. */
     private Runnable stopLinks() {
         List<AmqpLink<?>> all = List.copyOf(links);
         all.forEach(AmqpLink::stop);

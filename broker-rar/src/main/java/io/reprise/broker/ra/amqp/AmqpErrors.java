@@ -66,7 +66,7 @@ final class AmqpErrors {
         };
     }
 
-    /** A peer's frames may be as small as 512 bytes. */
+    /** Shortens an error description to fit into one frame, which a peer may limit to 512 bytes. */
     private static String shortened(String text) {
         byte[] bytes = text.getBytes(UTF_8);
         return new String(bytes, 0, Math.min(bytes.length, 330), UTF_8);

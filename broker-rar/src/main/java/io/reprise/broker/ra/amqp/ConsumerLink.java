@@ -26,7 +26,7 @@ import org.apache.qpid.protonj2.types.transactions.TransactionalState;
 import org.apache.qpid.protonj2.types.transport.DeliveryState;
 import org.jspecify.annotations.Nullable;
 
-/** Delivers messages from a queue, a subscription or a live stream, and translates the client's outcomes. */
+/** Delivers messages from a queue, a topic endpoint or a subscription without a queue, and translates the client's outcomes. */
 final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
     private static final System.Logger LOG = SafeLogger.of(ConsumerLink.class);
 
@@ -190,7 +190,7 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
         });
     }
 
-    /** AMQP cannot refuse an outcome. Closing the connection returns the message, marked as possibly seen. */
+    /** Disconnects if an acceptance was not stored, as AMQP cannot refuse one. The message is requeued, marked as possibly seen. */
     private void requireAcknowledged(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Rejected rejected) {
             wire.disconnect(CloseReason.UNAVAILABLE, "An acknowledgement was not stored: " + rejected.text());

@@ -26,7 +26,7 @@ final class EngineFilter implements EngineHandler {
         this.transport = transport;
     }
 
-    /** Frames are read from the last handler to the first, which consumes them, so the filter goes second. */
+    /** Adds the filter as the second handler. Incoming frames pass from the last handler to the first, which consumes them. */
     static void install(Engine engine, AmqpTransport transport) {
         EngineHandler performatives = engine.pipeline().first();
         engine.pipeline()
@@ -44,13 +44,13 @@ final class EngineFilter implements EngineHandler {
             return;
         }
         if (frame.getBody() instanceof Flow flow && flow.hasHandle()) {
-            // The engine wakes all links of a reopened session window only for a flow without a handle.
+            // When the session window reopens, protonj2 wakes all links only if the flow frame has no link handle.
             context.fireRead(envelopes.take(flow.copy().clearHandle().setEcho(false), frame.getChannel(), null));
         }
         context.fireRead(frame);
     }
 
-    /** The engine would silently ignore these fields [AMQP 1.0 §2.6.13]. */
+    /** Whether the frame asks to resume a link, which protonj2 would silently ignore [AMQP 1.0 §2.6.13]. */
     private static boolean resumesLink(@Nullable Performative performative) {
         if (performative instanceof Attach attach) {
             return attach.getUnsettled() != null && !attach.getUnsettled().isEmpty();
@@ -58,7 +58,7 @@ final class EngineFilter implements EngineHandler {
         return performative instanceof Transfer transfer && transfer.getResume();
     }
 
-    /** The engine closes on its own only when it rejects a frame. That close is logged and sent like any other. */
+    /** protonj2 sends a close frame itself only when it rejects a frame. Replaces that with the broker's usual, logged disconnect. */
     @Override
     public void handleWrite(EngineHandlerContext context, OutgoingAMQPEnvelope frame) {
         if (frame.getBody() instanceof Close close) {

@@ -30,7 +30,7 @@ final class LocalTransaction {
         this.connection = connection;
     }
 
-    /** Adds a message and takes over its reservation. A refusal also prevents the commit, because clients do not wait for transacted sends. */
+    /** Adds a message and takes over its reserved bytes. A refused one also fails the commit: clients do not await transacted sends. */
     void publish(Supplier<Message> decoder, long bytes) {
         reservedBytes += bytes;
         try {
@@ -39,7 +39,7 @@ final class LocalTransaction {
                 throw new BrokerException(
                         ErrorCode.DIRECT_IN_TRANSACTION, "A direct message cannot be sent in a transaction");
             }
-            // In a cluster this check could block the event loop. The commit makes it in any case.
+            // In a cluster, checking the publish permission could block the event loop. The commit checks it anyway.
             boolean clustered = connection
                     .transport()
                     .wire()
@@ -67,7 +67,7 @@ final class LocalTransaction {
     void commit(Runnable committed, Consumer<ErrorCondition> rolledBack) {
         connection.commits().track(submit(), reservedBytes, outcome -> {
             if (outcome instanceof CommitOutcome.Rejected rejected) {
-                // Qpid JMS would report the condition amqp:transaction:rollback as "in doubt".
+                // Use the broker's error condition: Qpid JMS would report amqp:transaction:rollback as "in doubt".
                 rollback(() -> rolledBack.accept(AmqpErrors.of(rejected.code(), "Rolled back: " + rejected.text())));
             } else {
                 complete(true);
@@ -85,7 +85,7 @@ final class LocalTransaction {
                 : connection.publisher().submit(unit);
     }
 
-    /** Reports when the accepted messages are back on their endpoints, so that the client receives them first again. */
+    /** Rolls back, and calls {@code done} once the accepted messages are requeued, so that they are redelivered before newer ones. */
     void rollback(Runnable done) {
         complete(false);
         connection.commits().afterAll(done);

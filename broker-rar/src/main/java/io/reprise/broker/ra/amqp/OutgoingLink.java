@@ -109,7 +109,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
         if (!isActive()) {
             return;
         }
-        // The engine still reports a drained link as sendable.
+        // Check the credit too, because protonj2 still reports a drained link as sendable.
         while (!queue.isEmpty() && proton.getCredit() > 0 && proton.isSendable()) {
             transfer(queue.element());
         }

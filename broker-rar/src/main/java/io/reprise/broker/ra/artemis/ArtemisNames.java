@@ -18,7 +18,7 @@ public final class ArtemisNames {
         return name.startsWith(TOPIC_PREFIX) ? name.substring(TOPIC_PREFIX.length()) : name;
     }
 
-    /** Removes {@code jms.topic.} only where Reprise replaces Artemis; other subscriptions may rely on it. */
+    /** Removes the prefix {@code jms.topic.}, but only with {@code reprise.mode=replace}. Otherwise subscriptions may rely on it. */
     public static String topic(String name) {
         boolean address = name.startsWith(TOPIC_PREFIX) && "replace".equals(System.getProperty("reprise.mode"));
         return address ? withoutPrefix(name) : name;

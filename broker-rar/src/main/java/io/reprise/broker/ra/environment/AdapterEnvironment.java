@@ -11,7 +11,7 @@ public record AdapterEnvironment(
         ServerTransactions transactions,
         Executor shortTasks,
         InstantSource clock) {
-    /** Runs short tasks serially, so that thousands of outcomes a second do not each need a JCA work. */
+    /** Runs short tasks one after another, so that thousands of commit callbacks a second do not each need a JCA {@code Work}. */
     public AdapterEnvironment(
             EngineAccess engine, AdapterExecutor executor, ServerTransactions transactions, InstantSource clock) {
         this(engine, executor, transactions, new SerialExecutor(executor::execute), clock);

@@ -97,7 +97,7 @@ public final class EngineAccess {
         return new BrokerVpnAccess(this::broker, () -> sharedState().branches(), name);
     }
 
-    /** Closes the engine unless another adapter uses it. Running deliveries get {@code drain} [LOG.md L29]. */
+    /** Closes the engine unless another adapter uses it. Running deliveries may take up to {@code drain} to finish [LOG.md L29]. */
     public void close(Duration drain) {
         if (connected == null) {
             lookUpBeforeClose();
@@ -149,7 +149,7 @@ public final class EngineAccess {
         }
     }
 
-    /** A deployment that failed half-way may have started an engine that no adapter has found to close. */
+    /** Looks for the engine once more: a deployment that failed half-way may have started one that would otherwise never be closed. */
     private void lookUpBeforeClose() {
         try {
             onEngineFound(lookup.locator().engine());

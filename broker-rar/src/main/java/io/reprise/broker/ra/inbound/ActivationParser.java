@@ -185,7 +185,7 @@ final class ActivationParser {
                 live());
     }
 
-    /** Returns the live subscription, if any. Setting any live property makes the bean a live subscriber. */
+    /** Returns the live (queueless) topic subscription, if any. Setting any of its properties makes the bean a live subscriber. */
     private Optional<LiveSubscriptionSpec> live() {
         boolean liveOptionSet = rawProperties.text(SNAPSHOT).isPresent()
                 || rawProperties.text(HISTORY).isPresent()

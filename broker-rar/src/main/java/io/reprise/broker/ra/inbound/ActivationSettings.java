@@ -29,7 +29,7 @@ public record ActivationSettings(
         Setup setup,
         List<String> remarks) {
 
-    /** Returns the bean's redelivery settings on an endpoint that has, or lacks, its own delivery limit. */
+    /** Returns the bean's redelivery settings. If it wants dead-lettering and nothing sets a delivery limit, the standard one applies. */
     RedeliveryOverride redelivery(boolean endpointHasLimit) {
         RedeliveryOverride configured = flow.redelivery();
         if (endpointHasLimit
@@ -45,7 +45,7 @@ public record ActivationSettings(
                 configured.multiplierPercent());
     }
 
-    /** Returns the remarks, and one more for settings that do not apply to this kind of destination. */
+    /** Returns the warnings from parsing, plus those for settings that do not apply to this kind of destination. */
     List<String> warnings(ResolvedDestination resolved) {
         List<String> warnings = new ArrayList<>(remarks);
         if (resolved.kind() == EndpointKind.QUEUE && (subscription.durable() || subscription.shared())) {

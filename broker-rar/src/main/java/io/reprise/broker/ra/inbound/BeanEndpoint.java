@@ -171,7 +171,7 @@ final class BeanEndpoint {
         }
     }
 
-    /** Returns false if the container failed, which retires its endpoint. This is not the transaction's outcome. */
+    /** Returns false if the container failed, so that the endpoint cannot be reused. This is not the transaction's outcome. */
     private static boolean afterDelivery(MessageEndpoint target) {
         try {
             target.afterDelivery();

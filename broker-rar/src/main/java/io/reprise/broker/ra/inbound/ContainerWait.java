@@ -45,7 +45,7 @@ final class ContainerWait {
         }
     }
 
-    /** The transaction was rolled back. Only a time-out does that from another thread. */
+    /** Called when the transaction was rolled back. If the caller is not the delivery thread, the transaction has timed out. */
     synchronized void rolledBack() {
         Thread thread = deliveryThread;
         if (thread == null || thread.equals(Thread.currentThread())) {
@@ -75,7 +75,7 @@ final class ContainerWait {
         waited |= deliveryThread != null && isWaiting(deliveryThread.getStackTrace());
     }
 
-    /** A bean that waits for another bean has seen its message, so a nested call does not qualify. */
+    /** Whether the container is holding back {@code onMessage}. A wait in a nested bean call does not count: the message was seen. */
     private static boolean isWaiting(StackTraceElement[] stack) {
         List<String> callers = Arrays.stream(stack)
                 .map(StackTraceElement::getClassName)

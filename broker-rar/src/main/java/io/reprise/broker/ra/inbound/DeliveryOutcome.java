@@ -7,7 +7,7 @@ enum DeliveryOutcome {
     FAILED,
     /** The bean did not get the message. It is redelivered without counting an attempt. */
     REFUSED,
-    /** Its batch failed. It is delivered again in its own transaction, uncounted. */
+    /** Its batch failed. The message is redelivered in a transaction of its own, and no attempt is counted. */
     BATCH_FAILED,
     /** The transaction is prepared but undecided. The transaction manager's recovery will resolve it. */
     IN_DOUBT

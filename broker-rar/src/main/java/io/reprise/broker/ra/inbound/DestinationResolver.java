@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Resolves an activation's destination, VPN and client id from its settings and JNDI. */
 public final class DestinationResolver {
-    /** Where Reprise replaces Artemis, these are bound to the default VPN, possibly after a bean is activated. */
+    /** If Reprise replaces Artemis, these factories use the default VPN. They may be bound in JNDI only after a bean is activated. */
     private static final Set<String> STANDARD_FACTORIES = Set.of(
             "java:/JmsXA",
             "java:/ConnectionFactory",
@@ -59,7 +59,7 @@ public final class DestinationResolver {
                 : new NamedDestination(configured.name(), configured.kind(), Origin.NAMED);
         EndpointKind kind = found.kind() == null ? EndpointKind.QUEUE : found.kind();
         rejectOptions(kind, found.name());
-        rejectOptions(EndpointKind.TOPIC_ENDPOINT, configured.name()); // a guessed name may have lost its options
+        rejectOptions(EndpointKind.TOPIC_ENDPOINT, configured.name()); // guessing may have cut the options off
         try {
             return kind == EndpointKind.QUEUE
                     ? resolveQueue(found, settings, scope)

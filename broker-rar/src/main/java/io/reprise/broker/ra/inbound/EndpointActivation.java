@@ -421,7 +421,7 @@ public final class EndpointActivation implements Activation {
         reportUnbound(reason);
     }
 
-    /** A flow is over when its last session has closed. After a failover the first is enough, so that a slow delivery delays no others. */
+    /** Handles the end of a flow once its last session has closed, or after a failover its first, so a slow delivery delays no others. */
     private void sessionClosed(FlowDelivery closedFlow) {
         String reason;
         boolean failover = clustered

@@ -29,7 +29,7 @@ final class EndpointBinding {
     private volatile ResolvedDestination destination;
     private volatile @Nullable TemporaryEndpoint temporaryEndpoint;
 
-    /** Administrators see {@code clientName} on the endpoint. A live subscriber resumes at {@code livePosition}. */
+    /** Administrators see {@code clientName} on the endpoint. A subscriber without a queue resumes at {@code livePosition}. */
     EndpointBinding(
             String clientName,
             ActivationSettings settings,
@@ -138,7 +138,7 @@ final class EndpointBinding {
         return resolver.otherBroker(settings.identity());
     }
 
-    /** Whether the destination was derived from an unbound JNDI name that now names something else. Any thread. */
+    /** Whether the destination was guessed from an unbound JNDI name, which has since been bound to something else. Any thread. */
     boolean isGuessWrong() {
         ResolvedDestination current = destination;
         try {

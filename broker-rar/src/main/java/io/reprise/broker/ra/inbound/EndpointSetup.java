@@ -74,7 +74,7 @@ final class EndpointSetup {
         return broker.redelivery().bindFlow(caller, request);
     }
 
-    /** Also applies to an existing endpoint, because a sender may have created it first. */
+    /** Applies the bean's access type and dead message queue, even to an existing endpoint, which a sender may have created first. */
     private void configure(EndpointView view, String clientName, Optional<String> deadMessageQueue) {
         Map<String, String> required = new HashMap<>();
         settings.endpoint()
@@ -119,7 +119,7 @@ final class EndpointSetup {
         return name;
     }
 
-    /** A change of topic deletes the messages, so it is refused when a JNDI name is merely not bound yet. */
+    /** Refuses to change the subscription's topic to one guessed from an unbound JNDI name, because a change deletes its messages. */
     private void refuseGuessedTopicChange(EndpointView existing) {
         String configuredName = settings.destination().name();
         boolean unboundJndiName =

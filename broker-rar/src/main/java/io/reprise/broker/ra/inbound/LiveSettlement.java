@@ -5,8 +5,8 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 
 /**
- * Settles a live subscriber's deliveries. Nothing is acknowledged or redelivered, whatever the outcome of the bean's
- * transaction (see docs/snapshots.md). A message that the bean has not seen is released.
+ * Settles the deliveries of a live subscriber (a bean on a topic, without a queue). Nothing is acknowledged or redelivered, whatever the
+ * outcome of the bean's transaction (see docs/snapshots.md). A message that the bean has not seen is released.
  */
 record LiveSettlement(CreditReceiver receiver) implements Settlement {
 

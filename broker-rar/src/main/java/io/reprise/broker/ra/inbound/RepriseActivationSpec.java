@@ -24,7 +24,7 @@ public class RepriseActivationSpec extends LegacyActivationProperties implements
         return ActivationParser.parse(rawValues());
     }
 
-    /** Kept here because the container reuses this object when delivery is restarted [WILDFLY.md 11]. */
+    /** Where a topic bean without a queue resumes. Kept here because the container reuses this object on a restart [WILDFLY.md 11]. */
     ResumePosition livePosition() {
         return livePosition;
     }

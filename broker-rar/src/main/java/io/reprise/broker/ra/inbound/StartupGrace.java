@@ -18,12 +18,12 @@ final class StartupGrace {
     private long pollsLeft = POLLS;
     private long failoverPollsLeft = POLLS;
 
-    /** Restarts the time allowed for a change of owner. Called after each successful bind. */
+    /** Restarts the time allowed for a failover. Called after each successful bind. */
     void onBound() {
         failoverPollsLeft = POLLS;
     }
 
-    /** Whether to bind again after {@link #POLL_INTERVAL}, without counting an attempt, because a cluster is replacing the owner. */
+    /** Whether to bind again after {@link #POLL_INTERVAL}, without counting an attempt, because the VPN is failing over. */
     boolean awaitsOwner(BrokerSpi broker, ErrorCode cause) {
         return broker.coordination().isPresent() && Coordination.isFailover(cause) && failoverPollsLeft-- > 0;
     }

@@ -103,7 +103,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
         containerWait.rolledBack();
     }
 
-    /** The engine counts none of these failures. */
+    /** Fails all messages of a batch. The engine counts no attempt, because it is unknown which message caused the failure. */
     private DeliveryOutcome failBatch(List<Delivery> batch, boolean refused) {
         batch.forEach(member -> receiver.settle(member.token(), Outcome.FAIL));
         return refused ? DeliveryOutcome.REFUSED : DeliveryOutcome.BATCH_FAILED;

@@ -40,7 +40,7 @@ final class ConsumerBinding {
         this.flows = new ConsumerFlows(broker, caller, vpn, clock);
     }
 
-    /** Whether a {@code noLocal} subscription may depend on the ids of this connection's messages. */
+    /** Whether sends must set message ids even if disabled, because a {@code noLocal} subscription may filter on them. */
     boolean needsMessageIds() {
         return noLocalUsed || connection.isExplicitClientID();
     }

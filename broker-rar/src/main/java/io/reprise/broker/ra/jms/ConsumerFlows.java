@@ -26,8 +26,8 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * Binds a client's consumers to endpoints, or opens live subscriptions. The clock resolves relative replay start times.
- * Thread-safe.
+ * Binds a client's consumers to endpoints, or opens live (queueless) subscriptions. The clock resolves relative replay
+ * start times. Thread-safe.
  */
 public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, InstantSource clock) {
     /** Binds a consumer and starts any replay that it requests. Blocks. After a failure nothing is bound. */
@@ -44,7 +44,7 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
         }
     }
 
-    /** Like {@link #open}, but in a cluster the flow follows the VPN to its next owner. A live subscriber recovers by itself. */
+    /** Like {@link #open}, but in a cluster the flow rebinds when another node takes over the VPN. A live subscriber does so itself. */
     ConsumerFlow openRebinding(ConsumerRequest request) {
         return broker.coordination().isEmpty() || request.destination().live().isPresent()
                 ? open(request)

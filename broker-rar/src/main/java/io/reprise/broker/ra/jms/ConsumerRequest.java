@@ -19,7 +19,7 @@ public record ConsumerRequest(
         String clientName,
         boolean jmsDefaults,
         String clientSession) {
-    /** Creates the request of a remote consumer, whose connection is known to the engine. */
+    /** Creates a request without a client session id, as AMQP consumers use. The engine groups those by connection instead. */
     public ConsumerRequest(
             Kind kind,
             DestinationOptions destination,
@@ -46,7 +46,7 @@ public record ConsumerRequest(
         }
     }
 
-    /** Adds a condition to a selector, which is checked first so that a syntax error refers to the application's own text. */
+    /** Adds a condition to a selector. The selector is validated alone first, so that a syntax error quotes the application's own text. */
     public static String narrowSelector(VpnSpi vpn, String selector, String condition) {
         vpn.selector(selector);
         return selector.isEmpty() ? condition : "(" + condition + ") AND (" + selector + ")";

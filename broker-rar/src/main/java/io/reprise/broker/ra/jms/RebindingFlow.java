@@ -18,9 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flow and the single delivery session of one Jakarta Messaging consumer in a cluster. When the VPN's owner
- * changes, it binds to the new owner, and delivers no messages until then. Thread-safe; its monitor is never held while
- * the engine is called.
+ * The flow and the single delivery session of one Jakarta Messaging consumer in a cluster. When another node takes over the VPN, it binds
+ * to that new owner, and delivers no messages until then. Thread-safe; its monitor is never held while the engine is called.
  */
 final class RebindingFlow implements ConsumerFlow {
     private final Supplier<ConsumerFlow> binder;
@@ -28,8 +27,8 @@ final class RebindingFlow implements ConsumerFlow {
     private volatile Binding current;
 
     /**
-     * The binding before the current one. A stopping owner still accepts the settlements of its own deliveries, which
-     * any other owner must reject.
+     * The binding before the current one. Its deliveries must be settled with the node that made them, which accepts
+     * that while it stops; the new owner would reject them.
      */
     private volatile @Nullable Binding previous;
 

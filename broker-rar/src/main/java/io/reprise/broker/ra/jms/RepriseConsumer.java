@@ -63,7 +63,7 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
         return isNoLocal();
     }
 
-    /** The library restarts consumers after a rollback even if the connection is stopped. */
+    /** Starts only if the connection is started. Qpid JMS also calls this after a rollback on a stopped connection. */
     @Override
     public void start() {
         if (((RepriseSession) session).isDelivering()) {

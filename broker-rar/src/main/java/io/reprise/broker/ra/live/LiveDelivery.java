@@ -8,7 +8,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import org.jspecify.annotations.Nullable;
 
-/** A message delivered to a live subscriber. It is never acknowledged or redelivered. Immutable. */
+/** A message delivered to a live subscriber (a topic subscriber without a queue). It is never acknowledged or redelivered. Immutable. */
 public final class LiveDelivery implements Delivery {
     private final long deliveryNumber;
     private final LiveEvent.Received received;
@@ -37,7 +37,7 @@ public final class LiveDelivery implements Delivery {
         return received.type();
     }
 
-    /** Returns the message with its epoch and sequence number on its topic. */
+    /** Returns the message with its position in its topic's sequence. */
     public LiveMessage live() {
         return received.message();
     }
@@ -47,7 +47,7 @@ public final class LiveDelivery implements Delivery {
         return discardedBefore;
     }
 
-    /** Returns whether the recovery that ended just before this message was complete, or null if there was none. */
+    /** Returns whether the catch-up after a reconnect, just before this message, delivered all missed messages; null if there was none. */
     public @Nullable Boolean recoveryComplete() {
         return recoveryComplete;
     }

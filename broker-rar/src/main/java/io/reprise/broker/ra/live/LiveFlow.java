@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts a live subscription to the {@link Flow} interface. Its sessions take turns reading one stream, and the
- * messages are never acknowledged or redelivered. If the broker ends the stream because the subscriber is too slow, the
+ * Adapts a live subscription (a topic subscription without a queue) to the {@link Flow} interface. Its sessions take turns reading one
+ * stream, and the messages are never acknowledged or redelivered. If the broker ends the stream because the subscriber is too slow, the
  * flow subscribes again and recovers the missed messages. If that fails, the flow ends. Thread-safe.
  */
 public final class LiveFlow implements ConsumerFlow {
@@ -42,7 +42,7 @@ public final class LiveFlow implements ConsumerFlow {
     private long lastDeliveryNumber;
     private long discarded;
     private boolean receivedSinceSubscribe;
-    /** The last message id read. This flow still delivers up to it, so a new subscription starts after it. */
+    /** The last message id read from the stream. The flow still delivers the messages up to it, so it resubscribes after this id. */
     private OptionalLong takenThrough = OptionalLong.empty();
 
     /** The result of a recovery, to be reported with the next message. */
@@ -70,7 +70,7 @@ public final class LiveFlow implements ConsumerFlow {
      *
      * @param topic created by {@link TopicFilter#ofDirectSubscriber}
      * @param selector the message selector; empty for all messages
-     * @param resumePosition the position to resume from, which advances as messages are presented
+     * @param resumePosition the position to resume from, which advances as messages reach the application
      * @throws BrokerException if the subscription is rejected; nothing has changed in that case
      */
     public static LiveFlow open(
@@ -184,7 +184,7 @@ public final class LiveFlow implements ConsumerFlow {
         return tracker.track(throughMsgId);
     }
 
-    /** Returns whether to poll again. Ends the flow instead if the last subscription produced no events. */
+    /** Resubscribes if the broker ended the subscription, and returns whether it did. Ends the flow if that one had no events. */
     private boolean resubscribeIfEnded() {
         if (!subscription.isEnded()) {
             return false;

@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One delivery session of a live subscriber. Used by one thread at a time, but any thread may release. */
+/** One session of a live subscriber (a topic subscriber without a queue). Used by one thread at a time, but any thread may release. */
 final class LiveSession implements ConsumerSession {
     private final LiveFlow flow;
     /** The flow's signal count before the last take. */
     private long lastSignalCount;
 
-    /** Only the latest delivery can be handed over or released by token; earlier ones count as consumed. */
+    /** Only the latest delivery can be found by its token, to pass it on or release it. Earlier ones count as consumed. */
     private volatile @Nullable Delivery latest;
 
     LiveSession(LiveFlow flow) {

@@ -4,8 +4,8 @@ import io.reprise.broker.model.live.LiveStart;
 import java.time.Duration;
 
 /**
- * The options of a live subscriber. {@code start} selects the messages that precede the live ones. A positive
- * {@code conflation} delivers only the newest message of each topic in each such interval. Immutable.
+ * The options of a live subscriber (a topic subscriber without a queue). {@code start} selects the messages that precede the newly
+ * published ones. A positive {@code conflation} delivers only the newest message of each topic in each such interval. Immutable.
  */
 public record LiveSubscriptionSpec(LiveStart start, Duration conflation) {
     /** The option names, which are used both as activation properties and as destination options. */
@@ -25,7 +25,7 @@ public record LiveSubscriptionSpec(LiveStart start, Duration conflation) {
     /** The {@code topicDelivery} value for delivery from an endpoint; the default without live options. */
     public static final String GUARANTEED = "guaranteed";
 
-    /** Starts with the history if {@code history} is positive, and otherwise with the snapshot if requested. */
+    /** Starts with recent messages if {@code history} is positive, and otherwise with the retained message if {@code snapshot} is set. */
     public static LiveSubscriptionSpec of(int history, boolean snapshot, Duration conflation) {
         LiveStart withoutHistory = snapshot ? new LiveStart.Snapshot() : new LiveStart.Nothing();
         return new LiveSubscriptionSpec(history > 0 ? new LiveStart.History(history) : withoutHistory, conflation);

@@ -3,7 +3,7 @@ package io.reprise.broker.ra.live;
 import io.reprise.broker.model.live.LiveStart;
 import java.util.OptionalLong;
 
-/** The position from which a live subscriber resumes. It outlives the subscriptions. Thread-safe. */
+/** The position from which a subscriber without a queue resumes after it resubscribes. Thread-safe. */
 public final class ResumePosition {
     private OptionalLong throughMsgId = OptionalLong.empty();
 

@@ -18,7 +18,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 record OutgoingPublish(Message message, int qos, boolean retain, MqttProperties properties, int packetBytes) {
-    /** The alias property, and one more byte in each of two length fields. */
+    /** The most bytes that a topic alias adds to a packet: its property, and one more byte in each of two length fields. */
     private static final int ALIAS_BYTES = 5;
 
     /** Returns the lower of the published QoS and the highest granted one [MQTT-3.8.4-8]. */

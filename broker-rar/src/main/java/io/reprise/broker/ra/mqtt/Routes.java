@@ -8,9 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection's subscriptions, and the path by which each gets a guaranteed message: the session's queue or the live
- * subscription ({@code LiveTap}). Message ids mark where a subscription changed paths, so that each message takes
- * exactly one.
+ * A connection's subscriptions, and the path by which each gets a guaranteed message: the session's queue or the live subscription
+ * ({@code LiveTap}), which has no queue. Message ids mark where a subscription changed paths, so that each message takes exactly one.
  */
 final class Routes {
     private final String origin;

@@ -26,7 +26,7 @@ final class Session implements Executor {
     private static final int TASKS_PER_BATCH = 512;
     private static final long LOCK_RETRY_MILLIS = 20;
 
-    /** Amounts to ten seconds, which is enough for a cluster to drop an unresponsive node. */
+    /** These attempts take ten seconds, which is enough for a cluster to drop an unresponsive node that holds the session's lock. */
     private static final int LOCK_ATTEMPTS = 500;
 
     private final Sessions sessions;
@@ -127,7 +127,7 @@ final class Session implements Executor {
         }
     }
 
-    /** Runs an action under the session's lock. While another node has it, commands wait without a thread. */
+    /** Runs an action under the session's cluster-wide lock. While another node holds it, commands wait without blocking a thread. */
     private void whenLocked(
             int attempts, BooleanSupplier acquire, Runnable action, Consumer<RuntimeException> onFailure) {
         try {
@@ -164,8 +164,8 @@ final class Session implements Executor {
     }
 
     /**
-     * Disconnects the client and releases the lock if the lock was lost or another node demands it. The session is
-     * reviewed when the socket has closed, unless another node has it by then.
+     * Disconnects the client and releases the lock if the lock was lost or another node demands it. The will and expiry
+     * are checked when the socket has closed, unless another node has the session by then.
      */
     private void yieldIfInterrupted() {
         Reason reason = lock.interruption();
@@ -308,7 +308,7 @@ final class Session implements Executor {
     private void reviewNow() {
         try {
             if (connected == null && !sessions.isClosing()) {
-                // If another node has the session, that node reviews it afterwards.
+                // If another node holds the session's lock, that node checks the will and expiry afterwards.
                 sessions.schedule(
                         store.id(), lock.tryAcquire(null) ? offline.review(nowMillis()) : OptionalLong.empty());
             }

@@ -22,7 +22,7 @@ final class SessionLock {
     private final Runnable interrupted;
     private @Nullable LockSpi lock;
 
-    /** The most recent lock. It is kept after {@link #release}, so that work which finishes late is still fenced. */
+    /** The most recent lock. It is kept after {@link #release}, so that a write that finishes late is still checked against it. */
     private @Nullable LockSpi latest;
 
     private Events events = new Events();

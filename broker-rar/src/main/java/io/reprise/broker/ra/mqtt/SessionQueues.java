@@ -29,10 +29,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Creates and deletes the queues of sessions and of shared subscriptions. A record is written before its queue is
- * created and removed after it is deleted, so that a crash leaves no queue without a session. The session's lock fences
- * every change. A group's lock is taken after the session's, so it is valid for as long as the session's is.
- * Thread-safe; all methods block.
+ * Creates and deletes the queues of sessions and of shared subscriptions. A record is written before its queue is created and removed after
+ * it is deleted, so that a crash leaves no queue without a session. A change is rejected if this node has lost the session's lock. A
+ * group's lock is taken after the session's, so it is valid for as long as the session's is. Thread-safe; all methods block.
  */
 final class SessionQueues {
     private static final int HASH_BYTES = 16;
@@ -151,7 +150,7 @@ final class SessionQueues {
         }
     }
 
-    /** Waits for a group's lock. Another node holds it for at most two commits, or until its link ends. */
+    /** Waits for a group's lock. Another node holds it for at most two commits, or until it is disconnected from the cluster. */
     private static LockSpi awaitLock(CoordinationSpi cluster, String vpn, String name) {
         while (true) {
             Optional<LockSpi> lock = cluster.tryLock(vpn, name, "", ClusterLock.Holder.NONE);

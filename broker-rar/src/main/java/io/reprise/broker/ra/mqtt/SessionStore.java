@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The durable records of one session. Commits block. Every write to them must be {@link #fenced}. */
+/** The durable records of one session. Commits block. Every write to them must be {@link #fenced}: tied to the session's lock. */
 record SessionStore(BrokerSpi broker, SessionId id, SessionLock lock) {
     static final String HEADER = "session";
     static final String WILL = "will";

@@ -27,7 +27,7 @@ final class Sessions {
     private static final long CLOSE_SECONDS = 10;
     private static final int MAX_CONCURRENT_REVIEWS = 4;
 
-    /** Half of the worker pool, so that pings and QoS 0 messages still flow while the database is unavailable. */
+    /** The most sessions that may wait for the database: half of the workers, so that pings and QoS 0 messages flow during an outage. */
     private static final int MAX_BLOCKING_SESSIONS = 8;
 
     private final WireContext context;

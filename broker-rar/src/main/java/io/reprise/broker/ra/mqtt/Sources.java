@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sources of a connection's messages: its own queue, the queues of its shared subscriptions, and a live
- * subscription ({@link LiveTap}). Each queue gets one credit at a time, so that no message is read before the client
- * can take it. Used only on its session's executor.
+ * subscription, which has no queue ({@link LiveTap}). Each queue gets one credit at a time, so that no message is read
+ * before the client can take it. Used only on its session's executor.
  */
 final class Sources {
     /** The key of the session's own queue. Other queues are keyed by the filter of their shared subscription. */

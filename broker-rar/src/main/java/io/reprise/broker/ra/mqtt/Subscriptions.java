@@ -163,8 +163,8 @@ final class Subscriptions {
     }
 
     /**
-     * Activates granted subscriptions. The queue keeps both the old and the new filters while the live subscription
-     * changes, so a change of QoS leaves no gap [MQTT-3.8.4-4].
+     * Activates granted subscriptions. The queue keeps both the old and the new filters while the queueless
+     * subscription for direct and QoS 0 messages changes, so a change of QoS leaves no gap [MQTT-3.8.4-4].
      */
     private void activate(List<Granted> granted) {
         Map<String, Subscription> current = routes.all();

@@ -85,7 +85,7 @@ final class Transmitter {
         return null;
     }
 
-    /** Frees the packet id of an interrupted delivery whose message is gone. At QoS 2 the client may hold the id too. */
+    /** Frees the packet id of an interrupted delivery whose message is gone. At QoS 2 it sends PUBREL, as the client may hold the id. */
     void abandon(MessageRef message) {
         InFlightPublish flight = findInterrupted(message);
         if (flight != null) {

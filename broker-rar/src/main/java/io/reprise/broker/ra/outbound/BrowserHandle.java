@@ -6,7 +6,10 @@ import jakarta.jms.QueueBrowser;
 import java.util.Enumeration;
 import org.jspecify.annotations.Nullable;
 
-/** A QueueBrowser in a container. It and its enumerations keep the connection from looking leaked. Not thread-safe. */
+/**
+ * A QueueBrowser in a container. It and its enumerations keep the connection reachable, so that the leak detector does
+ * not close it while they are in use. Not thread-safe.
+ */
 final class BrowserHandle implements QueueBrowser {
     private final ConnectionHandle parent;
     private final QueueBrowser browser;

@@ -160,7 +160,7 @@ final class SocketWatch extends ChannelDuplexHandler {
         });
     }
 
-    /** Unsent data counts towards the buffer budget if it exceeds one message or the peer has stopped reading. */
+    /** Disconnects a peer that stops reading. Unsent data counts towards the budget: all during a stall, else what exceeds one message. */
     private void watchStall(Duration stalled) {
         Duration interval =
                 Duration.ofMillis(Math.min(1000, settings.idleTimeout().toMillis()));

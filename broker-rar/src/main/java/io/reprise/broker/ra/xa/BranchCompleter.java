@@ -36,7 +36,7 @@ final class BranchCompleter {
     private final VpnAccess access;
     private final boolean waitsInOutage;
 
-    /** Recovery must not wait while the VPN is unavailable, because a stopping server waits for its scan. */
+    /** @param waitsInOutage false for XA recovery, which must not wait for an unavailable VPN: a stopping server waits for its scan */
     BranchCompleter(VpnAccess access, boolean waitsInOutage) {
         this.access = access;
         this.waitsInOutage = waitsInOutage;

@@ -33,12 +33,12 @@ public final class OnePhaseCommits {
     private final InstantSource clock = InstantSource.system();
     private final SecureRandom channelIdSource = new SecureRandom();
 
-    /** The latest ticket of each idle channel. There are no more channels than there were concurrent commits. */
+    /** The latest ticket of each ticket series (channel) that no commit is using. There are only as many as were needed at one time. */
     private final Deque<CommitTicket> idle = new ConcurrentLinkedDeque<>();
 
     private volatile @Nullable TransactionHost host;
 
-    /** The least wait for an outcome, whatever the transaction's timeout, and the wait in a stopping server. */
+    /** The minimum wait for an outcome, even if the transaction's timeout is shorter, and the wait while the server is stopping. */
     record Limits(Duration minWait, Duration stopWait) {
         /** Both waits are longer than a failover. */
         static final Limits DEFAULT = new Limits(Duration.ofSeconds(30), Duration.ofSeconds(10));
@@ -120,7 +120,7 @@ public final class OnePhaseCommits {
         return answer;
     }
 
-    /** Other rejections mean that the query failed, not the commit. A deleted VPN keeps no commits. */
+    /** Whether the answer decides the commit: stored, never stored, or VPN deleted. Other rejections mean that only the query failed. */
     private static boolean isDefinite(CommitOutcome answer) {
         return answer instanceof Stored
                 || BranchCompleter.isUnknownBranch(answer)
@@ -140,7 +140,7 @@ public final class OnePhaseCommits {
         return wait.dividedBy(POLL_INTERVAL);
     }
 
-    /** Returns whether the thread was interrupted. */
+    /** Waits before the next poll, and returns whether the thread was interrupted. */
     private static boolean pause() {
         boolean interrupted = Thread.interrupted();
         LockSupport.parkNanos(POLL_INTERVAL.toNanos());

@@ -4,7 +4,7 @@ import io.reprise.broker.engine.fixture.OverLink;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** Repeats suites of this package on a cluster node that does not own the VPN. */
+/** Repeats suites of this package on a cluster node that forwards its calls to the node that owns the VPN. */
 @OverLink
 @Tag("system")
 class AmqpOverLinkTest {

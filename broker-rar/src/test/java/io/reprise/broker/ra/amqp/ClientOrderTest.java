@@ -97,7 +97,7 @@ class ClientOrderTest extends AmqpFixture {
     }
 
     @Test
-    void afterADetachOnlyTheTransactionsOwnConnectionContinues() throws IOException {
+    void messagesAcceptedInAnOpenTransactionBlockOtherConnectionsAfterADetach() throws IOException {
         RawPeer peer = peer();
         peer.send(RawPeer.producerAttach("").setTarget(new Coordinator())).expect(Flow.class);
         Binary id = ((Declared) peer.publish(RawPeer.encode(new AmqpValue<>(new Declare())))).getTxnId();

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DelayedLiveMessageTest extends AmqpFixture {
     @ParameterizedTest
     @ValueSource(strings = {"PERSISTENT", "DIRECT"})
-    void delayedMessageReachesLiveSubscribersAtItsDeliveryTime(String mode) throws JMSException {
+    void delayedMessageReachesSubscribersWithoutAQueueAtItsDeliveryTime(String mode) throws JMSException {
         JMSConsumer remote = context().createConsumer(new JmsTopic("prices?topicDelivery=direct"));
         var local = local();
         JMSConsumer inServer = local.createConsumer(local.createTopic("prices?topicDelivery=direct"));

@@ -162,7 +162,7 @@ class LinkProtocolTest extends AmqpFixture {
     }
 
     @Test
-    void refusesXaAndLinkResumptionByName() throws IOException {
+    void refusesXaAndLinkResumptionWithAnErrorThatNamesTheFeature() throws IOException {
         Attach xa =
                 RawPeer.producerAttach("").setTarget(new Coordinator().setCapabilities(TxnCapability.DISTRIBUTED_TXN));
         Attach resumed =
@@ -179,7 +179,7 @@ class LinkProtocolTest extends AmqpFixture {
     }
 
     @Test
-    void aWindowReopenedThroughOneLinkServesTheOthers() throws IOException {
+    void reopeningTheSessionWindowOnOneLinkResumesTheOtherLinks() throws IOException {
         createQueue("empty", Map.of());
         put("a");
         RawPeer peer = socket().open(new Open())

@@ -118,7 +118,7 @@ final class ListenerAccessTest extends AmqpFixture {
     }
 
     @Test
-    void aBusyPortWithTheServersOffsetRaisesAnAlarmAndIsRetried() throws IOException {
+    void aPortInUseAfterAddingThePortOffsetRaisesAnAlarmAndIsRetried() throws IOException {
         Alarms alarms = broker.broker().shared(Alarms.class, Alarms::new);
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             portOffset = 100;

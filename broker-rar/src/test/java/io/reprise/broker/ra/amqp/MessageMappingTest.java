@@ -169,7 +169,7 @@ final class MessageMappingTest extends AmqpFixture {
     }
 
     @Test
-    void aBodyIsStoredOnce() {
+    void theBodyIsNotDuplicatedInTheStoredMessage() {
         String text = "x".repeat(10_000);
         for (Object body : List.of(text, Map.of("a", 1, "b", text), List.of(1, text), List.of(List.of(text)))) {
             assertThat(decode(RawPeer.encode(new AmqpValue<>(body))).sizeBytes())

@@ -209,7 +209,7 @@ class RemoteQueueTest extends AmqpFixture {
     }
 
     @Test
-    void aReplayPassesMoreUnselectedMessagesThanItsWindowHolds() {
+    void aReplayContinuesPastMoreUnselectedMessagesThanTheUnackedLimit() {
         createReplayLog();
         EndpointSettings settings = broker.administration()
                 .endpoint(EndpointKind.QUEUE, "orders")

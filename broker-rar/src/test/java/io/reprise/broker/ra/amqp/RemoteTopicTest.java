@@ -109,7 +109,7 @@ class RemoteTopicTest extends AmqpFixture {
     }
 
     @Test
-    void aLiveSubscriberGetsTheSnapshotAndThenDirectMessages() {
+    void aSubscriberWithoutAQueueGetsTheRetainedMessageAndThenDirectMessages() {
         JMSContext context = context();
         context.createProducer().setProperty("JMS_Reprise_Retained", true).send(prices, "last");
 

@@ -74,7 +74,7 @@ public final class ObservedEndpoint {
                 .toList();
     }
 
-    /** Runs an action after the engine has presented a message and before the caller gets it. */
+    /** Runs an action after the engine has recorded that the application gets a message, and before the caller gets it. */
     public void afterPresent(Runnable action) {
         afterPresent = action;
     }
@@ -119,7 +119,7 @@ public final class ObservedEndpoint {
                 .toList();
     }
 
-    /** Call this before settling, because a session on a link forgets a delivery once it is settled. */
+    /** Call this before settling, because a session on another node's VPN forgets a delivery once it is settled. */
     boolean has(Delivery delivery) {
         return sessions.stream().anyMatch(session -> session.find(delivery.token()) != null);
     }

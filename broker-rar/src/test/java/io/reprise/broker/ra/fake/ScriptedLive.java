@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Records direct messages, and lets a test write the events of each subscription, including losses and ends. Thread-safe. */
+/** Records direct messages, and lets a test script each queueless subscription's events, including drops and its end. Thread-safe. */
 public final class ScriptedLive {
     private final List<Message> direct = new CopyOnWriteArrayList<>();
     private final List<LiveRequest> requests = new ArrayList<>();
@@ -92,7 +92,7 @@ public final class ScriptedLive {
             this.ready = ready;
         }
 
-        /** Adds a guaranteed update on subject {@code s} in epoch 1. Its message id equals {@code seq}. */
+        /** Adds a guaranteed message on topic {@code s}, at position {@code seq} of sequence (epoch) 1. Its id equals {@code seq}. */
         public void update(String text, long seq) {
             received(LiveMessageType.UPDATE, text, seq, 0);
         }

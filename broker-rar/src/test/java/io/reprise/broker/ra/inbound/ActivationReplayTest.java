@@ -234,7 +234,7 @@ class ActivationReplayTest {
         executor.runAll();
     }
 
-    /** The engine feeds a replay in the background. */
+    /** Waits for the message, because the engine adds replayed messages to the endpoint in the background. */
     private void assertReceivesOneMessage() {
         Awaitility.await().pollInSameThread().pollDelay(Duration.ZERO).untilAsserted(() -> {
             executor.runAll();

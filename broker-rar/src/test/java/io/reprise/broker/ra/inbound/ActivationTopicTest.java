@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests beans on a topic without a durable subscription. They use a temporary endpoint or a live subscription. */
+/** Tests beans on a topic without a durable subscription. They use a temporary endpoint or a live (queueless) subscription. */
 class ActivationTopicTest {
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();

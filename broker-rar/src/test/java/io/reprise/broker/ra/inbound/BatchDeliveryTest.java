@@ -167,7 +167,7 @@ class BatchDeliveryTest {
     }
 
     @Test
-    void undeployingInMidBatchLosesAndCountsNothing() throws Exception {
+    void undeployingInMidBatchLosesNoMessageAndCountsNoAttempt() throws Exception {
         spec.setStopTimeout("1");
         actions.put("b", () -> {
             inbound.deactivate(bean, spec);
@@ -187,7 +187,7 @@ class BatchDeliveryTest {
     }
 
     @Test
-    void refusesALiveSubscriber() {
+    void refusesBatchesForASubscriberWithoutAQueue() {
         spec.setDestinationType("topic");
         spec.setSnapshot("true");
 

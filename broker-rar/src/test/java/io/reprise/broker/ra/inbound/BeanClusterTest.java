@@ -102,7 +102,7 @@ class BeanClusterTest {
     }
 
     @Test
-    void bindsToTheNextOwnerWithoutWaitingForTheSetupInterval() throws Exception {
+    void rebindsAfterAFailoverWithoutWaitingForTheSetupInterval() throws Exception {
         activate(4, 1);
         put(0, 50);
         nodes.awaitEmptyQueue();
@@ -115,7 +115,7 @@ class BeanClusterTest {
     }
 
     @Test
-    void aSlowDeliveryDoesNotKeepTheOtherSessionsFromTheNextOwner() throws Exception {
+    void aSlowDeliveryDoesNotDelayTheOtherSessionsAfterAFailover() throws Exception {
         CompletableFuture<Void> entered = new CompletableFuture<>();
         CompletableFuture<Void> finish = new CompletableFuture<>();
         listener = number -> {
@@ -143,7 +143,7 @@ class BeanClusterTest {
     @Tag("campaign")
     @ParameterizedTest
     @ValueSource(ints = {1, 20})
-    void manySessionsFinishDespiteFailuresAndBrokenLinks(int batchSize) throws Exception {
+    void manySessionsFinishDespiteBeanFailuresAndBrokenClusterConnections(int batchSize) throws Exception {
         Set<Integer> seen = ConcurrentHashMap.newKeySet();
         Set<Integer> processed = ConcurrentHashMap.newKeySet();
         listener = number -> {

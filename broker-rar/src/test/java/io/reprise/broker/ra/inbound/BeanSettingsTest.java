@@ -179,7 +179,7 @@ class BeanSettingsTest {
     }
 
     @Test
-    void followsATopicThatIsBoundAfterTheBeanStarted() throws Exception {
+    void switchesToATopicThatIsBoundInJndiAfterTheBeanStarted() throws Exception {
         deploy("destination=java:/topic/Late destinationType=Topic");
 
         jndi.put("java:/topic/Late", (Topic) () -> "news");

@@ -32,10 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Tests activations on an in-memory broker, from the container's call to the bean's delivery. A {@code trap} prefix
- * refers to a numbered item of WILDFLY.md.
- */
+/** Tests activations on an in-memory broker, from the container's call to the bean's delivery. */
 class InboundDeliveryTest {
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();
@@ -122,7 +119,7 @@ class InboundDeliveryTest {
         assertThat(broker.health("adapter").up()).isTrue();
     }
 
-    /** If the report came later, it could overwrite that of a session that has already lost its queue. */
+    /** A later "healthy" report could overwrite the problem reported by a session that has already lost its queue. */
     @Test
     void reportsItselfHealthyBeforeItsSessionsStart() throws Exception {
         List<Boolean> healthyAtStart = new ArrayList<>();
@@ -272,7 +269,7 @@ class InboundDeliveryTest {
         assertThat(bean.openEndpoints()).isZero();
     }
 
-    /** See WILDFLY.md 11. */
+    /** WildFly reuses the objects after a suspend or stop-delivery [WILDFLY.md 11]. */
     @Test
     void activationAndDeactivationAreRepeatableWithTheSameObjects() throws Exception {
         RepriseActivationSpec spec = spec("q");
@@ -289,7 +286,7 @@ class InboundDeliveryTest {
         }
     }
 
-    /** See WILDFLY.md 10. */
+    /** Activation names are not unique, so only object identity tells two activations apart [WILDFLY.md 10]. */
     @Test
     void distinguishesActivationsWithEqualConfiguration() throws Exception {
         vpn.createQueue("q");

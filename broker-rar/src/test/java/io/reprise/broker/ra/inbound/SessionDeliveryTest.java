@@ -42,10 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Tests one session between an in-memory queue and a container with the real transaction manager. A {@code trap} prefix
- * refers to a numbered item of WILDFLY.md.
- */
+/** Tests one session between an in-memory queue and a container with the real transaction manager. */
 class SessionDeliveryTest {
     private final TransactionManager manager = TestTransactions.manager();
 
@@ -75,7 +72,7 @@ class SessionDeliveryTest {
         assertThat(registry.size()).isZero();
     }
 
-    /** See WILDFLY.md 1. */
+    /** A bare {@code onMessage} would run in a transaction without the adapter's XAResource [WILDFLY.md 1]. */
     @Test
     void callsTheListenerBetweenBeforeDeliveryAndAfterDelivery() {
         vpn.put("q", "a");
@@ -88,7 +85,7 @@ class SessionDeliveryTest {
         assertThat(vpn.acknowledged()).containsExactly(1L, 2L);
     }
 
-    /** See WILDFLY.md 9. */
+    /** WildFly skips the prepare if a transaction has a single resource [WILDFLY.md 9]. */
     @Test
     void commitsInOnePhaseWhenItIsTheOnlyResource() {
         vpn.put("q", "a");
@@ -98,7 +95,7 @@ class SessionDeliveryTest {
         assertThat(vpn.calls()).containsExactly("commit");
     }
 
-    /** See WILDFLY.md 2. */
+    /** During undeployment, {@code afterDelivery} would commit the acknowledgement and lose the message [WILDFLY.md 2]. */
     @Test
     void rollsBackWhenTheListenerThrowsThoughTheContainerCommits() {
         vpn.put("q", "a");
@@ -111,7 +108,7 @@ class SessionDeliveryTest {
         assertThat(queue.failures()).isEqualTo(1);
     }
 
-    /** See WILDFLY.md 2. */
+    /** Any Throwable may leave the transaction active, and the container would then commit it [WILDFLY.md 2]. */
     @Test
     void rollsBackOnAnErrorToo() {
         vpn.put("q", "a");
@@ -126,7 +123,7 @@ class SessionDeliveryTest {
         assertThat(received).containsExactly("a", "a redelivered 2");
     }
 
-    /** See WILDFLY.md 3. */
+    /** After {@code setRollbackOnly} nothing throws, so the outcome must be read from the transaction [WILDFLY.md 3]. */
     @Test
     void rollsBackWhenTheBeanMarkedTheTransactionAndBothCallsReturn() {
         vpn.put("q", "a");
@@ -142,7 +139,7 @@ class SessionDeliveryTest {
         assertThat(vpn.acknowledged()).containsExactly(1L);
     }
 
-    /** See WILDFLY.md 3. */
+    /** The bean returns normally, so only the transaction shows that the delivery failed [WILDFLY.md 3]. */
     @Test
     void redeliversWhenTheCommitIsRejected() {
         vpn.put("q", "a");
@@ -154,7 +151,7 @@ class SessionDeliveryTest {
         assertThat(queue.inFlightCount()).isZero();
     }
 
-    /** See WILDFLY.md 4. */
+    /** A failed {@code beforeDelivery} can leave its transaction on the thread [WILDFLY.md 4]. */
     @Test
     void clearsTheThreadWhenBeforeDeliveryFailsHalfWay() {
         vpn.put("q", "a");
@@ -174,7 +171,7 @@ class SessionDeliveryTest {
         assertThat(received).containsExactly("a");
     }
 
-    /** See WILDFLY.md 5. */
+    /** The container refused the call, so the bean never saw the message [WILDFLY.md 5]. */
     @Test
     void returnsTheMessageUncountedDuringUndeployment() {
         vpn.put("q", "a");
@@ -188,7 +185,7 @@ class SessionDeliveryTest {
         assertThat(vpn.acknowledged()).isEmpty();
     }
 
-    /** See WILDFLY.md 5. */
+    /** The exception looks like a refusal by the container, but the bean has seen the message [WILDFLY.md 5]. */
     @Test
     void countsAnAttemptWhenTheBeanItselfCalledAnUndeployedOne() {
         vpn.put("q", "a");
@@ -201,7 +198,7 @@ class SessionDeliveryTest {
         assertThat(queue.releases()).isZero();
     }
 
-    /** See WILDFLY.md 5. */
+    /** The container refuses to create an endpoint, which is not a delivery attempt [WILDFLY.md 5]. */
     @Test
     void backsOffExponentiallyWhileEndpointsAreUnavailable() {
         vpn.put("q", "a");
@@ -258,7 +255,7 @@ class SessionDeliveryTest {
         assertThat(received).as("it returns to its old place").containsExactly("a", "a redelivered 2", "b");
     }
 
-    /** See WILDFLY.md 7. */
+    /** A timeout rolls back on another thread while the bean still runs [WILDFLY.md 7]. */
     @Test
     void doesNotRedeliverAfterATimeoutUntilTheBeanReturns() {
         vpn.put("q", "a");
@@ -279,7 +276,7 @@ class SessionDeliveryTest {
         assertThat(vpn.acknowledged()).containsExactly(1L);
     }
 
-    /** See WILDFLY.md 8. */
+    /** The adapter sets the timeout on a pooled thread, whose next user must not inherit it [WILDFLY.md 8]. */
     @Test
     void resetsTheThreadsTransactionTimeout() throws Exception {
         vpn.put("q", "a");
@@ -293,7 +290,7 @@ class SessionDeliveryTest {
                         real -> assertThat(unchecked(real::getTimeout)).isNotEqualTo(77));
     }
 
-    /** See WILDFLY.md 13. */
+    /** The thread must have the adapter's class loader again, not the application's [WILDFLY.md 13]. */
     @Test
     void restoresTheThreadsClassLoader() {
         vpn.put("q", "a");
@@ -306,7 +303,7 @@ class SessionDeliveryTest {
         assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(original);
     }
 
-    /** See WILDFLY.md 14. */
+    /** An endpoint must be released only once, and only between deliveries [WILDFLY.md 14]. */
     @Test
     void releasesTheEndpointOnceAfterTheDelivery() {
         vpn.put("q", "a");

@@ -120,7 +120,7 @@ final class DeclaredDestinationTest extends ClientFixture {
     }
 
     @Test
-    void raisesAnAlarmWhileAMessageFailsWithoutLimit() throws JMSException {
+    void raisesAnAlarmWhileAMessageKeepsFailingWithNoDeliveryLimit() throws JMSException {
         Alarms alarms = broker.ownerAlarms();
         Session transacted = session(Session.SESSION_TRANSACTED);
         MessageConsumer consumer = transacted.createConsumer(orders);

@@ -89,7 +89,7 @@ class JmsClusterTest {
     }
 
     @Test
-    void anAmqpTransactionKeepsTheOrderOfMoreThanOneWindow() {
+    void anAmqpRollbackKeepsTheOrderOfMoreMessagesThanOneFetchBetweenNodes() {
         List<String> texts =
                 IntStream.range(0, 12).mapToObj(i -> i + "x".repeat(60_000)).toList();
         texts.forEach(text -> nodes.put(0, text));
@@ -128,7 +128,7 @@ class JmsClusterTest {
 
     @ParameterizedTest
     @CsvSource({"sport, ''", "news, JMSPriority > 0"})
-    void aConsumerThatBindsAgainKeepsTheMessagesOfAChangedSubscription(String newTopic, String newSelector) {
+    void aStaleConsumerThatRebindsDoesNotRecreateAChangedSubscription(String newTopic, String newSelector) {
         JMSConsumer stale = connect(inServer(1), "id").createDurableConsumer(new RepriseTopic("news"), "all");
         nodes.node(1).cut();
         JMSContext successor = soon().ignoreException(InvalidClientIDRuntimeException.class)

@@ -92,7 +92,7 @@ final class SendingTest extends ClientFixture {
     }
 
     @Test
-    void simplifiedApiCarriesTheCodeToo() {
+    void jmsContextExceptionsAlsoCarryTheErrorCode() {
         try (JMSContext context = factory.createContext()) {
             assertThatThrownBy(() -> context.createProducer().send(context.createQueue("nowhere"), "a"))
                     .isInstanceOf(JMSRuntimeException.class)

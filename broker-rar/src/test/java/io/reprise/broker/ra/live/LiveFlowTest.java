@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests {@link LiveFlow}, which presents a live subscription as a flow. */
+/** Tests {@link LiveFlow}, which adapts a topic subscription without a queue to a flow. */
 class LiveFlowTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -196,7 +196,7 @@ class LiveFlowTest {
     }
 
     @Test
-    void reopenedFlowWithoutAPositionStartsWithTheSnapshot() {
+    void reopenedFlowWithoutAPositionStartsWithTheRetainedMessage() {
         LiveFlow flow = open("");
         live.stream().received(LiveMessageType.SNAPSHOT, "a", 1, 0);
         new SynchronousReceiver(flow.openSession()).receiveNow();
@@ -225,7 +225,7 @@ class LiveFlowTest {
     }
 
     @Test
-    void recoverySkipsMessagesThatAnotherSessionHasTaken() {
+    void resubscribingSkipsMessagesThatAnotherSessionHasTaken() {
         LiveFlow flow = open("");
         ConsumerSession firstSession = flow.openSession();
         live.stream().update("a", 1);

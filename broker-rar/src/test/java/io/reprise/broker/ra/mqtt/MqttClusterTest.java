@@ -143,7 +143,7 @@ class MqttClusterTest {
 
     @Test
     @Tag("system")
-    void theNextOwnerPublishesTheWillsOfADeadOne() throws IOException {
+    void theNodeThatTakesOverTheVpnPublishesTheWillsOfTheCrashedNodesClients() throws IOException {
         MqttPeer watcher = persistent(1, "watcher");
         watcher.subscribe("will", 1);
         withWill(0, "dead", "", "");

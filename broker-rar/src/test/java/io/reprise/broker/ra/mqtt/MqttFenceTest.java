@@ -71,7 +71,7 @@ class MqttFenceTest {
         assertThat(client.receive()).hasToString(topic + " q1 x");
     }
 
-    /** The owner loses its locks with its epoch, even if it owns the VPN again. Another node loses them with its link. */
+    /** Node 0 owns the VPN, and loses its locks by handing it over and taking it back. Another node loses them by being disconnected. */
     private void loseLock(int node) {
         stalled.join();
         if (node == 0) {
@@ -85,7 +85,7 @@ class MqttFenceTest {
         nodes.heal(node);
     }
 
-    /** Every change of a queue is preceded by a look-up through {@link BrokerSpi#routing}. */
+    /** Returns a broker that can stall in {@link BrokerSpi#routing}, which is called before every change of a queue. */
     private BrokerSpi stallingBroker(int node) {
         BrokerSpi broker = (BrokerSpi) Proxy.newProxyInstance(
                 BrokerSpi.class.getClassLoader(), new Class<?>[] {BrokerSpi.class}, (proxy, method, arguments) -> {

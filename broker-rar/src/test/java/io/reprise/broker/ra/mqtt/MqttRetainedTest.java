@@ -37,7 +37,7 @@ class MqttRetainedTest extends MqttFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void emptyMessageIsDeliveredAndDeletesTheSnapshotPermanently(int qos) throws IOException {
+    void emptyMessageIsDeliveredAndDeletesTheRetainedMessagePermanently(int qos) throws IOException {
         MqttPeer peer = clean("a");
         peer.publish("r/0", 0, RETAIN, "", "x");
         peer.publish("r/1", 1, RETAIN, "", "x");

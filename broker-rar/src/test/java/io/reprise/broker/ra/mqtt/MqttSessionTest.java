@@ -173,7 +173,7 @@ class MqttSessionTest extends MqttFixture {
     }
 
     @Test
-    void onlyTheOwnerCanTakeASessionOver() throws IOException {
+    void onlyTheSessionsOwnUserCanTakeItOver() throws IOException {
         MqttPeer first = clean("a");
 
         assertThat(open(5).connect("a", "bob", "secret", CLEAN, "", "")).hasToString("CONNACK 0087");

@@ -48,7 +48,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
     }
 
     @Test
-    void rollsBackWhenATakeoverFencedTheEntry() {
+    void rollsBackWhenAnotherBrokerTookOverBeforeTheCommitWasStored() {
         try (InMemoryBroker broker = brokerWithShortPublishTimeout()) {
             InMemoryVpnStore store = broker.store(Broker.DEFAULT_VPN);
             CompletableFuture<String> commit = commitInOutage(broker, 0);
@@ -84,7 +84,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
     }
 
     @Test
-    void commitsWhenTheOwnerDiedBeforeItsAnswerArrived() {
+    void commitsWhenTheNodeOwningTheVpnDiedBeforeItsAnswerArrived() {
         try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             BrokerSpi caller = createQueue(cluster.node(1).broker());
             VpnAccess access = access(caller);
@@ -100,7 +100,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
     }
 
     @Test
-    void rollsBackWhenALinkEndedWithTheRequestInTransit() {
+    void rollsBackWhenTheClusterConnectionBrokeWithTheRequestInTransit() {
         try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             BrokerSpi caller = createQueue(cluster.node(1).broker());
             VpnAccess access = access(caller);

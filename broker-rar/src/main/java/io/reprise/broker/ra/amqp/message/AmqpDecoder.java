@@ -99,7 +99,7 @@ public final class AmqpDecoder {
         }
     }
 
-    /** The relative form wins, because it does not depend on the client's clock. */
+    /** Prefers the header's time to live to the absolute expiry time, which depends on the client's clock. */
     private static long ttlMillis(Sections message, long nowMillis) {
         if (message.header().hasTimeToLive() && message.header().getTimeToLive() > 0) {
             return message.header().getTimeToLive();

@@ -189,7 +189,7 @@ final class ClientMessages {
 
         @Override
         public boolean isBodyAssignableTo(@SuppressWarnings("rawtypes") Class target) throws JMSException {
-            // The library's final getBody also calls this, and its exception must name the class that was refused.
+            // Qpid JMS's final getBody also calls this. Let it throw there, so that the error names the refused class.
             if (STACK.getCallerClass() == JmsMessage.class) {
                 return super.isBodyAssignableTo(target);
             }

@@ -55,7 +55,7 @@ public final class ReceivedProperties {
         };
     }
 
-    /** Returns a property of a live delivery. Its delivery mode is always DIRECT, however the message was published. */
+    /** Returns a property of a delivery to a subscriber without a queue. Its mode is always DIRECT, however the message was published. */
     private static @Nullable Object liveValue(LiveDelivery delivery, VendorProperty property) {
         LiveMessage live = delivery.live();
         return switch (property) {

@@ -28,7 +28,7 @@ public enum VendorProperty {
     DEATH_QUEUE("JMS_Reprise_DeathQueue", String.class, true, message -> null),
     DEATH_TIME("JMS_Reprise_DeathTime", Long.class, true, message -> null),
     DEATH_COUNT("JMS_Reprise_DeathCount", Integer.class, true, message -> null),
-    /** This and the following properties are present only on messages delivered to a live subscriber. */
+    /** This and the following properties are present only on messages delivered to a live subscriber (one without a queue). */
     MESSAGE_TYPE("JMS_Reprise_MessageType", String.class, true, message -> null),
     QOS("JMS_Reprise_QoS", String.class, true, message -> null),
     EPOCH("JMS_Reprise_Epoch", Long.class, true, message -> null),
@@ -37,7 +37,7 @@ public enum VendorProperty {
     HEAD_SEQ("JMS_Reprise_HeadSeq", Long.class, true, message -> null),
     /** The number of direct messages that the consumer lost before this one. Absent if it lost none. */
     DISCARDED("JMS_Reprise_Discarded", Long.class, true, message -> null),
-    /** {@code DATA_SYNC} or {@code DATA_RESYNC}. Present only on the first message after a recovery. */
+    /** {@code DATA_SYNC} if a reconnecting subscriber got all missed messages, otherwise {@code DATA_RESYNC}. Only on the next message. */
     RECOVERY("JMS_Reprise_Recovery", String.class, true, message -> null);
 
     /** The prefix of all vendor properties. An unknown property with this prefix is rejected. */

@@ -20,7 +20,7 @@ import org.apache.qpid.jms.JmsDestination;
  *
  * @param name the name without options
  * @param replay the replay to start before the first delivery, if any
- * @param live the live subscription, if the consumer is a live subscriber
+ * @param live the live subscription, if the consumer subscribes to a topic without a queue
  */
 public record DestinationOptions(String name, Optional<ReplayOptions> replay, Optional<LiveSubscriptionSpec> live) {
     private static final String REPLAY_OPTIONS = ReplayOptions.FROM + " with " + ReplayOptions.ID;

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the destination options that make a consumer a live subscriber. Not thread-safe. */
+/** Parses the destination options that make a consumer a live subscriber (one without a queue). Not thread-safe. */
 record LiveOptions(String address, Map<String, String> options) {
     static final List<String> NAMES = List.of(TOPIC_DELIVERY, SNAPSHOT, HISTORY, CONFLATE, EPOCH, SEQ);
 

@@ -37,7 +37,7 @@ public final class ClientDelivery {
         return delivery;
     }
 
-    /** Returns whether this is a live delivery, which is never acknowledged or redelivered. */
+    /** Returns whether this is a delivery to a subscriber without a queue, which is never acknowledged or redelivered. */
     boolean isLive() {
         return delivery instanceof LiveDelivery;
     }

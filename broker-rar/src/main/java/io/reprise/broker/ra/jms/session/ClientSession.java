@@ -65,8 +65,7 @@ public final class ClientSession {
     public void start(JmsConsumerInfo info) {
         ConsumerLink link = links.get(info.getId());
         if (link != null && info.isListener()) {
-            // Created on demand: the broker references a receiver, which would keep a leaked connection from being
-            // detected.
+            // Created lazily: the broker references each listener's receiver, which would hide a leaked connection.
             listeners
                     .computeIfAbsent(
                             info.getId(),

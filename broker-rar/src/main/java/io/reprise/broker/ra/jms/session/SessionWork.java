@@ -158,7 +158,7 @@ public final class SessionWork {
         }
     }
 
-    /** A live delivery needs no acknowledgement, but the library counts its consumer as part of the transaction. */
+    /** A delivery without a queue needs no acknowledgement, but Qpid JMS still treats its consumer as part of the transaction. */
     private void acknowledgeLive(ClientDelivery delivery) {
         delivery.settle();
         if (mode == AcknowledgeMode.TRANSACTED) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests consumers that become live subscribers through options in the topic name. */
+/** Tests consumers that become live subscribers (topic subscribers without a queue) through options in the topic name. */
 final class LiveConsumerTest extends ClientFixture {
     private Session session;
 

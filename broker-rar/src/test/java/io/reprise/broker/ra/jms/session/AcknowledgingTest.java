@@ -41,7 +41,7 @@ public class AcknowledgingTest extends ClientFixture {
     }
 
     @Test
-    void autoReturnsAMessageUncountedThatTheApplicationNeverGot() throws JMSException {
+    void autoAcknowledgeCountsNoAttemptForAMessageThatTheApplicationNeverGot() throws JMSException {
         put("a");
         MessageConsumer consumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(orders);
         vpn.script(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));

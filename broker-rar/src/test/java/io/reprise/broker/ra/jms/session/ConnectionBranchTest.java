@@ -86,7 +86,7 @@ final class ConnectionBranchTest extends ClientFixture {
     }
 
     @Test
-    void workAfterLeavingIsNotInTheBranch() throws JMSException {
+    void workAfterXaEndIsNotInTheBranch() throws JMSException {
         branch.leave();
 
         receive(consumer);
