@@ -27,7 +27,7 @@ final class ConfigureCommand implements Runnable {
     private static final Pattern ANY_KEY = Pattern.compile("(?<=\\$\\{)[\\w.-]+");
     private static final Pattern KEY_WITHOUT_DEFAULT = Pattern.compile(KEY + "(?=})");
 
-    /** The scripts read these in one mode only, and WildFly rejects a missing one. */
+    /** Keys that may be missing: the cluster script reads them only if TLS is used, and WildFly then rejects a missing one. */
     private static final String OPTIONAL_KEYS = "reprise\\.cluster\\.(key|trust)Store.*";
 
     @Parameters(
@@ -71,7 +71,7 @@ final class ConfigureCommand implements Runnable {
         }
     }
 
-    /** The keys of all scripts, because they share one file. */
+    /** Returns the keys that this script or any script beside it reads, because all scripts share one properties file. */
     private Set<String> knownKeys(boolean offline) throws IOException {
         Path folder = script.toAbsolutePath().normalize().resolveSibling(offline ? ".." : ".");
         Set<String> keys = new TreeSet<>(Set.of("reprise.server.config"));
@@ -86,7 +86,7 @@ final class ConfigureCommand implements Runnable {
         return keys;
     }
 
-    /** The CLI would write a missing value into the configuration as an unresolved expression. */
+    /** Fails if a key that the script needs has no value. WildFly's CLI would store it as an unresolved expression. */
     private void requireValues(String commands, Map<String, String> values) {
         List<String> missing = KEY_WITHOUT_DEFAULT
                 .matcher(commands)

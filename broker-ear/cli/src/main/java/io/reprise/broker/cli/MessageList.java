@@ -17,7 +17,7 @@ final class MessageList {
     private int count = 100;
 
     List<JsonObject> read(Session session, String queue, @Nullable String where) {
-        // Fails on a wrong password, which must not be tried twice: WildFly locks the user out after ten attempts.
+        // Check the login first: fetch() retries if denied, and WildFly locks a user out after ten wrong passwords.
         session.semp().monitor(Semp.queue(queue));
         List<JsonObject> messages = fetch(session.semp(), Semp.queue(queue) + "/msgs", where);
         if (messages.size() <= count) {

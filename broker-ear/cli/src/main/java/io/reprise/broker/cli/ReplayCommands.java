@@ -76,7 +76,7 @@ record ReplayCommands(Session session) {
         }
     }
 
-    /** Makes a dry run. Removes from the request a start before the log's creation, which the broker rejects. */
+    /** Makes a dry run. If the requested start is before the log's creation, which the broker rejects, removes it from the request. */
     private JsonObject plan(String queue, Map<String, Object> request, @Nullable Duration age) {
         Map<String, Object> dryRun = new HashMap<>(request);
         dryRun.put("dryRun", true);

@@ -105,7 +105,7 @@ final class SetupProperties {
                                 : Character.toString(Integer.parseInt(escape.group(2), 16))));
     }
 
-    /** A password may contain any character, so nothing is corrected in it. */
+    /** Rejects an ambiguous password instead of trimming or unquoting it, because a password may contain any character. */
     private String password(String key, String value) {
         String remedy = " Correct it, or pass the password as ${env.NAME}.";
         if (!value.equals(value.replaceFirst("\\h$", ""))) {
