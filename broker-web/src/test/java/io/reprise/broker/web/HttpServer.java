@@ -77,8 +77,8 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
     @Override
     public void afterEach(ExtensionContext context) throws ServletException {
         try (engine) {
-            // Consumers outlive their engine. Streams end with it, soon enough to stay below the default connection
-            // limit.
+            // HTTP consumers outlive the test's engine, so their deployment is not reused. Streams end with the engine,
+            // soon enough to stay below the default connection limit.
             boolean hasConsumers = spy().calls(RedeliverySpi.class, "bindFlow").anyMatch(Call::hasReturned);
             if (hasConsumers || context.getExecutionException().isPresent()) {
                 deployment().close();

@@ -66,7 +66,7 @@ public final class TestQueue {
         create();
     }
 
-    /** The number of sessions that wait for a wake-up. */
+    /** The number of consumer sessions that are waiting to be told that a message is available. */
     public int waiting() {
         return waiting.size();
     }

@@ -33,7 +33,7 @@ public class EngineResource {
         return lifecycle.engine();
     }
 
-    /** Has the container inject resources that the application constructed itself. */
+    /** Makes the container inject the EJB fields of resources that the application constructed itself. */
     public static void inject(Collection<Object> resources) {
         BeanManager beans = CDI.current().getBeanManager();
         InjectionTarget<EngineResource> target = beans.getInjectionTargetFactory(

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record ConsoleSession(String username, List<String> roles, String csrfToken, Instant expiry) implements Serializable {
     static final String TOKEN_HEADER = "X-CSRF-Token";
 
-    /** An open console is never idle, so without this limit a removed user or role would stay valid indefinitely. */
+    /** An open console keeps its session from timing out, so without this limit a removed user or role would stay valid indefinitely. */
     private static final Duration LIFETIME = Duration.ofHours(8);
 
     private static final String ATTRIBUTE = ConsoleSession.class.getName();

@@ -32,7 +32,7 @@ record BrokerHealth(BrokerSource source) {
         }
     }
 
-    /** Returns the failure that only a restart can fix, if any. The cause is hidden from the anonymous callers. */
+    /** Returns the failure that only a restart can fix, if any. Its cause is left out, because the liveness check needs no login. */
     List<HealthCheck> fatalFailures() {
         try {
             return ThreadFailures.of(source.broker()).check().stream()

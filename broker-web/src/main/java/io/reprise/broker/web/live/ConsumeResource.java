@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Returns a subject's snapshot, its most recent messages, or the messages after a position. See docs/live-http.md. */
+/** Returns a subject's (topic's) last retained message, its recent messages, or the messages after a position. See docs/live-http.md. */
 @Path("rest/consume")
 public final class ConsumeResource extends EngineResource {
     private static final Set<String> PARAMETERS = Set.of("history", "epoch", "seq");

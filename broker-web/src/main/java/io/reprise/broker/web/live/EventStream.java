@@ -110,7 +110,7 @@ final class EventStream implements LiveConnection, WriteListener {
         } catch (IOException | RuntimeException failure) {
             onError(failure);
         } catch (Error e) {
-            // The event that was being written must not be skipped.
+            // Continuing would silently skip the event that was being written, so make the client reconnect.
             close("it is incomplete");
             throw e;
         }

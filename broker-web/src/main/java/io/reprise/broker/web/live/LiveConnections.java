@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Tracks the connections of all live subscribers, and limits their number. Thread-safe. */
+/** Tracks all event streams and WebSockets of topic subscribers, and limits their number. Thread-safe. */
 final class LiveConnections {
     private final int limit;
     private final Set<LiveConnection> open = new LinkedHashSet<>();

@@ -11,9 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Converts a live message to JSON; see docs/live-http.md. Text content is unchanged. Other content is in Base64, as
- * {@code encoding} indicates. The subject's latest position ({@code head_epoch}, {@code head_seq}) is omitted if it is
- * the message's own. Stateless.
+ * Converts a message for a subscriber to JSON; see docs/live-http.md. Content other than text is in Base64, as {@code encoding} indicates.
+ * The position of the topic's latest message ({@code head_epoch}, {@code head_seq}) is omitted if it is the message's own. Stateless.
  */
 final class MessageFrame {
     private MessageFrame() {}

@@ -76,7 +76,7 @@ public final class ProduceResource extends EngineResource {
         }
     }
 
-    /** Rejects an empty body, which a client might otherwise expect to delete the snapshot. */
+    /** Rejects an empty body, which a client might otherwise expect to delete the retained message. */
     private static Message requireContent(Message message) {
         if (message.body().length == 0) {
             throw BrokerException.refused(

@@ -147,7 +147,7 @@ final class SocketConnection implements LiveConnection {
                     closeIfEnded();
                     return;
                 }
-                // The container sends a UTF-8 copy.
+                // Count the frame twice, because the container sends a UTF-8 copy of it.
                 memory.sending(2L * frame.length());
                 sender.send(frame, this::onSent, this::onDisconnected);
             }
@@ -156,7 +156,7 @@ final class SocketConnection implements LiveConnection {
             LOG.log(System.Logger.Level.DEBUG, "a WebSocket connection failed", failure);
             close("it is incomplete");
         } catch (Error e) {
-            // The frame that was being sent must not be skipped.
+            // Continuing would silently skip the frame that was being sent, so make the client reconnect.
             close("it is incomplete");
             throw e;
         }

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message or status for a live subscriber. Immutable.
+ * A message or status for a live subscriber (a topic subscriber without a queue). Immutable.
  *
  * @param name the message's type, or the status
  * @param position the {@code replicationGroupMsgId} up to which the stream is complete after this frame; null if

@@ -12,7 +12,7 @@ final class StreamFrames {
     private final long origin;
     private StartStatus status;
 
-    /** {@code origin} is that of the VPN's message ids. For the status, see {@link StreamStart#status}. */
+    /** {@code origin} is the prefix of the VPN's message ids. For the status, see {@link StreamStart#status}. */
     StreamFrames(long origin, StartStatus status) {
         this.origin = origin;
         this.status = status;

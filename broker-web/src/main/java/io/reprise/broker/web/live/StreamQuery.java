@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The parameters of a request for an event stream, and the origin of the VPN's message ids. Immutable. */
+/** The parameters of a request for an event stream. {@code origin} is the prefix of the VPN's message ids. Immutable. */
 record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamStart start, Duration conflation) {
     /** The limit per request and per WebSocket. */
     static final int MAX_SUBJECTS = 100;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the messages for a response about one subject. Not thread-safe. */
+/** Collects the messages for a response about one subject (topic). Not thread-safe. */
 final class SubjectContent {
     /** The response is built in memory. A longer history must be read through a stream. */
     static final int MAX_BYTES = 64 << 20;
@@ -35,12 +35,12 @@ final class SubjectContent {
                     "more than " + MAX_BYTES + " bytes",
                     "fewer (history=), or a stream (/rest/subscribe)");
         }
-        // The frame is a copy, and so is its JSON.
+        // Count the body twice: the frame holds one copy, and the JSON text another.
         memory.chargeMessages(2L * message.message().body().length);
         messages.add(MessageFrame.of(type, message));
     }
 
-    /** Records the result of the requested recovery. */
+    /** Records whether all messages after the requested position were still available. */
     void recovered(boolean complete) {
         status = StartStatus.of(complete);
     }

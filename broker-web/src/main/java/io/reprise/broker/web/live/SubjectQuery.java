@@ -14,9 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The query parameters of a request on a subject: {@code subject}, {@code vpn}, {@code token}, and those specific to
- * the path. The server has already used {@code token} for authentication. Errors are collected and reported together.
- * Not thread-safe.
+ * The query parameters of a request on a subject (topic): {@code subject}, {@code vpn}, {@code token}, and those specific to the path. The
+ * server has already used {@code token} for authentication. Errors are collected and reported together. Not thread-safe.
  */
 final class SubjectQuery {
     private static final String SUBJECT = "subject";
@@ -84,7 +83,7 @@ final class SubjectQuery {
         return parameters.oneOf(name, problems, first, second).orElse(first).equals(first);
     }
 
-    /** Returns the position given by {@code epoch} and {@code seq}, or empty if neither is present. */
+    /** Returns the position given by {@code seq} and {@code epoch} (which changes when the numbering restarts); empty if absent. */
     Optional<SubjectPosition> position() {
         Optional<Long> epoch = number("epoch", Long.MAX_VALUE);
         Optional<Long> seq = number("seq", Long.MAX_VALUE);

@@ -16,7 +16,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 
-/** Streams subjects asynchronously as server-sent events at {@code /rest/subscribe}. See docs/live-http.md. */
+/** Streams the messages of subjects (topics) asynchronously as server-sent events at {@code /rest/subscribe}. See docs/live-http.md. */
 final class SubscribeServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 

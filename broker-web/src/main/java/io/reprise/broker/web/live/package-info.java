@@ -1,4 +1,4 @@
-/** The live HTTP API: publishing on subjects, their snapshots and history, and live streams. See docs/live-http.md. */
+/** The HTTP API for topics (subjects) without queues: publishing, last retained and recent messages, and streams. See docs/live-http.md. */
 @NullMarked
 package io.reprise.broker.web.live;
 

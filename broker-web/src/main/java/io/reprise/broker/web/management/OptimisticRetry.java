@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /** Retries a read-modify-write operation that loses to a concurrent change. Stateless. */
 public final class OptimisticRetry {
-    /** Every failed attempt means that a concurrent change succeeded. */
+    /** The limit can be high, because every failed attempt means that a concurrent change succeeded. */
     private static final int MAX_ATTEMPTS = 1_000;
 
     private OptimisticRetry() {}

@@ -108,7 +108,7 @@ final class Binding implements ConsumerHandler {
         lastReason = reason;
     }
 
-    /** Returns the next message. After a null the credit remains, so that the next one wakes the delivery point. */
+    /** Returns the next message, or null. After a null the request for one stays open, so that its arrival wakes the delivery point. */
     @Nullable
     Delivery take() {
         if (bound && receiver().credit() == 0) {
@@ -119,7 +119,7 @@ final class Binding implements ConsumerHandler {
         return delivery;
     }
 
-    /** The receiver runs without credit here, because a message is only taken while a target has room. */
+    /** Withdraws the credit first, so that the wake-up takes no message: only {@link #take} may, when a target has room for it. */
     private void wake(Runnable receiverTask) {
         receiver().revokeCredit();
         receiverTask.run();

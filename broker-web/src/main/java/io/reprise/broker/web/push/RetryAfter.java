@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** The value of a {@code Retry-After} header: a number of seconds or a date [RFC 9110 §10.2.3]. */
 record RetryAfter(String text) {
-    /** Throttled attempts are not counted, so only this prevents a tight loop. */
+    /** A throttled request does not count towards the delivery limit, so only this minimum wait prevents a tight retry loop. */
     private static final long MIN_SECONDS = 1;
 
     /** Limits how long one incorrect response can stop deliveries. */

@@ -59,7 +59,7 @@ final class TargetCredentials {
         }
     }
 
-    /** The entry's name includes the target's origin, so a management user cannot redirect a secret elsewhere. */
+    /** The credential store alias includes the target's scheme, host and port, so a management user cannot redirect a secret elsewhere. */
     private String alias(String name) {
         String host = settings.get(RestConsumerAttributes.REMOTE_HOST);
         String origin = (settings.get(RestConsumerAttributes.TLS_ENABLED) ? "https://" : "http://")

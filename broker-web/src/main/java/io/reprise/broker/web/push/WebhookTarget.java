@@ -151,7 +151,7 @@ final class WebhookTarget {
     }
 
     private void backOff(String reason, Duration delay) {
-        if (down && !reason.equals(lastReason)) { // the alarm logs the first reason
+        if (down && !reason.equals(lastReason)) { // the alarm logs the first reason; this logs later changes
             LOG.log(
                     System.Logger.Level.WARNING,
                     "{0} of VPN ''{1}'': {2}",

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The options of a new consumer. One with the name of an endpoint attribute overrides it for this consumer. The display
- * name may be empty. The consumer is closed after {@code idleTimeout} without a request.
+ * The options of a new consumer. An option named like an endpoint attribute overrides that attribute for this consumer.
+ * The display name may be empty. The consumer is closed after {@code idleTimeout} without a request.
  */
 record ConsumerOptions(
         String clientName, String selector, Prefetch prefetch, RedeliveryOverride redelivery, Duration idleTimeout) {

@@ -27,8 +27,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer that is polled over HTTP: one flow with one receiver. Every message that it returns is presented, and so
- * counts as a delivery attempt.
+ * A consumer that is polled over HTTP: one flow with one receiver. Every message that it returns counts as a
+ * delivery attempt.
  *
  * <p>A waiting receive holds no thread. If several receives are pending, only the newest waits. The older ones get an
  * empty response, because their clients have most likely disconnected. Thread-safe.
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class HttpConsumer implements ConsumerHandler {
     private static final System.Logger LOG = SafeLogger.of(HttpConsumer.class);
 
-    /** A response is built in memory, which briefly takes several times its size. */
+    /** One response may use 1/16 of the memory budget, because building it briefly takes several times its size. */
     private static final int RESPONSES_PER_BUDGET = 16;
 
     private final ConsumerKey key;
@@ -132,7 +132,7 @@ final class HttpConsumer implements ConsumerHandler {
         }
     }
 
-    /** Returns whether a waiting receive is past its deadline. One without a wait searches the whole backlog. */
+    /** Returns whether a receive has timed out, which interrupts a long selector search. One with no wait time is never interrupted. */
     boolean isOverdue() {
         return hasPassedDeadline(PendingReceive::waits);
     }
@@ -231,7 +231,7 @@ final class HttpConsumer implements ConsumerHandler {
         requestDelivery();
     }
 
-    /** Returns the receive to serve. Between batches that is the newest one, and older ones get an empty response. */
+    /** Returns the receive to serve: the one whose batch has begun, or else the newest. Older ones then get an empty response. */
     private @Nullable PendingReceive currentReceive() {
         PendingReceive first;
         List<PendingReceive> superseded = new ArrayList<>();

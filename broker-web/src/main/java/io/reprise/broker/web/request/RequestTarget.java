@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 @PreMatching
 public final class RequestTarget implements ContainerRequestFilter {
-    /** The request attribute with the context path that was added to a request for the server's root. */
+    /** The request attribute that marks a request for {@code /SEMP/v2} at the server's root. It holds the context path added to it. */
     public static final String AT_ROOT = RequestTarget.class.getName() + ".atRoot";
 
     private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");

@@ -18,14 +18,14 @@ public record SempCall(String method, UriInfo uri) {
         return uri.getRequestUri().toString();
     }
 
-    /** Returns whether the request went to the server's root, which follows SEMP where {@code /reprise} differs. */
+    /** Returns whether the request went to {@code /SEMP/v2} at the server's root, where the API follows SEMP more strictly. */
     public boolean isAtRoot() {
         return uri.getBaseUri().getPath().equals("/");
     }
 
     /**
-     * Returns the unimplemented attributes to show for a kind of object. Provisioning tools report a change if they
-     * cannot read back the values that they sent.
+     * Returns the defaults of the SEMP attributes that this broker does not implement; empty unless {@link #isAtRoot}.
+     * Provisioning tools report a change if they cannot read back the values that they sent.
      */
     public Map<String, Object> sempDefaults(String objectType) {
         return isAtRoot() ? SempDefaults.readable(objectType) : Map.of();

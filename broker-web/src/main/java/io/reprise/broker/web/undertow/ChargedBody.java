@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * budget reclaims the memory, the next read throws {@code BACK_PRESSURE}. Used by the request's thread.
  */
 public final class ChargedBody extends FilterInputStream {
-    /** The body is copied when it is complete. */
+    /** Each byte is counted twice, because the body is copied when it is complete. */
     private static final int COPIES = 2;
 
-    /** A client that has sent nothing for this long would never see the error, and its thread would keep the data. */
+    /** To reclaim memory from a read that has blocked this long, the connection is dropped. Otherwise its thread would keep the data. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClientConnection connection = ClientConnection.current();

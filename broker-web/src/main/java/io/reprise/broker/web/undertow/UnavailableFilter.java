@@ -42,7 +42,7 @@ public final class UnavailableFilter implements ServletContextListener {
             return;
         }
         try {
-            // No class of the deployment can be loaded once it has stopped.
+            // Load the classes that build the response now, because none can be loaded once the deployment has stopped.
             Stream.of(true, false).forEach(semp -> body(semp, "GET", "/"));
             Registration added = new Registration(host, context.getDeployment());
             host.addFilter(added.filter);
@@ -101,7 +101,7 @@ public final class UnavailableFilter implements ServletContextListener {
                     });
         }
 
-        /** At a shutdown, open connections outlast the host and its filters, so they are answered in front of it. */
+        /** At a shutdown, open connections outlast the host and its filters. Adds a handler before the host that answers their requests. */
         void outliveHost() throws ReflectiveOperationException {
             Set<?> hosts = host.runningHosts();
             CanonicalPathHandler front = host.frontHandler();

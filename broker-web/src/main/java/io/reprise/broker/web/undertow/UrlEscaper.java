@@ -54,7 +54,7 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
         next.handleRequest(exchange);
     }
 
-    /** A listener that decodes has already replaced invalid bytes. */
+    /** Rejects invalid UTF-8. If the listener has decoded the path, invalid bytes have already become the replacement character. */
     private static void requireUtf8(String path, boolean decoded) {
         if (!decoded) {
             RequestTarget.requireUtf8("path", escape(path, ILLEGAL, StandardCharsets.ISO_8859_1));

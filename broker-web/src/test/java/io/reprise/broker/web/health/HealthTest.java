@@ -85,7 +85,7 @@ class HealthTest {
     }
 
     @Test
-    void isNotAliveOnceAThreadIsLost() {
+    void livenessIsDownOnceABrokerThreadFailsPermanently() {
         ThreadFailures.of(server.broker()).lost("A thread of VPN 'secret'", null);
 
         TestResponse answer = server.as("").call("", "GET", "health/live", BodyPublishers.noBody());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests {@code GET /rest/consume} (see docs/live-http.md). */
+/** Tests {@code GET /rest/consume}, which returns a topic's snapshot (last retained message) or history (see docs/live-http.md). */
 class ConsumeTest {
     private static final String CONSUME = "rest/consume?subject=/a";
 
@@ -29,7 +29,7 @@ class ConsumeTest {
     private final Subjects subjects = new Subjects(server.engine());
 
     @Test
-    void returnsTheSnapshotWithItsOwnAndTheLatestPosition() {
+    void returnsTheSnapshotWithItsOwnPositionAndThatOfTheLatestMessage() {
         String snapshot = subjects.publishSnapshotBehindHead();
 
         TestResponse answer = server.as("client").get(CONSUME);

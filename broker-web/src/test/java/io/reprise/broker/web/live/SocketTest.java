@@ -86,7 +86,7 @@ class SocketTest {
     }
 
     @Test
-    void positionFromAnotherOriginCausesAResync() throws Exception {
+    void positionWithAnotherMessageIdPrefixCausesAResync() throws Exception {
         String foreign = new ReplicationGroupMsgId(server.vpn().vpn().origin() + 1, 17).format();
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.send("{'type':'subscribe','subject':'/a','position':'" + foreign + "'}");

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Publishes on the default VPN's subjects and shows the subscriptions that the application made. */
+/** Publishes on the default VPN's subjects (topics) and shows the subscriptions that the application made. */
 record Subjects(TestEngine engine) {
     /** A subscription in the engine. */
     record RecordedSubscription(LiveRequest request, LiveSubscription stream, Spy spy) {
@@ -49,7 +49,7 @@ record Subjects(TestEngine engine) {
         awaitDispatch();
     }
 
-    /** Publishes nine messages on {@code /a}, retaining only the third, and returns the JSON members of that snapshot. */
+    /** Publishes nine messages on {@code /a}, retaining only the third, and returns the JSON members of that retained message. */
     String publishSnapshotBehindHead() {
         for (int seq = 1; seq <= 9; seq++) {
             engine.publish(Message.to(TopicName.of("/a"))
@@ -75,7 +75,7 @@ record Subjects(TestEngine engine) {
         return live().snapshot(TopicName.of(subject)).orElseThrow().position().epoch();
     }
 
-    /** Lets the history expire, so that recovery is incomplete. */
+    /** Lets the recent messages that the broker keeps expire, so that a reconnecting subscriber cannot get all that it missed. */
     void expireHistory() {
         engine.advance(Duration.ofHours(1));
     }

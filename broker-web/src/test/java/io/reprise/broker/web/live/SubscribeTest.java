@@ -100,7 +100,7 @@ class SubscribeTest {
     }
 
     @Test
-    void lastEventIdFromAnotherOriginCausesAResync() throws Exception {
+    void lastEventIdWithAnotherMessageIdPrefixCausesAResync() throws Exception {
         subjects.publish("/b", "1", "2");
         String foreign = new ReplicationGroupMsgId(server.vpn().vpn().origin() + 1, 17).format();
 
@@ -348,7 +348,7 @@ class SubscribeTest {
         return subjects.subscriptions().get(0);
     }
 
-    /** Subscribes to a subject without a snapshot and waits until the stream is live. */
+    /** Subscribes to a topic without a retained message, and waits for the status that precedes new messages. */
     private EventSource openLive() throws Exception {
         EventSource events = EventSource.open(server.as("client"), SUBSCRIBE);
         assertThat(events.next().name()).isEqualTo("LIVE");

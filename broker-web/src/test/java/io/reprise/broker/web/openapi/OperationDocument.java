@@ -118,7 +118,7 @@ final class OperationDocument {
         return variant.path().equals("SEMP/v2/config/msgVpns/{msgVpnName}") ? "orders" : segment.example();
     }
 
-    /** An object that has statistics in {@code monitor} has no ETag there. */
+    /** Returns whether the response has an ETag. In the {@code monitor} API, an object with statistics has none. */
     private boolean isVersioned() {
         boolean hasStatistics = description.response() instanceof Description.ObjectResponse object
                 && placeholders.expand(object.schema()).startsWith("Monitor");

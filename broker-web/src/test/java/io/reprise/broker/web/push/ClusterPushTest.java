@@ -16,7 +16,7 @@ class ClusterPushTest extends PushFixture {
     }
 
     @Test
-    void aDeliveryPointRunsOnlyAtTheOwnerAndMovesWithIt() {
+    void aDeliveryPointRunsOnlyOnTheNodeThatOwnsItsVpnAndMovesWithTheVpn() {
         queue.put(text("an order"));
         configure(hook.port(), Map.of());
         start("127.0.0.1");

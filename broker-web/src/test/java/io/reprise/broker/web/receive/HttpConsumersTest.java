@@ -110,7 +110,8 @@ class HttpConsumersTest {
         HttpConsumer consumer = open();
         List<UnsettledMessage> answered = new ArrayList<>();
         List<UnsettledMessage> earlier = new ArrayList<>();
-        // An earlier receive takes the only slot after this one was admitted.
+        // The second receive is accepted while there is room, but the first then reaches the limit of unsettled
+        // messages.
         engine.spy().intercept(ConsumerSession.class, "present", call -> {
             engine.spy().restore(ConsumerSession.class, "present");
             consumer.receive(receive(answered::addAll));
@@ -126,7 +127,7 @@ class HttpConsumersTest {
         assertThat(answered).isEmpty();
 
         consumer.releaseUndelivered(earlier);
-        // If the presentation was already marked in the log, the release takes a commit.
+        // If the delivery attempt was already stored, the release needs a commit and so completes asynchronously.
         await().until(() -> engine.vpn()
                         .messages(EndpointKind.QUEUE, "q")
                         .after(0, 1)

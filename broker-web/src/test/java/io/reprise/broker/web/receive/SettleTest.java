@@ -62,7 +62,7 @@ class SettleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"fail", "reject"})
-    void anAttemptThatCouldNotBeCountedIsReleased(String settlement) {
+    void failOrRejectThatCannotBeStoredIsReportedAsReleased(String settlement) {
         stubFailAndReject(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));
 
         assertThat(outcome(client.settle("{'" + settlement + "':['1']}"), "1")).isEqualTo("released");

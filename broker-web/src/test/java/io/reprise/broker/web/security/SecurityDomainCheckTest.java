@@ -90,7 +90,7 @@ class SecurityDomainCheckTest {
                 () -> new RealmUnavailableException("LDAP is away"), () -> new IllegalStateException("LDAP is away"));
     }
 
-    /** A bean that gets a wrong-password error never retries. */
+    /** The difference matters, because a bean that gets a wrong-password error never retries. */
     @ParameterizedTest
     @MethodSource("faults")
     void unavailableRealmIsNotReportedAsAWrongPassword(Supplier<Exception> fault) {

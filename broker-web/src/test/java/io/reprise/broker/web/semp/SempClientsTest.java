@@ -148,7 +148,7 @@ class SempClientsTest {
     }
 
     @Test
-    void theVpnSampleRunsWithoutItsPassword() {
+    void sampleRequestsThatProvisionAVpnSucceedWithAnEmptyPassword() {
         String vpn = "SEMP/v2/config/msgVpns/sample";
 
         ok("POST", "SEMP/v2/config/msgVpns", "{'msgVpnName':'sample','enabled':true,'maxMsgSpoolUsage':1500}");

@@ -67,7 +67,7 @@ class AllowedTargetsTest {
                 "2002:7f00:1::",
                 "224.0.0.1"
             })
-    void neitherANameNorAnOpenRangeAllowsALocalAddress(String literal) throws UnknownHostException {
+    void neitherAHostNameNorACatchAllRangeAllowsALocalAddress(String literal) throws UnknownHostException {
         AllowedTargets targets = AllowedTargets.parse("0.0.0.0/0,[::/0],a.example");
 
         assertThat(targets.allows("a.example", InetAddress.getByName(literal), 80))

@@ -32,7 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The client profile {@code default}, which states what every client can do. An update succeeds only if it changes nothing. */
+/** Serves the only client profile, {@code default}, whose values are fixed. An update succeeds only if it changes nothing. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)

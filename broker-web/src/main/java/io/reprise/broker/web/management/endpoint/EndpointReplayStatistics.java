@@ -23,8 +23,8 @@ import io.reprise.broker.model.replay.ReplayStatus;
  * @param replayRangeEndMsgId the last message of the replayed range
  * @param replayRemainingMsgCount logged messages still to scan
  * @param replayEstimatedEndTime estimated end of the scan; 0 if unknown
- * @param replayHeldBackMsgCount live messages waiting behind the replay
- * @param replaySetAsideMsgCount messages that are restored if the replay fails
+ * @param replayHeldBackMsgCount newly published messages that wait until the replay ends
+ * @param replaySetAsideMsgCount messages that were on the endpoint before the replay, and return if it fails
  * @param replaySkippedMsgCount damaged messages that the last replay skipped, whatever their topic
  */
 public record EndpointReplayStatistics(

@@ -22,7 +22,7 @@ import java.util.function.ToLongFunction;
  * The endpoints that match {@code search}, in the order that {@code sort} names. Every endpoint's name and rank are
  * read once, but full rows only for the requested page.
  *
- * @param byPosition the matches by rank and name; a position serves as the cursor
+ * @param byPosition the matches by a key made of their sort value (rank) and name; the key serves as the paging cursor
  */
 record EndpointSearch(EndpointListing all, NavigableMap<String, EndpointView> byPosition) implements Listing {
     static final Set<String> PARAMETERS = Set.of("search", "sort");

@@ -12,7 +12,7 @@ import io.reprise.broker.web.semp.Row;
 import java.util.List;
 import java.util.Map;
 
-/** The snapshots of a VPN in subject order. Message content is read only for the rows that are returned. */
+/** The snapshots (last retained message of each topic) of a VPN, in topic order. Content is read only for the rows that are returned. */
 public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi administration, boolean showsPayloads)
         implements Listing {
     static final String SEGMENT = "snapshots";

@@ -35,7 +35,7 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
      * @param msgId the first message, inclusive
      */
     record SortOrder(boolean descending, Optional<Instant> time, Optional<Long> msgId) {
-        /** Parses the parameters, and adds any errors to {@code problems}. A message id must have the given origin. */
+        /** Parses the parameters, and adds any errors to {@code problems}. A message id must have the VPN's id prefix, {@code origin}. */
         static SortOrder read(QueryParameters parameters, long origin, InstantSource clock, Problems problems) {
             String order = parameters.oneOf(ORDER, problems, "asc", "desc").orElse("asc");
             String time = parameters.get(FROM_TIME);

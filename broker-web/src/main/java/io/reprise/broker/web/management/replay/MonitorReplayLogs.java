@@ -54,7 +54,7 @@ public final class MonitorReplayLogs extends EngineResource {
         return query.respond(row(call, vpn, call.requireLog(vpn))).build();
     }
 
-    /** @param origin the VPN's origin, which is part of a replication group message id */
+    /** @param origin the part of a replication group message id that identifies the VPN */
     private static AttributeTable<ReplayLogStatus> statistics(long origin) {
         return new AttributeTable<ReplayLogStatus>()
                 .number("createdTime", status -> status.createdMillis() / 1_000)

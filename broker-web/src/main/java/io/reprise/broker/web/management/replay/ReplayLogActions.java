@@ -35,7 +35,7 @@ public final class ReplayLogActions extends EngineResource {
     private static final String OLDER_THAN = "olderThanTime";
     private static final String BEFORE = "beforeMsg";
 
-    /** A future time empties the log. Beyond clock skew it is a mistake, such as the digits of a date read as Unix seconds. */
+    /** Trimming to a future time empties the log, so a time further ahead is refused as a mistake, such as a date read as Unix seconds. */
     private static final Duration MAX_AHEAD = Duration.ofDays(1);
 
     private final InstantSource clock;

@@ -41,7 +41,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
         return new StartReplayBody(request, dryRun, logName);
     }
 
-    /** Listed times are rounded down, so a start at the log's listed creation time becomes the exact time. */
+    /** Listed times are rounded down to seconds, so a start at the log's listed creation time would precede the log. Corrects that. */
     StartReplayBody alignedWith(ReplayLogView log) {
         if (!request.from().equals(new ReplayStart.FromTime(Instant.ofEpochSecond(log.createdMillis() / 1_000)))) {
             return this;

@@ -57,7 +57,7 @@ public final class AlarmResource extends EngineResource {
         return ListQuery.respond(call.semp(), new RowListing(COLUMNS, rows));
     }
 
-    /** The row's name combines the alarm's code, subject, start time and node, which together are unique. */
+    /** The row's name combines the alarm's code, the object that it concerns, its start time and its node, which together are unique. */
     private static Row row(String link, String node, AlarmView alarm) {
         Map<String, Object> attributes = ATTRIBUTES.read(new NodeAlarm(node, alarm), alarm.vpnName());
         String name = alarm.code().slug() + " " + alarm.subject() + " " + alarm.since() + " " + node;

@@ -352,7 +352,7 @@ class ReplayActionsTest {
     }
 
     @Test
-    void listedTimesSelectTheListedMessages() {
+    void timesCopiedFromTheLogListingSelectExactlyThoseMessages() {
         engine.advance(Duration.ofMillis(1_500));
         publish(2, "wanted");
         List<String> times = server.as("monitor")
