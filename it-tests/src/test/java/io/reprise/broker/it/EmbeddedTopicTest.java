@@ -29,7 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests temporary destinations, non-durable topic consumers, direct messages and live subscribers on the real engine.
+ * Tests temporary destinations, non-durable topic consumers, direct messages and live subscribers on the real engine. A live subscriber has
+ * no endpoint. It starts with a topic's snapshot (last retained message) or history (recent messages).
  */
 class EmbeddedTopicTest extends EmbeddedFixture {
     private final String topic = "topics/" + UUID.randomUUID();
@@ -196,7 +197,7 @@ class EmbeddedTopicTest extends EmbeddedFixture {
     }
 
     @Test
-    void resumingFromAnotherEpochGetsTheSnapshot() throws JMSException {
+    void resumingFromARestartedSequenceGetsTheSnapshot() throws JMSException {
         publish("a", true, false);
         MessageConsumer consumer = liveConsumer("epoch=1&seq=1");
 

@@ -168,7 +168,7 @@ class AccessMatrixIT {
         return cells;
     }
 
-    /** Stores one message where only this operation finds it. */
+    /** Stores one message in a place that no other operation uses, for this operation to read. */
     private static void prepare(AccessOperation operation, AccessProtocol protocol, String name) {
         switch (operation) {
             case PUBLISH, SUBSCRIBE -> {}

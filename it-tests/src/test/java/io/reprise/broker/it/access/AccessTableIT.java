@@ -95,7 +95,10 @@ class AccessTableIT extends ManagementSuite {
         assertThat(as("guest").get("openapi.json").text()).isEqualTo(Files.readString(ApiDocument.FILE));
     }
 
-    /** An operation on a flow is excluded, because its preparation binds a consumer. */
+    /**
+     * Returns whether running the operation leaves the broker unchanged. One on a flow does not, because its
+     * preparation binds a consumer.
+     */
     private static boolean onlyReads(ApiOperation operation) {
         return operation.verb().equals("GET")
                 && operation.isSemp()

@@ -67,7 +67,7 @@ class HttpAccessIT extends ManagementSuite {
     }
 
     @Test
-    void healthReportsAdapterDatabaseAndCommitterAsUp() {
+    void healthReportsAdapterDatabaseAndCommitThreadAsUp() {
         ApiResponse response = as("monitor").get("health");
 
         assertThat(response.status()).as(response.text()).isEqualTo(200);

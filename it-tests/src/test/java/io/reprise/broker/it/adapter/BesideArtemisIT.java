@@ -83,7 +83,7 @@ class BesideArtemisIT {
     }
 
     @Test
-    void deliversDuplicatesAndWarnsOnce() throws IOException {
+    void ignoresTheArtemisDuplicateIdAndWarnsOnce() throws IOException {
         application.get("send?do=news");
         application.get("send?do=news");
 

@@ -145,7 +145,7 @@ class LifecycleIT {
         awaitOwnershipCheck();
     }
 
-    /** Waits for a statement on the connection that holds the owner's lock. */
+    /** Waits for the broker's next check that it still owns the VPN, which is a query on the connection that holds its database lock. */
     private static void awaitOwnershipCheck() throws SQLException {
         long before = lastOwnershipQuery();
         Awaitility.await().atMost(TIMEOUT).until(() -> lastOwnershipQuery() > before);

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the transition from snapshot or recovery to live messages, with beans that are stopped and started under full
- * publishing load.
+ * Tests that beans which subscribe without an endpoint (live beans) switch cleanly from retained or missed messages to
+ * new ones. The beans are stopped and started under full publishing load.
  */
 @ArquillianTest
 @RunAsClient
@@ -101,7 +101,7 @@ class LiveResumeIT {
         }
         publishing.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
-        // On the direct subject, a bean may have missed the last message while it was stopped.
+        // Check only the guaranteed topic: a bean may have missed the last direct message while it was stopped.
         Awaitility.await("every bean to have the last guaranteed one")
                 .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))

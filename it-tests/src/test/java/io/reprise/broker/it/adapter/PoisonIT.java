@@ -224,8 +224,8 @@ class PoisonIT {
     }
 
     /**
-     * Publishes until the current deliveries are recorded on disk. A log entry records every delivery that has reached
-     * a minimum age when the entry is started [LOG.md L24].
+     * Publishes until the current deliveries are stored, so that they count after a crash. Each commit also stores
+     * every unacknowledged delivery that has reached a minimum age when the commit starts [LOG.md L24].
      */
     private static void publishUntilMarked() {
         long presentedNanos = System.nanoTime();

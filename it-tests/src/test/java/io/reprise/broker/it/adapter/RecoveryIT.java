@@ -67,7 +67,10 @@ class RecoveryIT {
                         .containsExactly("0"));
     }
 
-    /** The limit is one delivery, so a counted crash would dead-letter the batch. */
+    /**
+     * Blocks the bean in the middle of a batch. The limit is one delivery, so if the crash counted as an attempt, the
+     * batch would be dead-lettered.
+     */
     private static void holdInMidBatch(BeanCalls calls) {
         RepriseClient client = broker.client();
         client.awaitConsumers("it.batch", 1, TIMEOUT);

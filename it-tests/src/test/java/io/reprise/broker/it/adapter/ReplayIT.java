@@ -68,10 +68,7 @@ class ReplayIT {
         client.purge("it.replayed.out");
     }
 
-    /**
-     * A replay voids the delivery in progress. Its transaction still commits, and its message is delivered again as a
-     * new one.
-     */
+    /** A replay cancels the delivery in progress. The bean's transaction still commits, and the message is delivered again as a new one. */
     @Test
     void replayDuringADeliveryRedeliversEverythingInOrder() {
         Instant from = Instant.now();

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests non-durable topic subscriptions, live subscribers, temporary destinations and direct messages on a real server.
+ * A live subscriber or live bean has no endpoint, and starts with each topic's snapshot (last retained message).
  */
 @ArquillianTest
 @RunAsClient

@@ -16,7 +16,7 @@ import java.util.concurrent.Future;
 
 /**
  * Generates load during a backup. Publishers send pairs of messages in transactions, and consumers drain one queue.
- * Every tenth pair has bodies so large that they are stored before their log entry.
+ * Every tenth pair has bodies so large that the broker stores them separately, before it commits the messages.
  */
 final class BackupLoad implements AutoCloseable {
     static final String TOPIC = "backup/load";

@@ -39,7 +39,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the backup procedure of docs/backup.md with MariaDB's own tools, and a broker's start on the restored database.
+ * Tests the backup procedure of docs/backup.md with MariaDB's own tools, and a broker's start on the restored database. A restored VPN must
+ * get a new origin (the prefix of its message ids), so that it does not repeat the ids that were assigned after the backup.
  */
 @Timeout(300)
 @Tag("system")
@@ -133,8 +134,8 @@ class BackupTest {
     }
 
     /**
-     * A file-level copy cannot be detected from the database, so the operator requests a new origin (see
-     * docs/backup.md).
+     * The broker cannot detect a file-level copy, so the operator requests a new origin by clearing {@code origin_mark}
+     * (docs/backup.md).
      */
     @Test
     void clearingOriginMarkAssignsNewOrigin() throws Exception {
@@ -172,8 +173,8 @@ class BackupTest {
     }
 
     /**
-     * The original continues the same epoch, so its sequence numbers may identify different messages than the restored
-     * broker's.
+     * An epoch identifies one run of a topic's sequence numbers. The original broker continues its run, so the restored
+     * broker must start another, or the same number could identify two different messages.
      */
     @Test
     void restoreStartsNewSubjectEpoch() throws Exception {
@@ -244,7 +245,7 @@ class BackupTest {
         }
     }
 
-    /** Publishes on a subject, receives the message as a live subscriber, and returns its epoch. */
+    /** Publishes on a topic, receives the message as a subscriber without an endpoint, and returns the epoch of its sequence number. */
     private static long publishAndReadEpoch(EmbeddedBroker broker, String text) throws JMSException {
         try (Connection connection = broker.connectionFactory().createConnection();
                 Session session = connection.createSession(Session.AUTO_ACKNOWLEDGE);

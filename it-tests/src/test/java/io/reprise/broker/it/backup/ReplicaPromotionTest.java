@@ -32,7 +32,7 @@ class ReplicaPromotionTest {
     private Path folder;
 
     @Test
-    void promotedReplicaServesAllReplicatedWorkUnderANewOrigin() throws Exception {
+    void promotedReplicaServesAllReplicatedWorkWithANewMessageIdPrefix() throws Exception {
         try (EmbeddedMariaDb primary = EmbeddedMariaDb.start(server(1)
                         .with("--log-bin=binlog")
                         .with("--sync-binlog=1")

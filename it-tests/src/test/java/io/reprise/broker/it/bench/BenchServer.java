@@ -37,8 +37,8 @@ final class BenchServer implements AutoCloseable {
     private static final Duration RECLAIM_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     /**
-     * Allows for the entries that are never reclaimed: the current and previous blocks of the entry index, and a
-     * topic's history.
+     * Allows for the {@code log_entry} rows (one per commit) that are never deleted: those in the last two blocks of
+     * the broker's in-memory index, and those that hold a topic's recent messages.
      */
     private static final int MAX_RESIDUAL_ENTRIES = 3_000;
 

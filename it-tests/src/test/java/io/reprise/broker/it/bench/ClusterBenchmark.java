@@ -80,10 +80,11 @@ final class ClusterBenchmark {
             cluster.start();
             Stream.of(BEAN.queue(), BenchRow.PUBLISH_QUEUE)
                     .forEach(queue -> cluster.node(0).client().createQueue(queue, Map.of()));
-            // That class would require an application datasource.
+            // InsertingBean would require an application datasource.
             cluster.deploy(BenchArchive.of(Peer.REPRISE, BEAN).deleteClass(InsertingBean.class));
             cluster.nodes().forEach(node -> invokeOnBean(node, "stop-delivery"));
-            // The other node's load runs most of the owner's code as well.
+            // Warm up the JIT compilers. The owner needs less time, because the other node's load also runs most of its
+            // code.
             load(cluster.node(0), rows.get(0), COMPILATION.dividedBy(2));
             load(cluster.node(1), rows.get(0), COMPILATION);
             for (Row row : rows) {

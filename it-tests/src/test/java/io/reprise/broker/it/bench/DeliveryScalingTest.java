@@ -44,7 +44,7 @@ class DeliveryScalingTest extends EmbeddedFixture {
         void run(int number) throws JMSException;
     }
 
-    /** A cache of 1 MiB is always full, so it does not count as heap per message. */
+    /** Shrinks the message cache to 1 MiB. It is then always full, so its growth is not mistaken for heap used per message. */
     @BeforeAll
     static void shrinkCache() {
         System.setProperty(CACHE_SIZE, "1");

@@ -37,9 +37,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures live messaging through the SPI, in a plain JVM. Row {@code live-flood} shows how a flood of promoted
- * messages affects guaranteed ones. Row {@code live-subjects} measures memory, subscription latency and restart time
- * with many snapshots. See docs/benchmarks.md.
+ * Measures delivery to subscribers without an endpoint through the SPI, in a plain JVM. Row {@code live-flood} shows how a flood of direct
+ * messages that are promoted to a queue affects guaranteed ones. Row {@code live-subjects} measures memory, subscription latency and
+ * restart time with many topics (subjects) that have a retained message (snapshot). See docs/benchmarks.md.
  */
 public final class LiveBenchmark {
     private static final int BODY_BYTES = 1024;

@@ -27,7 +27,10 @@ final class RabbitServer implements AutoCloseable {
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "rabbitmq-server")));
     }
 
-    /** Returns the MQTT port. Persistent sessions get durable queues of the given type, and the same window as in Reprise. */
+    /**
+     * Starts RabbitMQ and returns its MQTT port. Persistent sessions get durable queues of the given type, and the same
+     * limit of unacknowledged messages as in Reprise.
+     */
     int start(Path parent, String queueType, ApplicationUser user) throws IOException {
         Path folder = parent.resolve("rabbitmq-" + queueType);
         FileTree.delete(folder);

@@ -7,8 +7,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Measures the database without a broker. It inserts rows like log entries over one JDBC connection, each in its own
- * durable commit.
+ * Measures the database without a broker. It inserts rows like those that the broker writes for its commits, over one
+ * JDBC connection, each in its own durable commit.
  */
 final class RawInsertStep implements Load.Step {
     private static final int HEAD_BYTES_PER_MESSAGE = 56;

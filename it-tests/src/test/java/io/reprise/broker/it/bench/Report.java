@@ -23,7 +23,7 @@ final class Report {
         this.otherName = otherName;
     }
 
-    /** One row of the report. The other series is empty for rows without a comparison, such as upper bounds. */
+    /** One row of the report. The other broker's series is empty for rows without a comparison, such as plain JDBC inserts. */
     record Row(String name, String unit, Series reprise, Series other) {
         /** Returns Reprise's median divided by the other broker's. For a duration, lower is better. */
         double ratio() {

@@ -7,7 +7,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Runs {@code mdb-15} on Reprise for minutes, with a replay log so small that it is trimmed and reclaimed throughout. */
+/**
+ * Runs the workload {@code mdb-15} (a transacted bean with 15 sessions) on Reprise for minutes. The replay log is so
+ * small that it is trimmed, and its space reclaimed, throughout.
+ */
 final class SustainedRun {
     static final String ROW = "sustained";
 

@@ -80,7 +80,7 @@ final class Workloads {
         }
     }
 
-    /** Sends at half of this broker's latest rate with the standard bean. */
+    /** Measures latency while sending at half of the rate that this broker last reached with the standard bean. */
     Sample latency() throws Exception {
         Traffic standard = Traffic.to(BenchBean.STANDARD);
         Double known = lastRates.get(standard);

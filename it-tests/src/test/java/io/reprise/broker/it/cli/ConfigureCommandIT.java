@@ -40,7 +40,7 @@ class ConfigureCommandIT {
 
     @ParameterizedTest
     @MethodSource("spellings")
-    void readsEverySpellingAlike(byte[] content) throws IOException {
+    void readsTheSameValuesFromEveryAcceptedFileFormat(byte[] content) throws IOException {
         configure(content).ok();
 
         Properties given = new Properties();
@@ -84,7 +84,7 @@ class ConfigureCommandIT {
     }
 
     @Test
-    void acceptsAnotherKeyIfAValueRefersToIt() throws IOException {
+    void acceptsAnUnknownKeyIfAValueRefersToIt() throws IOException {
         configure(("home=/opt\n" + PLAIN.replace("/d.jar", "${home}/d.jar")).getBytes(UTF_8))
                 .ok();
 

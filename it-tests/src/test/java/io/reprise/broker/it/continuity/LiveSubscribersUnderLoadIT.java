@@ -38,8 +38,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the transition from snapshots and recovery to live messages under load. Each of eight subjects has a publisher
- * that sends guaranteed messages, direct ones or a random mix at full speed. 200 subscribers connect, disconnect and
+ * Tests that subscribers switch cleanly from retained (snapshot) or missed messages to new ones under load. Each of eight subjects (topics)
+ * has a publisher that sends guaranteed messages, direct ones or a random mix at full speed. 200 subscribers connect, disconnect and
  * reconnect at random, with server-sent events or WebSockets. {@link StreamCheck} verifies every stream.
  */
 @ArquillianTest

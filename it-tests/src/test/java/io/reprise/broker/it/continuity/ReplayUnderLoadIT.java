@@ -209,7 +209,7 @@ class ReplayUnderLoadIT {
         return deliveries.size();
     }
 
-    /** Returns the deliveries of the last replay. It begins at the latest first attempt of the oldest message. */
+    /** Returns the deliveries of the last replay, which begins where the oldest message was last delivered with a count of 1. */
     private static List<RecordedDelivery> lastPass(List<RecordedDelivery> deliveries) {
         String first = deliveries.stream()
                 .map(RecordedDelivery::id)

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks the events of a live subscriber (see docs/snapshots.md). For each subject, it must receive a snapshot or the
- * messages that it missed, then every later guaranteed message once and in order. It must never receive an older
- * message, and losses of direct messages must be reported. Not thread-safe.
+ * Checks the events of a subscriber without an endpoint (see docs/snapshots.md). For each subject (topic), it must receive the snapshot
+ * (last retained message) or the messages that it missed, then every later guaranteed message once and in order. It must never receive an
+ * older message, and losses of direct messages must be reported. Not thread-safe.
  */
 final class StreamCheck {
     private final String subscriberName;
@@ -17,7 +17,10 @@ final class StreamCheck {
     private int snapshots;
     private int recovered;
 
-    /** Reported discards that no gap has used up yet. The broker reports them per stream, not per subject. */
+    /**
+     * The direct messages reported as discarded that no observed gap accounts for yet. The broker reports them per
+     * stream, not per subject.
+     */
     private long discards;
 
     /** The subscriber's progress on one subject. */

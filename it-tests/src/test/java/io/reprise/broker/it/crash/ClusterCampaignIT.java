@@ -65,7 +65,10 @@ class ClusterCampaignIT {
         Campaign.log(fault + " paused the service for " + pause.toMillis() + " ms");
     }
 
-    /** A redeployment would wait for a suspended transaction of its own node. */
+    /**
+     * Chooses the node on which a transaction is suspended during the fault. It is never a node that is being
+     * redeployed, because the redeployment would wait for that transaction.
+     */
     private ClusterNode holder(ClusterFault fault, ClusterNode owner, ClusterNode other) {
         boolean onOwner = fault.kind() == ClusterFault.Kind.REDEPLOY
                 ? fault.target() != ClusterFault.Target.OWNER

@@ -143,7 +143,10 @@ class CrashPoint implements XAResource {
         return LoadFolder.holdRequest(System.getProperty("jboss.node.name"), phase);
     }
 
-    /** Concurrent transactions wait too. This resource has no name, so recovery could not finish one killed just after its commit. */
+    /**
+     * Blocks if the test has asked to suspend a transaction, until it is released. Concurrent transactions block too: this resource has no
+     * name, so recovery could not finish a transaction that was killed just after this resource committed.
+     */
     private void holdIfRequested() {
         if (holdRequest().toFile().renameTo(LoadFolder.held().toFile()) || phase != CommitPhase.MIDDLE_COMMIT) {
             while (Files.exists(LoadFolder.held())) {

@@ -59,7 +59,7 @@ class DatabaseOutageIT {
     @BeforeAll
     static void start() throws SQLException {
         database = EmbeddedMariaDb.startTemporary();
-        // An open session keeps its privileges.
+        // Connect before the privilege is revoked: this session keeps it, and so can still write in read-only mode.
         administrator = database.connect();
         execute("REVOKE READ_ONLY ADMIN ON *.* FROM " + database.user());
         server = WildFlyServer.create(ServerSettings.in(FOLDER)
@@ -118,7 +118,7 @@ class DatabaseOutageIT {
 
     @Test
     @Order(2)
-    void aLongOutageIsSummarisedAndItsAlarmDeletesTheRecordThatItLeaves() throws Exception {
+    void longOutageLogsLittleAndTheAlarmsCommandDeletesTheLeftoverTransaction() throws Exception {
         database.kill();
         awaitFailedScans(40);
         assertThat(ownLines().size()).as("lines logged").isLessThan(MAX_LINES);

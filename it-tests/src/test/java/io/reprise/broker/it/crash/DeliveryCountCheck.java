@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * allows two exceptions (see docs/campaigns.md):
  * <ul>
  *   <li>The last delivery on each thread of the killed process may go uncounted if it had only just begun.
- *   <li>A delivery that was marked before the call to its bean may be counted although no bean received it. This can
+ *   <li>A delivery that the broker stored before it called the bean may be counted although no bean received it. This can
  *       happen once per session and kill.
  * </ul>
  */
@@ -27,7 +27,7 @@ final class DeliveryCountCheck {
 
     private static final long MAX_UNCOUNTED_MILLIS = 50;
 
-    /** A presentation, and the end time of its process if that was killed. */
+    /** A delivery that a bean recorded, and the end time of its process if that was killed. */
     private record ObservedDelivery(
             Presentation presentation, long pid, boolean lastOfItsThread, OptionalLong endMillis) {
 
@@ -59,7 +59,7 @@ final class DeliveryCountCheck {
         this.sessions = sessions;
     }
 
-    /** Checks all recorded presentations. */
+    /** Checks all deliveries that the beans recorded. */
     DeliveryCountCheck run() throws IOException {
         Map<String, List<ObservedDelivery>> messages = new HashMap<>();
         List<Presentation.ThreadLines> threads = Presentation.read();

@@ -32,12 +32,12 @@ final class LoadFolder {
         return path().resolve("held");
     }
 
-    /** Once this exists, the replay is consumed at full speed. */
+    /** Once this file exists, the bean that receives the replay stops pausing after each message. */
     static Path finishing() {
         return path().resolve("finishing");
     }
 
-    /** Holds the records of the messages presented to beans. */
+    /** Holds the files in which beans record each message that they receive. */
     static Path presented() {
         return path().resolve("presented");
     }

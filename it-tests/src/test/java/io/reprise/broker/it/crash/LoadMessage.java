@@ -11,7 +11,7 @@ import java.util.zip.CRC32;
 /** A message of the load, with its publisher and its number within that publisher. A checksum protects the body. */
 record LoadMessage(String publisher, int number, String body, boolean lastResource) {
 
-    /** Above 256 KB a body is uploaded in chunks before its entry is committed (LOG.md L4). */
+    /** Above 256 KB, the broker stores a body in chunks before it commits the message (LOG.md L4). */
     private static final int LARGE_BODY = 300_000;
 
     /** If last resources are enabled, one in this many messages is written through the last-resource datasource. */

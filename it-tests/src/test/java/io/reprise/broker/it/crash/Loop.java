@@ -7,7 +7,7 @@ import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** Answers each message with another, so that commits are always under way. */
+/** Sends a new message to its own queue for each one that it receives, so that commits are always under way. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

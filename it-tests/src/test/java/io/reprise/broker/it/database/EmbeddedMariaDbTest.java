@@ -24,7 +24,7 @@ class EmbeddedMariaDbTest {
     private Path folder;
 
     @Test
-    void startsWithSettingsThatTheLogRequires() throws SQLException {
+    void startsWithSettingsThatTheBrokerRequires() throws SQLException {
         try (EmbeddedMariaDb database = EmbeddedMariaDb.start(MariaDbSettings.kept(folder))) {
             try (Connection connection = database.connect()) {
 

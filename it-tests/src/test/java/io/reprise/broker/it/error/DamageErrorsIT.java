@@ -27,7 +27,7 @@ class DamageErrorsIT {
     private static final String REPAIR = "SEMP/v2/action/msgVpns/default/repairLog";
     private static final String REST = "rest/v1/default/QUEUE/";
 
-    /** Selects the entry that contains a message id. */
+    /** Selects the {@code log_entry} row (one commit) that contains a message id. */
     private static final String WHERE_ENTRY_OF_MESSAGE =
             " WHERE vpn = 'default' AND ? BETWEEN first_msg_id AND last_msg_id";
 
@@ -73,7 +73,7 @@ class DamageErrorsIT {
     }
 
     @Test
-    void damagedEntryMetadataKeepsVpnDownUntilLossIsAccepted() throws SQLException {
+    void damagedCommitMetadataKeepsVpnDownUntilLossIsAccepted() throws SQLException {
         ok(api().json("PUT", CONFIG + "queues/heads", "{'ingressEnabled':true,'egressEnabled':true}"));
         ok(send("heads", "lost"));
         ok(send("heads", "kept"));
@@ -139,7 +139,7 @@ class DamageErrorsIT {
         return responses.toString();
     }
 
-    /** Corrupts the last byte of a column in the entry that contains a message. */
+    /** Corrupts the last byte of a column in the {@code log_entry} row that contains a message. */
     private static void damage(String column, long msgId) throws SQLException {
         byte[] damaged = read(column, msgId);
         damaged[damaged.length - 1] ^= 1;

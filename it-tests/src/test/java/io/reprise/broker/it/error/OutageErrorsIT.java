@@ -117,7 +117,7 @@ class OutageErrorsIT {
             assertThat(other.administration().vpn()).isNotNull();
             dedicated.server().resume();
             responses = sendAll(changesToDefaultVpn(consumer));
-            // Until it stands by, the server may report only that it no longer serves the VPN.
+            // Until it has become a standby, the server may report only that it no longer serves the VPN.
             await("it to stand by").atMost(DedicatedServer.TIMEOUT).until(() -> reportsSteppedDown(bind()));
             assertThat(api().get("health/ready").status()).isEqualTo(503);
             Map<String, ApiResponse> laterResponses = sendAndBind();
@@ -148,7 +148,7 @@ class OutageErrorsIT {
         assertThat(created.status()).as(created.text()).isEqualTo(201);
         String consumer = REST + "QUEUE/held/consumers/" + created.json().getString("consumerId");
         assertThat(api().json("POST", consumer + "/messages", "{}").text()).contains("\"body\":\"one\"");
-        // Sent after the first message was presented, so that its delivery count is stored too.
+        // Sent after the first message was received, so that this commit also stores that message's delivery count.
         ok(api().post(REST + "QUEUE/kept", "stays", "Content-Type", "text/plain"));
         return consumer;
     }
@@ -159,7 +159,10 @@ class OutageErrorsIT {
         return sendAll(requests);
     }
 
-    /** Creating a VPN is left out: a fenced server may still do that, and is then ready because it serves the new VPN. */
+    /**
+     * Returns the requests that must be rejected. Creating a VPN is left out: a server that has lost its VPN to another
+     * broker may still do that, and is then ready because it serves the new VPN.
+     */
     private static Map<String, Supplier<ApiResponse>> changesToDefaultVpn(String consumer) {
         Map<String, Supplier<ApiResponse>> requests = new LinkedHashMap<>();
         requests.put("send", () -> api().post(REST + "QUEUE/sent", "during"));

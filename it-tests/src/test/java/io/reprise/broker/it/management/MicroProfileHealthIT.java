@@ -48,7 +48,7 @@ class MicroProfileHealthIT {
                 .isEqualTo("{\"adapter\":\"UP\",\"committer.default\":\"UP\",\"database\":\"UP\"}");
 
         dedicated.database().kill();
-        // The committer's check may fail before the database's does.
+        // The check of the VPN's commit thread may fail before the database's does.
         await("readiness to name the database")
                 .atMost(DedicatedServer.TIMEOUT)
                 .until(() -> readinessData(getHealth("ready")).contains("\"database\":\"DOWN\""));

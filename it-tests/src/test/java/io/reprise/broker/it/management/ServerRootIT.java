@@ -113,7 +113,7 @@ class ServerRootIT {
     }
 
     @Test
-    void namesItsOwnLimitOnAListenerThatAllowsLargerBodies() throws Exception {
+    void reportsTheBrokersSizeLimitOnAListenerThatAllowsLargerBodies() throws Exception {
         int port = addListener("max-post-size", new ModelNode(1L << 30));
         HttpRequest request = HttpRequest.newBuilder(URI.create(
                         "http://" + Api.root().getHost() + ":" + port + "/reprise/rest/v1/default/TOPIC/large"))

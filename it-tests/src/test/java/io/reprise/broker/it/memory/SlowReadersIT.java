@@ -236,7 +236,7 @@ class SlowReadersIT {
         broker.configure("PATCH", point, Map.of("enabled", true));
     }
 
-    /** The sockets' own buffers take the first messages. */
+    /** Publishes until the broker disconnects stalled readers to free memory. The first messages only fill the sockets' own buffers. */
     private static void publishUntilReadersAreShed() throws Exception {
         double shedBefore = metric("reprise_memory_shed_clients_total", "");
         await().atMost(TIMEOUT).pollInSameThread().until(() -> {

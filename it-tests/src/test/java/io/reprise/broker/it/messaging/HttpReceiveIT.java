@@ -129,7 +129,7 @@ class HttpReceiveIT extends ManagementSuite {
 
     /**
      * Five messages are prefetched, the delivery limit is four, and the client is killed four times while it holds the
-     * first message. Only that message is dead-lettered, because the others were never presented. TIBCO EMS would count
+     * first message. Only that message is dead-lettered, because the others never reached the client. TIBCO EMS would count
      * the prefetched messages too.
      */
     @Test

@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests snapshots, history, live streams and recovery over HTTP against a running broker. Each test uses its own
- * subject.
+ * Tests the HTTP API for subjects (topics) against a running broker: snapshots (last retained messages), history
+ * (recent messages), streams, and recovery of missed messages. Each test uses its own subject.
  */
 @RunAsClient
 @Timeout(120)
@@ -136,7 +136,7 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     @Test
-    void positionFromAnotherOriginGetsSnapshotsAndResync() throws Exception {
+    void positionWithAnotherMessageIdPrefixGetsSnapshotsAndResync() throws Exception {
         produce("/it/foreign", "1", "");
 
         try (LiveStream events =

@@ -119,7 +119,7 @@ class OnRepriseIT extends PortableApplications {
         } finally {
             deployer.undeploy("redirected");
         }
-        // The definition had its own adapter instance, whose stop must not stop the broker.
+        // The undeployed factory definition had its own adapter instance, whose stop must not stop the broker.
         assertAllApplicationsWork();
     }
 

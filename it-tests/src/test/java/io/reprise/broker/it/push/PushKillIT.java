@@ -80,7 +80,7 @@ class PushKillIT {
         for (int kill = 1; kill <= 2; kill++) {
             int posted = 2 * kill;
             await("two to be posted").atMost(DedicatedServer.TIMEOUT).until(() -> receivedPosts.size() == posted);
-            send("waits " + kill); // Storing this message also records the two deliveries.
+            send("waits " + kill); // The commit of this message also stores the two delivery attempts in progress.
             dedicated.server().kill();
             releaseResponses();
             dedicated.server().start();

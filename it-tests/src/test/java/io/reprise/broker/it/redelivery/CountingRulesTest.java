@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the delivery counting rules (see docs/redelivery.md) for receiving clients, in every acknowledge mode. Each row
- * shows how an event changes the delivery count and redelivered flag of the presented message and of the messages
+ * shows how an event changes the delivery count and redelivered flag of the received message and of the messages
  * behind it. A message is written as {@code text:count}, followed by {@code !} if the flag is set.
  */
 class CountingRulesTest extends EmbeddedFixture {

@@ -15,10 +15,10 @@ import java.util.List;
 
 /**
  * An application with an embedded broker in a separate JVM. It receives one message from each given queue and waits
- * until the deliveries are recorded in the log. Then it halts or is killed, without closing anything.
+ * until the deliveries are stored in the database. Then it halts or is killed, without closing anything.
  */
 final class HoldingProcess {
-    /** Far longer than the age at which the next log entry records a delivery as presented. */
+    /** Far longer than the age from which the next commit also stores an unacknowledged delivery, so that it counts after a crash. */
     private static final Duration DELIVERY_MARK_WAIT = Duration.ofMillis(20);
 
     private static final String READY_LINE = "holds";
@@ -83,8 +83,8 @@ final class HoldingProcess {
     }
 
     /**
-     * Publishes until the deliveries are recorded on disk. A log entry records every delivery that has reached a
-     * minimum age when the entry is started [LOG.md L24].
+     * Publishes until the deliveries are stored, so that they count after a crash. Each commit also stores every
+     * unacknowledged delivery that has reached a minimum age when the commit starts [LOG.md L24].
      */
     private static void publishUntilMarked(EmbeddedBroker broker, Connection connection) throws JMSException {
         long presentedNanos = System.nanoTime();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Programs written against a release keep working: its APIs may grow, but nothing may disappear from them. */
+/** Programs written against an earlier release keep working: its APIs may grow, but nothing may disappear from them. */
 @ParameterizedClass
 @ValueSource(strings = {Baseline.V9, Baseline.V12})
 class ReleasedApiTest {
@@ -23,7 +23,7 @@ class ReleasedApiTest {
     }
 
     @Test
-    void everyReleasedOperationAndFieldIsInTheOpenApiDocument() throws IOException {
+    void everyOperationAndFieldOfEarlierReleasesIsInTheOpenApiDocument() throws IOException {
         assertThat(missing(Baseline.HTTP_API, HttpApi.describe(openApi()))).isEmpty();
     }
 
@@ -39,14 +39,14 @@ class ReleasedApiTest {
     }
 
     @Test
-    void everyReleasedJavaSignatureExists() throws IOException {
+    void everyJavaSignatureOfEarlierReleasesExists() throws IOException {
         assertThat(missing(Baseline.JAVA_API, JavaApi.describe()))
                 .filteredOn(line -> !line.contains(JavaApi.MUST_IMPLEMENT))
                 .isEmpty();
     }
 
     @Test
-    void noReleasedInterfaceHasANewAbstractMethod() throws IOException {
+    void noInterfaceOfAnEarlierReleaseHasANewAbstractMethod() throws IOException {
         Set<String> released = Set.copyOf(Baseline.JAVA_API.lines(release));
 
         assertThat(JavaApi.describe())

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The current broker opens a database that a release wrote with {@link SampleData}, and continues its work. */
+/** The current broker opens a database that an earlier release wrote with {@link SampleData}, and continues its work. */
 @ParameterizedClass
 @ValueSource(strings = {Broker.DEFAULT_VPN, SampleData.SECOND_VPN})
 abstract class ReleasedDataTest {

@@ -63,7 +63,7 @@ final class SampleData {
 
     static final int REPLAYED = 3;
 
-    /** Large enough to be stored in chunks outside its log entry. */
+    /** Large enough to be stored in chunks, outside the {@code log_entry} row that commits its message. */
     static final String LARGE_TEXT = "0123456789".repeat(30_000);
 
     private static final int INDEX_BLOCK_ENTRIES = 512;
@@ -79,7 +79,7 @@ final class SampleData {
 
     /**
      * Fills two VPNs alike and returns the lines of the dump. The default VPN's state is in checkpoint rows, and the
-     * second VPN's state is only in its log, so both stored forms are covered.
+     * second VPN's state is only in {@code log_entry} rows (one per commit), so both stored forms are covered.
      */
     static List<String> dump() throws IOException, SQLException {
         Path folder = Files.createTempDirectory("reprise-release");
@@ -182,7 +182,10 @@ final class SampleData {
         return sent.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
-    /** Recovery skips log entries only in whole index blocks, so this fills the first block. */
+    /**
+     * Commits until the first block of the in-memory log index is full, and waits for a checkpoint after it. A restart
+     * skips only whole blocks of commits, so with fewer it would not rely on the checkpoint.
+     */
     private void awaitCheckpoint() {
         while (administration.statistics().lastCommitNo() <= INDEX_BLOCK_ENTRIES) {
             publish(message("filler", ""));

@@ -41,7 +41,7 @@ class SchemaV12DataTest extends ReleasedDataTest {
     }
 
     @Test
-    void keepsThePossiblyDeliveredFlag() {
+    void keepsTheFlagThatAConsumerMayHaveSeenAMessage() {
         try (Flow flow = SampleData.bind(vpn, "doubted");
                 RemoteConnection connection = vpn.openRemoteConnection(ForkJoinPool.commonPool())) {
             assertThat(SampleData.nextRemote(connection, flow).doubted()).isTrue();

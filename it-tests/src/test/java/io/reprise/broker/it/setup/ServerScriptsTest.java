@@ -18,7 +18,7 @@ class ServerScriptsTest {
 
     @Test
     void thePropertiesFileListsExactlyTheKeysThatTheScriptsRead() throws IOException {
-        // The build adds a first line to the offline scripts.
+        // The build prepends an embed-server line, which also reads a key, to the offline scripts.
         Set<String> read =
                 new HashSet<>(matches(Path.of("../broker-ear/pom.xml"), "embed-server .*\\{(reprise[.a-z]+)"));
         try (Stream<Path> files = Files.list(SCRIPTS)) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Installs Reprise by the manual at the ends of its supported range, with WildFly's default settings. */
+/** Installs Reprise as the manual describes, on the oldest supported WildFly and on the newest supported JDK, with default settings. */
 @Tag("campaign")
 class SupportedServersIT {
     private static final Path OWN_JDK = Path.of(System.getProperty("java.home"));

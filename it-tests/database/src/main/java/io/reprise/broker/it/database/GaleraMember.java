@@ -89,7 +89,7 @@ public final class GaleraMember {
         awaitSynced();
     }
 
-    /** Starts a killed member without its position, so that it copies all data from another. */
+    /** Starts a killed member without recovering its replication position, so that it copies all data from another. */
     public void rejoinWithFullTransfer() {
         launch();
         awaitSynced();
@@ -120,7 +120,7 @@ public final class GaleraMember {
         }
     }
 
-    /** A resumed member reports its old state at first, so the query must pass through the cluster. */
+    /** A resumed member reports its old state at first, so this first runs a query that waits until the member has caught up. */
     private boolean isSynced() {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builds the database server's command line, with the settings that the broker's log requires (LOG.md L3, L9, L30). */
+/** Builds the database server's command line, with the packet size and durability settings that the broker needs (LOG.md L3, L9, L30). */
 final class ServerCommand {
 
     private static final long MB = 1 << 20;

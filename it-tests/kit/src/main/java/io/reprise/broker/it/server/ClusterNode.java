@@ -31,8 +31,8 @@ public final class ClusterNode {
     }
 
     /**
-     * The script keeps its expressions unresolved, so that all nodes share one cached configuration. Its conditions
-     * need values while it runs.
+     * Returns the CLI commands that make a server a node. They store unresolved expressions, so all nodes share one
+     * cached configuration. The script's conditions need values, so the system properties are set while it runs.
      */
     private static List<String> commands(ServerSettings settings) {
         Map<String, String> inputs = new TreeMap<>(settings.properties());

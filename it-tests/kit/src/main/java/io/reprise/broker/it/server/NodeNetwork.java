@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster node's ports, and the {@link TcpSwitch} proxies between it, its peers and its database. */
 final class NodeNetwork {
-    /** Makes a node advertise the port of its switch. */
+    /** Makes a node advertise the port of its {@link TcpSwitch}, so that other nodes connect through it. */
     static final String ADVERTISE =
             "/socket-binding-group=standard-sockets/socket-binding=reprise-cluster:write-attribute("
                     + "name=client-mappings, value=[{destination-address=127.0.0.1, destination-port=\"${kit.cluster.port:7900}\"}])";

@@ -29,7 +29,7 @@ public record ServerSettings(
         List<String> javaOptions,
         Map<String, String> properties) {
 
-    /** The JDBC driver options that the broker requires (LOG.md L1). */
+    /** The JDBC driver options that the broker requires: server-side prepared statements and network timeouts (LOG.md L1). */
     public static final String JDBC_OPTIONS =
             "useServerPrepStmts=true&tcpKeepAlive=true&socketTimeout=30000&connectTimeout=10000";
 

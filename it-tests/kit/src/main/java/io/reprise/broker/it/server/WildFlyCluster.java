@@ -32,7 +32,7 @@ public final class WildFlyCluster implements AutoCloseable {
         return new WildFlyCluster(nodes, false);
     }
 
-    /** As {@link #create(ServerSettings, int)}, with proxies that can cut a node off. */
+    /** As {@link #create(ServerSettings, int)}, with TCP proxies that can cut a node off from its peers or its database. */
     public static WildFlyCluster createWithSwitches(ServerSettings common, int size) {
         return new WildFlyCluster(copies(common, size), true);
     }

@@ -305,7 +305,7 @@ public final class RepriseClient {
     }
 
     /**
-     * Waits until the adapter, the database and the committer are ready.
+     * Waits until the adapter, the database and each VPN's commit thread are ready.
      *
      * @throws IllegalStateException on timeout, with the broker's health checks in the message
      */

@@ -18,8 +18,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A test client for the snapshots and live streams of a running broker's {@code default} VPN; see docs/live-http.md. A
- * rejected request throws an {@link IllegalStateException} with the response. Thread-safe.
+ * A test client for the subjects (topics) of a running broker's {@code default} VPN: their snapshots (last retained messages) and streams.
+ * A rejected request throws an {@link IllegalStateException} with the response. See docs/live-http.md. Thread-safe.
  */
 public final class SubjectClient {
 

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
             @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "1")
         })
 public class ReceiptCollector implements MessageListener {
-    /** A failover redelivers the receipt in progress. An earthquake processed twice would have two ids, and would be counted twice. */
+    /** Filters out a receipt that a failover redelivers. An earthquake processed twice has two receipts, so it still counts twice. */
     private static final Set<String> COLLECTED = ConcurrentHashMap.newKeySet();
 
     @Inject

@@ -160,7 +160,7 @@ final class DemonstrationStack {
         return created;
     }
 
-    /** The second node survives the demonstration, so it gets the chosen ports. */
+    /** The demonstration kills the first node, so the second gets the ports that the user chose. */
     private synchronized WildFlyCluster startCluster(RunOptions options, EmbeddedMariaDb startedDatabase) {
         requireOpen();
         out.println("Cluster: starting two WildFly servers with Reprise in place of Artemis …");

@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 record Failover(ClusterNode owner, ClusterNode survivor, PrintStream out) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** Deploys the owner's beans. The queues are exclusive, so the beans deployed later stand by and the order is kept. */
+    /** Deploys the beans on the node that owns the VPN. The queues are exclusive, so later beans stand by and the order is kept. */
     void prepare() {
         RepriseClient client = owner.client();
         for (String queue : List.of(AllEarthquakes.QUEUE, StrongEarthquakes.QUEUE, ClusterReceipts.QUEUE)) {

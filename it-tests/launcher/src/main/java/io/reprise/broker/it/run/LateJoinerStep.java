@@ -15,7 +15,7 @@ record LateJoinerStep(ServerManagement management, RepriseClient client, Demonst
     /** The number of lines to print; the rest of the 1,707 add nothing new. */
     private static final int LINES_SHOWN = 5;
 
-    /** Deletes an earlier run's queue, and so its used {@code replayId}, so that the bean replays in every run. */
+    /** Deletes an earlier run's queue, which remembers that the {@code replayId} was used, so that the bean replays in every run. */
     void prepare() {
         if (client.hasQueue(LateJoiner.QUEUE)) {
             client.deleteQueue(LateJoiner.QUEUE);

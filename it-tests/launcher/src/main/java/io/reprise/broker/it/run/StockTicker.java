@@ -6,7 +6,7 @@ import io.reprise.broker.it.suite.SubjectClient;
 import java.io.PrintStream;
 import java.util.List;
 
-/** The step for snapshots: a late subscriber receives the last price of each share, and then each update. */
+/** The step that shows retained messages (snapshots): a late subscriber receives the last price of each share, and then each update. */
 record StockTicker(SubjectClient subjects, PrintStream out) {
 
     private static final String FILTER = "/Stocks/>";

@@ -8,7 +8,7 @@ import jakarta.jms.MessageListener;
 import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
 
-/** A live subscriber to two subjects. */
+/** Subscribes to two topics as a live subscriber, that is, without an endpoint. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Topic"),

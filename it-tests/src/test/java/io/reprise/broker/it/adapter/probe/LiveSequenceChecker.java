@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks a live bean's messages as they arrive, for gaps, duplicates and reordering. Thread-safe. */
+/** Checks the messages of a {@link LiveSequenceBean} as they arrive, for gaps, duplicates and reordering. Thread-safe. */
 public final class LiveSequenceChecker {
     private static final Map<String, Stream> STREAMS = new TreeMap<>();
 
