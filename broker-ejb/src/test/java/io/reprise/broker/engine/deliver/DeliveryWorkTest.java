@@ -178,16 +178,14 @@ class DeliveryWorkTest {
             }
             int chosen = random.nextInt(sessions.size());
             Selector selector = Selector.compile(selectors.get(chosen));
-            List<Message> matches =
-                    model.stream().filter(each -> selector.matches(each, 1)).toList();
+            List<Message> matches = model.stream()
+                    .filter(each -> selector.matches(each, 1) && each.deliveryTimeMillis() <= broker.clock.millis())
+                    .toList();
             if (i % 10 == 0) {
                 assertThat(browse(selector.text()))
                         .isEqualTo(matches.stream().map(DeliveryWorkTest::text).toList());
             }
-            Message first = matches.stream()
-                    .filter(each -> each.deliveryTimeMillis() <= broker.clock.millis())
-                    .findFirst()
-                    .orElse(null);
+            Message first = matches.stream().findFirst().orElse(null);
             Delivery delivery = sessions.get(chosen).takeNow();
             assertThat(delivery == null ? null : TestVpn.text(delivery)).isEqualTo(first == null ? null : text(first));
             if (delivery != null && random.nextBoolean()) {

@@ -24,6 +24,34 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An {@code Error} in background work that an event starts, rather than a schedule, also makes the VPN recover. */
 class OneOffTaskErrorTest {
+    private static final Message LARGE =
+            Message.to(TopicName.of("q")).bytes(new byte[600_000]).build();
+
+    @Test
+    void theVpnIsRecoveredAfterAnErrorWhileOverflowIsEvicted() {
+        try (TestVpn broker = TestVpn.start(settings -> settings.withCacheBytes(0))) {
+            broker.createQueue(
+                    "q",
+                    TestVpn.queue()
+                            .with(EndpointAttributes.MAX_SPOOL_USAGE, 1L)
+                            .with(EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD),
+                    "q");
+            broker.publish(LARGE).orThrow();
+            long epoch = broker.core().store().epoch();
+            broker.script.onRead(() -> {
+                broker.script.onRead(() -> {});
+                throw new StackOverflowError("while reading");
+            });
+
+            broker.publish(LARGE).orThrow();
+
+            await().atMost(TestVpn.SOON).ignoreExceptions().until(() -> {
+                broker.backgroundTasks.runAll();
+                return broker.core().store().epoch() > epoch;
+            });
+        }
+    }
+
     @Test
     void aDelayedMessageIsPublishedAfterAnErrorWhileItWasRead() {
         try (TestVpn broker = TestVpn.start(settings -> settings.withCacheBytes(0))) {
@@ -43,25 +71,20 @@ class OneOffTaskErrorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"DelayedMessages.publishDueNow", "ReplayFeeder.run", "OverflowEvictor.evictWaiting"})
+    @ValueSource(strings = {"DelayedMessages.publishDueNow", "ReplayFeeder.run"})
     void theVpnIsRecovered(String failingMethod) {
         AtomicBoolean thrown = new AtomicBoolean();
         try (InMemoryBroker engine = InMemoryBroker.start(() -> now(failingMethod, thrown), settings -> settings)) {
             ReplayLogs.enable(engine.administration());
-            EndpointSettings small = TestVpn.queue()
-                    .with(EndpointAttributes.MAX_SPOOL_USAGE, 1L)
-                    .with(EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD);
-            engine.administration().createEndpoint(EndpointKind.QUEUE, "q", small, TestVpn.filters("q"));
-            Message large =
-                    Message.to(TopicName.of("q")).bytes(new byte[600_000]).build();
-            engine.vpn().commit(WorkUnit.publishing(large)).orThrow();
+            engine.administration().createEndpoint(EndpointKind.QUEUE, "q", TestVpn.queue(), TestVpn.filters("q"));
+            engine.vpn().commit(WorkUnit.publishing(LARGE)).orThrow();
             long epoch = engine.store("default").epoch();
 
             // The VPN may already be recovering when these calls return, so their results do not matter.
-            switch (failingMethod) {
-                case "ReplayFeeder.run" -> startReplay(engine);
-                case "OverflowEvictor.evictWaiting" -> engine.vpn().commit(WorkUnit.publishing(large));
-                default -> engine.vpn().commit(WorkUnit.publishing(delayedUntil(System.currentTimeMillis() + 1_000)));
+            if (failingMethod.equals("ReplayFeeder.run")) {
+                startReplay(engine);
+            } else {
+                engine.vpn().commit(WorkUnit.publishing(delayedUntil(System.currentTimeMillis() + 1_000)));
             }
 
             await().atMost(TestVpn.SOON).untilTrue(thrown);
