@@ -112,7 +112,7 @@ final class EngineSession implements ConsumerSession {
     }
 
     @Override
-    public boolean takeAhead() {
+    public boolean requestReadAhead() {
         return false;
     }
 

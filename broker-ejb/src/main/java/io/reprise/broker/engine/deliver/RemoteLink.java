@@ -38,7 +38,7 @@ final class RemoteLink implements RemoteSession {
     }
 
     @Override
-    public boolean takeAhead() {
+    public boolean requestReadAhead() {
         return false;
     }
 

@@ -19,11 +19,11 @@ public final class PublisherName {
      * Returns the pseudo-publisher name under which the log remembers the latest one-phase commit of a {@code CommitTicket} series (its
      * channel), so that an unknown outcome can be looked up later [LOG.md L25].
      */
-    public static String ofChannel(long channel) {
+    public static String ofTicketSeries(long channel) {
         return CHANNEL_PREFIX + Long.toHexString(channel);
     }
 
-    public static boolean isChannel(String name) {
+    public static boolean isTicketSeries(String name) {
         return name.startsWith(CHANNEL_PREFIX);
     }
 

@@ -30,22 +30,22 @@ final class TicketDecider {
     private static final int MAX_EVICTIONS = 16;
 
     /** Holds the highest sequence of all evicted channels. */
-    private static final String EVICTED = PublisherName.ofChannel(0) + "-evicted";
+    private static final String EVICTED = PublisherName.ofTicketSeries(0) + "-evicted";
 
     private TicketDecider() {}
 
     /** Returns whether the commit was cancelled while its request was still in transit. */
     static boolean isCancelled(CommitTicket ticket, Draft draft) {
-        return highest(PublisherName.ofChannel(ticket.channel()), draft) >= ticket.sequence();
+        return highest(PublisherName.ofTicketSeries(ticket.channel()), draft) >= ticket.sequence();
     }
 
     static void commit(CommitTicket ticket, Draft draft) {
-        record(PublisherName.ofChannel(ticket.channel()), ticket.sequence(), draft);
+        record(PublisherName.ofTicketSeries(ticket.channel()), ticket.sequence(), draft);
     }
 
     /** Reports a stored commit, or cancels it. Returns false if that must wait for the next entry. */
     static boolean resolve(CommitTicket ticket, Operation operation, Draft draft) {
-        String channel = PublisherName.ofChannel(ticket.channel());
+        String channel = PublisherName.ofTicketSeries(ticket.channel());
         if (draft.highestSequence(channel) >= 0) {
             return false;
         }

@@ -17,7 +17,7 @@ final class Publishers {
     private final Map<String, PublisherWindow> channels = new LinkedHashMap<>();
 
     private Map<String, PublisherWindow> tableOf(String publisherId) {
-        return PublisherName.isChannel(publisherId) ? channels : windows;
+        return PublisherName.isTicketSeries(publisherId) ? channels : windows;
     }
 
     @Nullable

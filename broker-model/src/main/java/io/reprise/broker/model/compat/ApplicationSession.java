@@ -45,7 +45,7 @@ record ApplicationSession(DeliverySession session) implements ConsumerSession {
     }
 
     @Override
-    public boolean takeAhead() {
+    public boolean requestReadAhead() {
         return session.takeAhead();
     }
 

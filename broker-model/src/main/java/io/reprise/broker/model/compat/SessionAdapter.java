@@ -55,7 +55,7 @@ record SessionAdapter(ConsumerSession session) implements DeliverySession {
 
     @Override
     public boolean takeAhead() {
-        return session.takeAhead();
+        return session.requestReadAhead();
     }
 
     @Override

@@ -185,8 +185,8 @@ final class RebindingFlow implements ConsumerFlow {
         }
 
         @Override
-        public boolean takeAhead() {
-            return current.session().takeAhead();
+        public boolean requestReadAhead() {
+            return current.session().requestReadAhead();
         }
 
         private @Nullable Delivery receiveFrom(Binding binding, Function<ConsumerSession, @Nullable Delivery> source) {

@@ -62,7 +62,7 @@ final class LiveSession implements ConsumerSession {
     public void cancelWait() {}
 
     @Override
-    public boolean takeAhead() {
+    public boolean requestReadAhead() {
         return false;
     }
 

@@ -104,7 +104,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     }
 
     @Override
-    public synchronized boolean takeAhead() {
+    public synchronized boolean requestReadAhead() {
         prefetchOnAck = true;
         return true;
     }

@@ -29,7 +29,7 @@ public interface ConsumerSession extends AutoCloseable {
      *
      * @return whether the caller must call {@link #cancelWait} when it stops taking messages
      */
-    boolean takeAhead();
+    boolean requestReadAhead();
 
     /**
      * Records that application code gets the message now, so that a failure or crash counts as an attempt. May wait for a database write.

@@ -258,7 +258,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     }
 
     private @Nullable Delivery take(boolean drain) {
-        waiting |= !waitPolicy.linger().get().isZero() && session.takeAhead();
+        waiting |= !waitPolicy.linger().get().isZero() && session.requestReadAhead();
         Delivery next = session.takeNow(new SearchLimit());
         waiting |= next == null;
         if (next != null || drain || !isOpen() || isFetching(false)) {
