@@ -1,5 +1,6 @@
 package io.reprise.broker.model.spi;
 
+import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -7,7 +8,7 @@ import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import java.util.Set;
 
-/** A change of a queue that the holder of a {@link LockSpi} makes. */
+/** A change of a queue or durable subscription that the holder of a {@link LockSpi} makes. */
 public sealed interface QueueChange {
     /** Returns when the change is durable, or throws the {@code BrokerException} of the corresponding {@link RoutingSpi} call. */
     void applyTo(RoutingSpi routing);
@@ -31,6 +32,20 @@ public sealed interface QueueChange {
         @Override
         public void applyTo(RoutingSpi routing) {
             routing.endpoints(caller).deleteEndpoint(EndpointKind.QUEUE, name);
+        }
+    }
+
+    record Subscribe(Caller caller, DurableSubscription subscription) implements QueueChange {
+        @Override
+        public void applyTo(RoutingSpi routing) {
+            routing.subscribe(caller, subscription);
+        }
+    }
+
+    record Unsubscribe(Caller caller, String name) implements QueueChange {
+        @Override
+        public void applyTo(RoutingSpi routing) {
+            routing.unsubscribe(caller, name);
         }
     }
 }

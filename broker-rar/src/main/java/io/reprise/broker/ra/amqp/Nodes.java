@@ -40,6 +40,7 @@ final class Nodes {
     private final WireClient client;
     private final VpnSpi vpn;
     private final Caller caller;
+    private final ConsumerFlows flows;
     private final String containerId;
     private final String origin;
     private final Map<String, Runnable> temporaryDeletions = new HashMap<>();
@@ -50,6 +51,7 @@ final class Nodes {
         this.vpn = vpn;
         this.containerId = containerId;
         caller = Caller.client(client.vpnName(), client.identity());
+        flows = new ConsumerFlows(context.broker(), caller, vpn, context.clock());
         origin = "amqp:"
                 + Long.toHexString(
                         UUID.nameUUIDFromBytes(containerId.getBytes(UTF_8)).getLeastSignificantBits());
@@ -119,7 +121,7 @@ final class Nodes {
         if (createsEndpoint(request)) {
             context.requireEndpointAllowance(client);
         }
-        return new ConsumerFlows(context.broker(), caller, vpn, context.clock()).open(request);
+        return flows.open(request);
     }
 
     private boolean createsEndpoint(ConsumerRequest request) {
@@ -152,7 +154,7 @@ final class Nodes {
     }
 
     void unsubscribe(ConsumerRequest request) {
-        context.broker().routing().unsubscribe(caller, request.subscription());
+        flows.unsubscribe(containerId, request.subscription());
     }
 
     /** The text after a {@code |} in a link's name only distinguishes the links of one subscription. */

@@ -4,8 +4,9 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.LockSpi;
+import io.reprise.broker.model.spi.QueueChange;
 import jakarta.jms.InvalidClientIDException;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The client ids in use. Only one connection per VPN may use each, cluster-wide [JMS 3.1 §6.1.2]. Thread-safe. */
 public final class ClientIds {
     private final BrokerSpi broker;
-    private final Set<Key> inUse = ConcurrentHashMap.newKeySet();
+    private final Map<Key, Reservation> inUse = new ConcurrentHashMap<>();
 
     private record Key(String vpnName, String clientId) {
         String conflictMessage() {
@@ -39,10 +40,10 @@ public final class ClientIds {
     public Runnable reserve(String vpnName, String clientId, Consumer<BrokerException> onDisplaced)
             throws InvalidClientIDException {
         Key key = new Key(vpnName, clientId);
-        if (!inUse.add(key)) {
+        Reservation reservation = new Reservation(key, onDisplaced);
+        if (inUse.putIfAbsent(key, reservation) != null) {
             throw new InvalidClientIDException(key.conflictMessage());
         }
-        Reservation reservation = new Reservation(key, onDisplaced);
         boolean reserved = false;
         try {
             reserved = broker.coordination().isEmpty() || reservation.lock();
@@ -57,11 +58,22 @@ public final class ClientIds {
         return reservation::free;
     }
 
+    /** Changes a client's durable subscription. In a cluster, a connection that has lost its reserved id is refused. Blocks. */
+    public void change(String vpnName, String clientId, QueueChange change) {
+        Reservation reservation = inUse.get(new Key(vpnName, clientId));
+        if (reservation == null || broker.coordination().isEmpty()) {
+            change.applyTo(broker.routing());
+        } else {
+            reservation.change(change);
+        }
+    }
+
     /** A reserved client id. In a cluster it holds a lock, which it acquires again when the VPN's owner changes. */
     private final class Reservation {
         private final Key key;
         private final Consumer<BrokerException> onDisplaced;
         private @Nullable LockSpi lock;
+        private AtomicBoolean lockLost = new AtomicBoolean();
         private volatile boolean freed;
 
         Reservation(Key key, Consumer<BrokerException> onDisplaced) {
@@ -80,11 +92,27 @@ public final class ClientIds {
                         }
                     })
                     .orElse(null);
+            lockLost = lost;
             return lock != null;
         }
 
+        /** Returns the lock, acquiring it again if it was lost; null if the id is freed or another connection has it. */
+        private @Nullable LockSpi heldLock() {
+            return !freed && ((lock != null && !lockLost.get()) || lock()) ? lock : null;
+        }
+
+        synchronized void change(QueueChange change) {
+            // Waits out a failover, because a change under a lock is not passed on to the next owner.
+            var unused = broker.coordination().orElseThrow().term(key.vpnName());
+            LockSpi held = heldLock();
+            if (held == null) {
+                throw new BrokerException(ErrorCode.ALREADY_EXISTS, key.conflictMessage());
+            }
+            held.change(change);
+        }
+
         private synchronized void renew() {
-            if (!freed && !lock()) {
+            if (!freed && heldLock() == null) {
                 onDisplaced.accept(new BrokerException(ErrorCode.ALREADY_EXISTS, key.conflictMessage()));
             }
         }

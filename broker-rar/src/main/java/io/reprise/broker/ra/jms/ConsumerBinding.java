@@ -84,7 +84,7 @@ final class ConsumerBinding {
     }
 
     void unsubscribe(String subscriptionName) {
-        broker.routing().unsubscribe(caller, SubscriptionEndpoint.nameOf(explicitClientId(), subscriptionName));
+        flows.unsubscribe(connection.getClientId(), SubscriptionEndpoint.nameOf(explicitClientId(), subscriptionName));
     }
 
     /** Returns the consumer's selector, extended with the {@code noLocal} condition, which applies only to topics. */

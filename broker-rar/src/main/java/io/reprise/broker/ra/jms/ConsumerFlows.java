@@ -12,6 +12,7 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -68,6 +69,10 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
                         "Subscription '" + request.subscription() + "' was changed or deleted during a failover"));
     }
 
+    public void unsubscribe(String clientId, String endpointName) {
+        ClientIds.of(broker).change(caller.vpnName(), clientId, new QueueChange.Unsubscribe(caller, endpointName));
+    }
+
     private ConsumerFlow openFlow(ConsumerRequest request) {
         DestinationOptions destination = request.destination();
         return switch (request.kind()) {
@@ -106,11 +111,10 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
     private ConsumerFlow durable(ConsumerRequest request) {
         TopicFilter topic = TopicFilter.of(request.destination().name());
         Sharing sharing = request.shared() ? Sharing.SHARED : Sharing.UNSHARED;
-        broker.routing()
-                .subscribe(
-                        caller,
-                        new DurableSubscription(
-                                request.subscription(), topic, request.selector(), sharing, request.jmsDefaults()));
+        DurableSubscription subscription = new DurableSubscription(
+                request.subscription(), topic, request.selector(), sharing, request.jmsDefaults());
+        ClientIds.of(broker)
+                .change(caller.vpnName(), request.clientName(), new QueueChange.Subscribe(caller, subscription));
         return bind(request, EndpointKind.TOPIC_ENDPOINT, request.subscription(), List.of(topic));
     }
 

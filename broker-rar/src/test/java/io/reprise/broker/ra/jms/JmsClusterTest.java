@@ -150,6 +150,43 @@ class JmsClusterTest {
     }
 
     @Test
+    void aConnectionThatLostItsClientIdCannotChangeOrDeleteItsSubscriptions() {
+        JMSContext stale = connect(inServer(1), "id");
+        nodes.node(1).cut();
+        JMSContext successor = soon().ignoreException(InvalidClientIDRuntimeException.class)
+                .until(() -> connect(inServer(0), "id"), context -> true);
+        Topic topic = new RepriseTopic("news");
+        successor.createDurableConsumer(topic, "all").close();
+        successor.createProducer().send(topic, "kept");
+
+        nodes.heal(1);
+
+        assertThatThrownBy(() -> stale.unsubscribe("all")).hasMessageContaining("'id' is in use");
+        assertThatThrownBy(() -> stale.createDurableConsumer(new RepriseTopic("sport"), "all"))
+                .hasMessageContaining("'id' is in use");
+        assertThatThrownBy(() -> stale.createDurableConsumer(topic, "all", "JMSPriority > 0", false))
+                .hasMessageContaining("'id' is in use");
+        assertThat(text(successor.createDurableConsumer(topic, "all"))).isEqualTo("kept");
+    }
+
+    @Test
+    void aConnectionChangesAndDeletesItsSubscriptionsAtTheNextOwner() {
+        JMSContext context = connect(inServer(1), "id");
+        Topic topic = new RepriseTopic("news");
+        context.createDurableConsumer(topic, "all").close();
+        context.createProducer().send(topic, "discarded");
+
+        nodes.node(0).kill();
+        JMSConsumer changed = context.createDurableConsumer(topic, "all", "JMSPriority > 0", false);
+        context.createProducer().send(topic, "new");
+
+        assertThat(text(changed)).isEqualTo("new");
+        changed.close();
+        context.unsubscribe("all");
+        assertThatThrownBy(() -> context.unsubscribe("all")).hasMessageContaining("does not exist");
+    }
+
+    @Test
     void aConnectionLearnsThatItsClientIdWasTakenWhileItsNodeWasCutOff() {
         CompletableFuture<String> reported = new CompletableFuture<>();
         connect(inServer(1), "id").setExceptionListener(e -> reported.complete(e.getMessage()));

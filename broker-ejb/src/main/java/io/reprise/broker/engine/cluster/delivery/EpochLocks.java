@@ -8,6 +8,7 @@ import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.feature.LocalVpn;
 import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.redelivery.RedeliveryService;
 import io.reprise.broker.engine.routing.RoutingService;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BrokerSpi;
@@ -41,9 +42,10 @@ record EpochLocks(LocalVpn localVpn, VpnEpoch epoch) implements LocalVpn {
         /** Fails once this node has lost or released the VPN, because the commit thread of that epoch then refuses the change. */
         @Override
         public void change(QueueChange change) {
-            RoutingService routing = new RoutingService();
-            routing.start(new FeatureHost(vpnName -> epoch));
-            change.applyTo(routing);
+            FeatureHost host = new FeatureHost(vpnName -> epoch);
+            new RoutingService().start(host);
+            new RedeliveryService().start(host); // A change of selector purges the subscription.
+            change.applyTo(host.routing());
         }
 
         @Override
