@@ -11,7 +11,7 @@ final class LikePattern {
     private static final int ANY_CHARACTER = -2;
     private static final int NO_ESCAPE = -1;
 
-    /** Literal characters, and the negative constants that stand for wildcards. */
+    /** Literal code points, and the negative constants that stand for wildcards. */
     private final int[] parts;
 
     private LikePattern(int[] parts) {
@@ -23,17 +23,18 @@ final class LikePattern {
      * pattern.
      */
     static LikePattern of(String pattern, String escape) {
-        if (escape.length() > 1) {
+        if (escape.codePointCount(0, escape.length()) > 1) {
             throw new IllegalArgumentException("ESCAPE '" + escape + "' is more than one character");
         }
-        int escapeChar = escape.isEmpty() ? NO_ESCAPE : escape.charAt(0);
-        int[] parts = new int[pattern.length()];
+        int escapeChar = escape.isEmpty() ? NO_ESCAPE : escape.codePointAt(0);
+        int[] characters = pattern.codePoints().toArray();
+        int[] parts = new int[characters.length];
         int count = 0;
-        for (int i = 0; i < pattern.length(); i++) {
-            if (pattern.charAt(i) != escapeChar) {
-                parts[count++] = toPart(pattern.charAt(i));
-            } else if (++i < pattern.length()) {
-                parts[count++] = pattern.charAt(i);
+        for (int i = 0; i < characters.length; i++) {
+            if (characters[i] != escapeChar) {
+                parts[count++] = toPart(characters[i]);
+            } else if (++i < characters.length) {
+                parts[count++] = characters[i];
             } else {
                 throw new IllegalArgumentException("LIKE '" + pattern + "' ends with its escape");
             }
@@ -41,7 +42,7 @@ final class LikePattern {
         return new LikePattern(Arrays.copyOf(parts, count));
     }
 
-    private static int toPart(char c) {
+    private static int toPart(int c) {
         return c == '%' ? ANY_SEQUENCE : c == '_' ? ANY_CHARACTER : c;
     }
 
@@ -59,12 +60,13 @@ final class LikePattern {
                 lastWildcard = partIndex++;
                 wildcardMatchEnd = textIndex;
             } else if (partIndex < parts.length
-                    && (parts[partIndex] == ANY_CHARACTER || parts[partIndex] == text.charAt(textIndex))) {
+                    && (parts[partIndex] == ANY_CHARACTER || parts[partIndex] == text.codePointAt(textIndex))) {
                 partIndex++;
-                textIndex++;
+                textIndex = text.offsetByCodePoints(textIndex, 1);
             } else if (lastWildcard >= 0) {
                 partIndex = lastWildcard + 1;
-                textIndex = ++wildcardMatchEnd;
+                wildcardMatchEnd = text.offsetByCodePoints(wildcardMatchEnd, 1);
+                textIndex = wildcardMatchEnd;
             } else {
                 return false;
             }

@@ -46,4 +46,15 @@ class LikePatternTest {
         }
         assertThat(matching).as("of both kinds there were enough").isBetween(1_000, 45_000);
     }
+
+    @Test
+    void aCharacterOutsideTheBasicPlaneIsOneCharacter() {
+        String clef = Character.toString(0x1D11E);
+
+        assertThat(LikePattern.of("a_b", "").matches("a" + clef + "b")).isTrue();
+        assertThat(LikePattern.of("%__", "").matches(clef)).isFalse();
+        assertThat(LikePattern.of("%" + clef + "_", "").matches(clef + clef + "a"))
+                .isTrue();
+        assertThat(LikePattern.of(clef + "%", clef).matches("%")).isTrue();
+    }
 }
