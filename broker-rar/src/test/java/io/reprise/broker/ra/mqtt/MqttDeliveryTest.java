@@ -263,4 +263,26 @@ class MqttDeliveryTest extends MqttFixture {
         assertThat(peer.read()).hasToString("PUBACK 83");
         assertThat(clean.read().properties()).isEqualTo("1f" + text("A replay requires a persistent session"));
     }
+
+    @Test
+    void aMessageThatExpiresBehindRetainedMessagesIsNotSent() throws IOException {
+        MqttPeer publisher = clean("b");
+        publisher.publish("news/retained", 1, RETAIN, "", "x");
+        MqttPeer slow = connect(5, "a", MqttPeer.CLEAN, "21 0001"); // Receive Maximum 1
+        slow.subscribe("first", 1);
+        publisher.publish("first", 1, "x");
+        Packet first = slow.read();
+        slow.subscribe("news/+", 1);
+        publisher.publish("news/brief", 1, 0, "02 00000001", "x");
+        long expiredMillis = System.currentTimeMillis() + 1_000;
+        publisher.publish("news/last", 1, "x");
+        slow.acknowledge(MqttPeer.PUBACK, first.id());
+        Packet retained = slow.read();
+
+        eventually(() -> System.currentTimeMillis() > expiredMillis);
+        slow.acknowledge(MqttPeer.PUBACK, retained.id());
+
+        assertThat(retained.topic()).isEqualTo("news/retained");
+        assertThat(slow.receive().topic()).isEqualTo("news/last");
+    }
 }
