@@ -5,9 +5,10 @@ import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.spi.BrokerSpi;
+import java.time.InstantSource;
 
 /** Carries flows, browsers and temporary endpoints between a consumer's node and the node that owns the VPN. */
-public final class DeliveryService implements LinkService {
+public record DeliveryService(InstantSource clock) implements LinkService {
     @Override
     public ServiceId id() {
         return ServiceId.DELIVERY;
@@ -20,6 +21,6 @@ public final class DeliveryService implements LinkService {
 
     @Override
     public LinkHandler atCaller(Link link) {
-        return new LinkedOwner(link);
+        return new LinkedOwner(link, clock);
     }
 }

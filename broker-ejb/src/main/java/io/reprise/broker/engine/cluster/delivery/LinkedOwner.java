@@ -13,6 +13,7 @@ import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.PendingOutcomeSpi;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The delivery service at the consumer's node: sends {@link Command}s to the VPN's owner, and passes its notices on. Thread-safe. */
 final class LinkedOwner implements LinkHandler {
+    final InstantSource clock;
     private final Link link;
     private final AtomicLong ids = new AtomicLong();
     private final AtomicLong tokens = new AtomicLong(DeliveryTokens.reserveRange());
@@ -38,7 +40,8 @@ final class LinkedOwner implements LinkHandler {
         default void linkEnded(FlowEnd cause) {}
     }
 
-    LinkedOwner(Link link) {
+    LinkedOwner(Link link, InstantSource clock) {
+        this.clock = clock;
         this.link = link;
     }
 

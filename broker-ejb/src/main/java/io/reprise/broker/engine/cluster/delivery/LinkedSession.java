@@ -2,6 +2,7 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.delivery.SessionInbox.Arrival;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -128,7 +129,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
     /** Requests up to the given number of messages, and returns the first. Interrupts are restored afterwards. */
     private @Nullable Delivery poll(int messages) {
-        boolean continued = request == Request.POLL && takenCount > 0;
+        boolean continued = isPollContinued();
         boolean interrupted = false;
         while (!isEnded() && inbox.isEmpty()) {
             requestMessages(Request.POLL, messages);
@@ -190,6 +191,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     }
 
     private @Nullable Delivery next() {
+        boolean leftOver = isPollContinued();
         Arrival arrival = isEnded() ? null : inbox.poll();
         lastNotice = arrival == null ? null : arrival.notice();
         if (arrival == null) {
@@ -209,7 +211,16 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         DeliveryCopy delivery = new DeliveryCopy(this, owner.nextToken(), arrival.frame());
         latestToken = delivery.token();
         unsettled.put(latestToken, delivery.withoutContent());
+        // A message that was fetched for a batch can expire while the consumer processes those before it.
+        if (leftOver && Expiry.hasPassed(delivery.expirationMillis(), owner.clock.millis())) {
+            apply(delivery, DeliveryAction.RELEASE);
+            return null;
+        }
         return delivery;
+    }
+
+    private boolean isPollContinued() {
+        return request == Request.POLL && takenCount > 0;
     }
 
     @Override

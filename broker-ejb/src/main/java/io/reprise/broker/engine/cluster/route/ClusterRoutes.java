@@ -99,7 +99,7 @@ public final class ClusterRoutes implements Routes, Membership {
         List<LinkService> ofPeers = List.of(peers);
         List<LinkService> ofVpns = List.of(
                 new SendService(engine, settings.publishTimeout()),
-                new DeliveryService(),
+                new DeliveryService(clock),
                 new ManagementService(),
                 new LiveService(clock),
                 new VpnCalls(engine));

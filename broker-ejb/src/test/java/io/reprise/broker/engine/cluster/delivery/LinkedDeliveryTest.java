@@ -54,7 +54,7 @@ class LinkedDeliveryTest {
                 .createEndpoint(
                         EndpointKind.QUEUE,
                         "q",
-                        TestVpn.queue().with(Map.of("accessType", "exclusive", "maxRedelivery", 2L)),
+                        TestVpn.queue().with(Map.of("accessType", "exclusive", "maxRedelivery", 2L, "respectTtlEnabled", true)),
                         TestVpn.filters("q"));
         for (String text : List.of("a", "b", "c")) {
             owner.commit(WorkUnit.publishing(TestVpn.message("q", text))).orThrow();
@@ -202,6 +202,24 @@ class LinkedDeliveryTest {
         assertThat(describe(again)).isEqualTo("a:1?");
         assertThat(session.beginBatch(again)).isTrue();
         assertThat(session.extendBatch(again)).isNull();
+    }
+
+    @Test
+    void aMessageThatExpiresAfterItWasFetchedForABatchIsNotDelivered() {
+        Message brief = Message.to(TopicName.of("q")).text("d").ttlMillis(1_000).build();
+        DeliverySession session = bind(linked).openSession();
+        owner.commit(WorkUnit.publishing(brief)).orThrow();
+        long expiredMillis = System.currentTimeMillis() + brief.ttlMillis();
+        owner.commit(WorkUnit.publishing(TestVpn.message("q", "e"))).orThrow();
+        session.takeAhead();
+        Delivery first = requireNonNull(session.takeNow());
+        session.beginBatch(first);
+        Delivery third = requireNonNull(session.extendBatch(requireNonNull(session.extendBatch(first))));
+
+        soon().until(() -> System.currentTimeMillis() > expiredMillis);
+
+        assertThat(describe(requireNonNull(session.extendBatch(third)))).isEqualTo("e:1");
+        soon().until(() -> backlog("#DEAD_MSG_QUEUE").equals(List.of("d:1")));
     }
 
     @Test
