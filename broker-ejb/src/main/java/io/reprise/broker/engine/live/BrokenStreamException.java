@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.live;
 
+import io.reprise.broker.model.logging.RepeatedFailures;
+import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a {@link LiveStream} because a message is unavailable. The subscriber sees this exception's text. */
@@ -11,7 +13,7 @@ final class BrokenStreamException extends RuntimeException {
     }
 
     /** Returns the log level. Without a cause, the subscriber was only too slow, which needs no attention. */
-    System.Logger.Level level() {
-        return getCause() == null ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING;
+    Level level() {
+        return getCause() == null ? Level.DEBUG : RepeatedFailures.level(Level.WARNING, this);
     }
 }

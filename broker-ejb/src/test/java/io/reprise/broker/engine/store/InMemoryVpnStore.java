@@ -44,6 +44,7 @@ public final class InMemoryVpnStore implements VpnStore {
     private boolean interrupted;
     private final AtomicLong heartbeats = new AtomicLong();
     private volatile boolean closed;
+    private volatile boolean readsFail;
 
     /** The calls that can be made to fail. */
     public enum Call {
@@ -126,6 +127,11 @@ public final class InMemoryVpnStore implements VpnStore {
         synchronized (rows) {
             unavailable = true;
         }
+    }
+
+    /** Makes reads fail while writes succeed, as an exhausted connection pool does. */
+    public void failReads(boolean fail) {
+        readsFail = fail;
     }
 
     /** Ends the simulated outage. */
@@ -474,7 +480,7 @@ public final class InMemoryVpnStore implements VpnStore {
 
     private <T> T runWithFaults(Call call, Supplier<T> action) {
         synchronized (rows) {
-            Fault fault = unavailable ? Fault.NOT_DONE : faults.remove(call);
+            Fault fault = unavailable || (readsFail && call == Call.READ) ? Fault.NOT_DONE : faults.remove(call);
             if (fault == Fault.NOT_DONE) {
                 throw new StoreUnavailableException(call + " was told to fail", new java.io.IOException("away"));
             }

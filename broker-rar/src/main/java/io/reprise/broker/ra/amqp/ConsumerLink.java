@@ -5,6 +5,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -101,7 +102,7 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
 
     @Override
     public void onError(RuntimeException cause) {
-        LOG.log(System.Logger.Level.WARNING, "Delivery will be retried: " + cause);
+        LOG.log(RepeatedFailures.level(System.Logger.Level.WARNING, cause), "Delivery will be retried: " + cause);
     }
 
     @Override

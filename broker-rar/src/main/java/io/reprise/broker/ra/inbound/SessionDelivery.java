@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
@@ -108,7 +109,8 @@ final class SessionDelivery implements ConsumerHandler {
 
     @Override
     public void onError(RuntimeException cause) {
-        LOG.log(Level.ERROR, "a delivery session failed and will resume after a delay", cause);
+        Level level = RepeatedFailures.level(Level.ERROR, cause);
+        LOG.log(level, "a delivery session failed and will resume after a delay", cause);
     }
 
     private void request() {

@@ -9,6 +9,7 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
@@ -274,7 +275,7 @@ final class Sources {
 
         @Override
         public void onError(RuntimeException cause) {
-            LOG.log(System.Logger.Level.WARNING, "Delivery will be retried: " + cause);
+            LOG.log(RepeatedFailures.level(System.Logger.Level.WARNING, cause), "Delivery will be retried: " + cause);
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -23,6 +24,7 @@ import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.qpid.jms.JmsQueue;
@@ -264,5 +266,23 @@ class RemoteQueueTest extends AmqpFixture {
         requester.close();
         assertThat(broker.administration().endpoint(EndpointKind.QUEUE, replies.getQueueName()))
                 .isEmpty();
+    }
+
+    @Test
+    void consumersThatCannotReadDoNotFloodTheLog() {
+        put("a");
+        broker.reopen("default");
+        JMSContext context = context();
+        broker.store("default").beginOutage();
+
+        try (LogLines log = new LogLines(ConsumerLink.class)) {
+            List<JMSConsumer> consumers = IntStream.range(0, 5)
+                    .mapToObj(i -> context.createConsumer(orders))
+                    .toList();
+
+            log.assertNoFlood(consumers.size());
+        } finally {
+            broker.store("default").endOutage();
+        }
     }
 }

@@ -2,8 +2,10 @@ package io.reprise.broker.ra.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -423,6 +425,19 @@ class SessionDeliveryTest {
 
         assertThat(ended).hasSize(1);
         assertThat(vpn.acknowledged()).containsExactly(1L);
+    }
+
+    @Test
+    void aRepeatedFailureDoesNotFloodTheLog() {
+        SessionDelivery session = start();
+
+        try (LogLines log = new LogLines(SessionDelivery.class)) {
+            for (int msgId = 1; msgId <= 5; msgId++) {
+                session.onError(new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "message " + msgId));
+            }
+
+            log.assertNoFlood(5);
+        }
     }
 
     private void onMessage(Message message) {

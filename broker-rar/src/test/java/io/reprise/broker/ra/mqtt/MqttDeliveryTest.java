@@ -6,6 +6,7 @@ import static io.reprise.broker.model.testing.MqttPeer.RETAIN;
 import static io.reprise.broker.model.testing.MqttPeer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -284,5 +285,22 @@ class MqttDeliveryTest extends MqttFixture {
 
         assertThat(retained.topic()).isEqualTo("news/retained");
         assertThat(slow.receive().topic()).isEqualTo("news/last");
+    }
+
+    @Test
+    void aSessionThatCannotReadDoesNotFloodTheLog() throws IOException {
+        MqttPeer subscriber = persistent("sub");
+        subscriber.subscribe("t", 1);
+        MqttPeer publisher = clean("pub");
+
+        try (LogLines log = new LogLines(Sources.class)) {
+            engine.store(VPN).failReads(true);
+            // An uploaded body is not cached when it is stored.
+            publisher.publish("t", 1, "x".repeat(400_000));
+
+            log.assertNoFlood(2);
+        }
+        engine.store(VPN).failReads(false);
+        assertThat(subscriber.receive().payload()).hasSize(400_000);
     }
 }

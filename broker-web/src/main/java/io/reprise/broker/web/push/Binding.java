@@ -5,6 +5,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.push.QueueBindingAttributes;
@@ -100,10 +101,14 @@ final class Binding implements ConsumerHandler {
 
     /** Records that the flow is lost. No messages are taken until the queue is bound again. */
     void markUnbound(String reason) {
+        markUnbound(reason, System.Logger.Level.WARNING);
+    }
+
+    private void markUnbound(String reason, System.Logger.Level level) {
         bound = false;
         counters.markDown(reason, services.clock().instant());
         if (!reason.equals(lastReason)) {
-            LOG.log(System.Logger.Level.WARNING, "{0}: {1}", view.name().label(), reason);
+            LOG.log(level, "{0}: {1}", view.name().label(), reason);
         }
         lastReason = reason;
     }
@@ -140,7 +145,7 @@ final class Binding implements ConsumerHandler {
 
     @Override
     public void onError(RuntimeException cause) {
-        markUnbound(String.valueOf(cause.getMessage()));
+        markUnbound(String.valueOf(cause.getMessage()), RepeatedFailures.level(System.Logger.Level.WARNING, cause));
     }
 
     CreditReceiver receiver() {

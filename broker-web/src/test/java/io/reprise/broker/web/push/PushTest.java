@@ -2,7 +2,9 @@ package io.reprise.broker.web.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.message.BodyKind;
@@ -438,5 +440,20 @@ class PushTest extends PushFixture {
 
         eventually(() -> !hook.requests().isEmpty());
         assertThat(hook.requests().get(0).header("Solace-delivery-mode")).isEqualTo("Non-Persistent");
+    }
+
+    @Test
+    void aBindingThatCannotReadDoesNotFloodTheLog() {
+        engine.spy().intercept(ConsumerSession.class, "takeNow", call -> {
+            throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "cannot be read");
+        });
+        configure(hook.port(), Map.of());
+
+        try (LogLines log = new LogLines(Binding.class)) {
+            start("127.0.0.1");
+            retryUntil(() -> log.count() >= 3);
+
+            log.assertNoFlood(3);
+        }
     }
 }
