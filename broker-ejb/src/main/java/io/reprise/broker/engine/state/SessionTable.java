@@ -18,20 +18,32 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class SessionTable implements SessionRecords {
     private final NavigableMap<String, Map<String, byte[]>> sessions = new ConcurrentSkipListMap<>();
 
+    /** The number of sessions that have each key. */
+    private final Map<String, Integer> holders = new ConcurrentHashMap<>();
+
     void apply(SessionChange change) {
         byte[] value = change.value();
         if (value != null) {
-            sessions.computeIfAbsent(change.sessionId(), id -> new ConcurrentHashMap<>(2))
-                    .put(change.key(), value);
+            var records = sessions.computeIfAbsent(change.sessionId(), id -> new ConcurrentHashMap<>(2));
+            if (records.put(change.key(), value) == null) {
+                holders.merge(change.key(), 1, Integer::sum);
+            }
             return;
         }
         Map<String, byte[]> records = sessions.get(change.sessionId());
         if (records != null) {
-            records.remove(change.key());
+            if (records.remove(change.key()) != null) {
+                release(change.key());
+            }
             if (records.isEmpty() || change.key().isEmpty()) {
                 sessions.remove(change.sessionId());
+                records.keySet().forEach(this::release);
             }
         }
+    }
+
+    private void release(String key) {
+        holders.computeIfPresent(key, (unused, count) -> count == 1 ? null : count - 1);
     }
 
     /** Returns an empty array if the session does not exist. */
@@ -61,8 +73,7 @@ public final class SessionTable implements SessionRecords {
 
     @Override
     public boolean existsElsewhere(String sessionId, String key) {
-        return sessions.entrySet().stream()
-                .anyMatch(session ->
-                        session.getValue().containsKey(key) && !session.getKey().equals(sessionId));
+        boolean own = sessions.getOrDefault(sessionId, Map.of()).containsKey(key);
+        return holders.getOrDefault(key, 0) > (own ? 1 : 0);
     }
 }

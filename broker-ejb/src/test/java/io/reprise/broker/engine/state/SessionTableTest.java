@@ -11,6 +11,7 @@ import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SessionTableTest {
@@ -76,6 +77,53 @@ class SessionTableTest {
             assertThat(broker.vpn().commit(unit)).isInstanceOf(CommitOutcome.Rejected.class);
             assertThat(broker.administration().sessionRecords().ids()).isEmpty();
         }
+    }
+
+    @Test
+    void findsAKeyOnlyWhileAnotherSessionHasIt() {
+        SessionTable table = new SessionTable();
+        table.apply(set("a", 1));
+        table.apply(set("a", 2));
+        assertThat(table.existsElsewhere("s", "a")).isFalse();
+        assertThat(table.existsElsewhere("t", "a")).isTrue();
+
+        table.load("t", table.serialize("s"));
+        assertThat(table.existsElsewhere("s", "a")).isTrue();
+
+        table.apply(SessionChange.remove("t", "a"));
+        table.apply(SessionChange.remove("t", "a"));
+        assertThat(table.existsElsewhere("s", "a")).isFalse();
+        assertThat(table.existsElsewhere("t", "a")).isTrue();
+
+        table.apply(SessionChange.removeAll("s"));
+        assertThat(table.existsElsewhere("t", "a")).isFalse();
+    }
+
+    /** An MQTT client asks this whenever it leaves a shared subscription. */
+    @Test
+    @Tag("bench")
+    void findingAKeyTakesNoLongerWithTenTimesTheSessions() {
+        nanosToMiss(2_000);
+
+        assertThat(nanosToMiss(20_000)).isLessThanOrEqualTo(2 * nanosToMiss(2_000));
+    }
+
+    private static long nanosToMiss(int sessions) {
+        SessionTable table = new SessionTable();
+        for (int i = 0; i < sessions; i++) {
+            table.apply(new SessionChange("client" + i, "session", new byte[0]));
+        }
+        long bestNanos = Long.MAX_VALUE;
+        for (int round = 0; round < 30; round++) {
+            boolean found = false;
+            long startNanos = System.nanoTime();
+            for (int i = 0; i < 100; i++) {
+                found |= table.existsElsewhere("client0", "missing");
+            }
+            bestNanos = Math.min(bestNanos, System.nanoTime() - startNanos);
+            assertThat(found).isFalse();
+        }
+        return bestNanos;
     }
 
     private static SessionChange set(String key, int value) {
