@@ -8,15 +8,16 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.Statistic;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The flows bound to an endpoint, in bind order, and which of them are active. Guarded by the {@link DispatchMonitor}.
  */
 final class BoundFlows {
-    private final List<EngineFlow> flows = new ArrayList<>();
+    private final Set<EngineFlow> flows = new LinkedHashSet<>();
     private final Traffic traffic;
     private long lastId;
     private @Nullable ErrorCode endCode;
@@ -72,7 +73,7 @@ final class BoundFlows {
                 && settings.egressEnabled()
                 && (settings.accessType() == AccessType.NON_EXCLUSIVE
                         ? flows.contains(flow)
-                        : !flows.isEmpty() && flows.get(0) == flow);
+                        : !flows.isEmpty() && flows.iterator().next() == flow);
     }
 
     List<EngineFlow> all() {

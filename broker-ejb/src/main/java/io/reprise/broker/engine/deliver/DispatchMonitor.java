@@ -113,7 +113,8 @@ final class DispatchMonitor {
 
     /** Assigns the partitions to the currently bound flows. */
     void assignPartitions() {
-        partitions.assign(config.settings().partitionCount(), flows.all());
+        int count = config.settings().partitionCount();
+        partitions.assign(count, count == 0 ? List.of() : flows.all());
         messages.free().reassignPartitions();
     }
 

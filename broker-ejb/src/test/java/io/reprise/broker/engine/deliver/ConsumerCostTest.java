@@ -7,6 +7,7 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +77,30 @@ class ConsumerCostTest {
                     .isSorted();
             slow.close();
         }
+    }
+
+    @Test
+    @Tag("bench")
+    void aReceiveTakesNoLongerWithTenTimesTheFlows() {
+        try (TestVpn broker = TestVpn.start()) {
+            broker.createQueue("q", TestVpn.queue().shared().with(EndpointAttributes.MAX_BIND_COUNT, 10_000L));
+            nanosToPollLastOf(broker, 500); // warm-up
+            long fewNanos = nanosToPollLastOf(broker, 500);
+
+            assertThat(nanosToPollLastOf(broker, 9_000)).isLessThanOrEqualTo(2 * fewNanos);
+        }
+    }
+
+    private static long nanosToPollLastOf(TestVpn broker, int moreFlows) {
+        IntStream.range(1, moreFlows).forEach(i -> broker.bind("q"));
+        DeliverySession session = broker.consume("q");
+        long bestNanos = Long.MAX_VALUE;
+        for (int round = 0; round < 100; round++) {
+            long startNanos = System.nanoTime();
+            IntStream.range(0, 100).forEach(i -> TestVpn.nextText(session));
+            bestNanos = Math.min(bestNanos, System.nanoTime() - startNanos);
+        }
+        return bestNanos;
     }
 
     private record Work(int reads, int wakeUps) {}
