@@ -2,6 +2,7 @@ package io.reprise.broker.engine.endpoint;
 
 import io.reprise.broker.engine.object.ObjectDirectory;
 import io.reprise.broker.engine.selector.Selector;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
@@ -32,6 +33,7 @@ public final class EndpointDirectory {
     private final Map<EndpointKind, ConcurrentSkipListMap<String, EndpointConfig>> byName =
             new EnumMap<>(EndpointKind.class);
 
+    private final Map<String, Integer> countByOwner = new ConcurrentHashMap<>();
     private final ObjectDirectory objects = new ObjectDirectory();
     private volatile VpnConfig vpn = VpnConfig.of(new Vpn());
     private volatile @Nullable ReplayLogConfig replayLog;
@@ -95,7 +97,8 @@ public final class EndpointDirectory {
         } else {
             putSelector(endpoint, selector);
         }
-        byId.put(endpoint.id(), endpoint);
+        addToOwner(byId.put(endpoint.id(), endpoint), -1);
+        addToOwner(endpoint, 1);
         names(endpoint.kind()).put(endpoint.name(), endpoint);
     }
 
@@ -114,9 +117,21 @@ public final class EndpointDirectory {
     }
 
     public void remove(EndpointConfig endpoint) {
-        byId.remove(endpoint.id());
+        addToOwner(byId.remove(endpoint.id()), -1);
         selectors.remove(endpoint.id());
         names(endpoint.kind()).remove(endpoint.name());
+    }
+
+    private void addToOwner(@Nullable EndpointConfig endpoint, int change) {
+        if (endpoint != null) {
+            String owner = endpoint.settings().get(EndpointAttributes.OWNER);
+            countByOwner.merge(owner, change, Integer::sum);
+            countByOwner.remove(owner, 0);
+        }
+    }
+
+    public int countOwnedBy(String user) {
+        return countByOwner.getOrDefault(user, 0);
     }
 
     public Collection<EndpointConfig> all() {

@@ -196,6 +196,11 @@ final class EngineAdministration implements AdministrationSpi {
     }
 
     @Override
+    public int ownedEndpointCount(String user) {
+        return core().directory().countOwnedBy(user);
+    }
+
+    @Override
     public boolean isQueued(String queueName, long msgId, int replay) {
         VpnCore core = core();
         EndpointConfig queue = core.directory().byName(EndpointKind.QUEUE, queueName);

@@ -50,6 +50,10 @@ public interface AdministrationSpi {
     @Forwarded(QUERY)
     boolean isQueued(String queueName, long msgId, int replay);
 
+    /** Returns the number of endpoints of both kinds that a user owns. */
+    @Forwarded(QUERY)
+    int ownedEndpointCount(String user);
+
     @Forwarded(QUERY)
     List<SnapshotView> snapshots(String afterSubject, int limit);
 

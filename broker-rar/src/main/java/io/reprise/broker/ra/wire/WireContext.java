@@ -1,17 +1,12 @@
 package io.reprise.broker.ra.wire;
 
-import io.reprise.broker.model.endpoint.EndpointAttributes;
-import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.wire.WireRegistry;
-import io.reprise.broker.model.vpn.Caller;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -62,19 +57,9 @@ public final class WireContext {
 
     /** Throws {@code SUBSCRIPTION_LIMIT} unless the client may create another endpoint. Blocks. */
     public void requireEndpointAllowance(WireClient client) {
-        VpnEndpoints vpn = broker.routing().endpoints(Caller.management(client.vpnName()));
         int limit = settings.maxEndpointsPerUser();
-        int total = Arrays.stream(EndpointKind.values())
-                .mapToInt(vpn::endpointCount)
-                .sum();
-        if (total < limit) {
-            return;
-        }
         String user = client.identity().username();
-        long owned = Arrays.stream(EndpointKind.values())
-                .flatMap(kind -> vpn.endpoints(kind, "", total).stream())
-                .filter(endpoint -> user.equals(endpoint.settings().get(EndpointAttributes.OWNER)))
-                .count();
+        int owned = broker.administration(client.vpnName()).ownedEndpointCount(user);
         if (owned >= limit) {
             throw new BrokerException(
                     ErrorCode.SUBSCRIPTION_LIMIT,
