@@ -109,8 +109,9 @@ public final class ConsumerResource extends EngineResource {
         if (node.isPresent()) {
             ClusterSpi cluster = broker().cluster();
             if (cluster.calls().isPresent() && !node.get().equals(cluster.localNode())) {
+                MemoryBudget budget = MemoryBudget.of(broker());
                 return new RelayedConsumer(
-                        cluster.calls().get(), node.get(), key, call.consumers().executor());
+                        cluster.calls().get(), node.get(), key, call.consumers().executor(), budget);
             }
         }
         return new LocalConsumer(call.consumers(), routing, key);

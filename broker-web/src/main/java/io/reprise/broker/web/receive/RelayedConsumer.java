@@ -5,6 +5,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.web.undertow.ResponseMemory;
 import jakarta.ws.rs.container.AsyncResponse;
 import jakarta.ws.rs.container.CompletionCallback;
 import java.util.List;
@@ -14,7 +16,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** A consumer on another node, whose {@link ConsumerRelay} checks that it belongs to the user that this node authenticated. */
-record RelayedConsumer(Cluster.Calls calls, String node, ConsumerKey key, Executor executor) implements ConsumerHandle {
+record RelayedConsumer(Cluster.Calls calls, String node, ConsumerKey key, Executor executor, MemoryBudget budget)
+        implements ConsumerHandle {
     @Override
     public void delete() {
         call(frame(ConsumerRelay.Action.DELETE));
@@ -37,11 +40,12 @@ record RelayedConsumer(Cluster.Calls calls, String node, ConsumerKey key, Execut
     public void receive(ReceiveRequest request, AsyncResponse response) {
         UnsentMessages unsent = new UnsentMessages(this);
         response.register(unsent);
+        ResponseMemory memory = new ResponseMemory(budget);
         WireWriter frame = frame(ConsumerRelay.Action.RECEIVE)
                 .writeVarInt(request.max())
                 .writeVarLong(request.maxWait().toMillis());
         var unused = request(frame)
-                .thenAcceptAsync(answer -> respond(new WireReader(answer), response, unsent), executor)
+                .thenAcceptAsync(answer -> respond(new WireReader(answer), response, unsent, memory), executor)
                 .exceptionallyAsync(
                         failure -> {
                             response.resume(explain(failure));
@@ -50,10 +54,11 @@ record RelayedConsumer(Cluster.Calls calls, String node, ConsumerKey key, Execut
                         executor);
     }
 
-    private static void respond(WireReader answer, AsyncResponse response, UnsentMessages unsent) {
+    private static void respond(
+            WireReader answer, AsyncResponse response, UnsentMessages unsent, ResponseMemory memory) {
         byte[] json = answer.readBytes();
         unsent.tokens = ConsumerRelay.readTokens(answer);
-        if (!response.resume(ConsumerResource.json(json))) {
+        if (!response.resume(ConsumerResource.json(memory.chargeBody(json)))) {
             unsent.withdraw();
         }
     }

@@ -7,7 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.MemoryShortage;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestResponse;
 import java.util.List;
@@ -58,5 +61,17 @@ class RelayedConsumerTest {
 
         assertThat(waiting.join().json().getString("code")).isEqualTo("outcome-unknown");
         assertProblem(relayed.unsettled(), 404, "not-found");
+    }
+
+    @Test
+    void aRelayedResponseCountsAgainstTheMemoryBudgetOfTheRelayingNode() {
+        String path = ReceivingClient.of(other, "client", "{}").path();
+        ReceivingClient.put(owner, "a");
+
+        try (MemoryShortage unused = new MemoryShortage(owner.broker())) {
+            var unusedResponse = new ReceivingClient(owner, "client", path).receiveAsync("{}");
+
+            await().until(() -> MemoryBudget.of(owner.broker()).shedClients(MemoryUse.UNSETTLED) > 0);
+        }
     }
 }
