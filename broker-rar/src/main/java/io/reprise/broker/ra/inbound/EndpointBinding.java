@@ -121,7 +121,8 @@ final class EndpointBinding {
                 flowSettings.live().orElseThrow(),
                 flowSettings.selector(),
                 clientName,
-                livePosition);
+                livePosition,
+                replay.clock());
     }
 
     /** Closes the temporary endpoint, if any. Called when the activation stops or the broker ends its flow. */

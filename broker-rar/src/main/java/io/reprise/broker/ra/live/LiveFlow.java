@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.live;
 
+import io.reprise.broker.model.live.Expiry;
+import java.time.InstantSource;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LiveFlow implements ConsumerFlow {
     private final VpnSpi vpn;
+    private final InstantSource clock;
     private final LiveRequest initialRequest;
     private final Predicate<Message> selectorMatches;
     private final ResumePosition resumePosition;
@@ -56,7 +59,8 @@ public final class LiveFlow implements ConsumerFlow {
     private boolean closed;
     private String endReason = "";
 
-    private LiveFlow(VpnSpi vpn, LiveRequest initialRequest, String selector, ResumePosition resumePosition) {
+    private LiveFlow(VpnSpi vpn, LiveRequest initialRequest, String selector, ResumePosition resumePosition, InstantSource clock) {
+        this.clock = clock;
         this.vpn = vpn;
         this.initialRequest = initialRequest;
         this.selectorMatches = vpn.selector(selector);
@@ -79,7 +83,8 @@ public final class LiveFlow implements ConsumerFlow {
             LiveSubscriptionSpec spec,
             String selector,
             String clientName,
-            ResumePosition resumePosition) {
+            ResumePosition resumePosition,
+            InstantSource clock) {
         LiveRequest initialRequest = new LiveRequest(
                 List.of(topic),
                 spec.start(),
@@ -87,7 +92,7 @@ public final class LiveFlow implements ConsumerFlow {
                 LiveRequest.DEFAULT_BUFFER_MESSAGES,
                 LiveRequest.DEFAULT_BUFFER_BYTES,
                 clientName);
-        return new LiveFlow(vpn, initialRequest, selector, resumePosition);
+        return new LiveFlow(vpn, initialRequest, selector, resumePosition, clock);
     }
 
     private LiveSubscription subscribe() {
@@ -144,7 +149,7 @@ public final class LiveFlow implements ConsumerFlow {
     @Nullable
     LiveDelivery take() {
         synchronized (pollLock) {
-            LiveDelivery next = isFinished() ? null : released.poll();
+            LiveDelivery next = isFinished() ? null : takeReleased();
             while (next == null && !isFinished()) {
                 LiveEvent event = subscription.poll();
                 if (event == null && !resubscribeIfEnded()) {
@@ -154,6 +159,18 @@ public final class LiveFlow implements ConsumerFlow {
             }
             return next;
         }
+    }
+
+    /** Skips expired messages. What they would have reported is reported with the next new one. */
+    private @Nullable LiveDelivery takeReleased() {
+        LiveDelivery next = released.poll();
+        while (next != null && Expiry.hasPassed(next.expirationMillis(), clock.millis())) {
+            tracker.markDone(next.trackedEvent());
+            discarded += next.discardedBefore();
+            recoveryComplete = recoveryComplete == null ? next.recoveryComplete() : recoveryComplete;
+            next = released.poll();
+        }
+        return next;
     }
 
     private @Nullable LiveDelivery processEvent(LiveEvent event) {

@@ -1,5 +1,11 @@
 package io.reprise.broker.ra.live;
 
+import io.reprise.broker.model.live.SubjectPosition;
+import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.message.Message;
+import java.util.OptionalLong;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,6 +42,7 @@ class LiveFlowTest {
     private final ObservedVpn vpn = broker.vpn("default");
     private final ScriptedLive live = vpn.live();
     private final ResumePosition resumePosition = new ResumePosition();
+    private Instant now = Instant.ofEpochMilli(1_000);
 
     private LiveFlow open(String selector) {
         return LiveFlow.open(
@@ -44,7 +51,8 @@ class LiveFlowTest {
                 LiveSubscriptionSpec.of(0, true, Duration.ofMillis(5)),
                 selector,
                 "me",
-                resumePosition);
+                resumePosition,
+                () -> now);
     }
 
     private static String text(@Nullable Delivery delivery) {
@@ -96,6 +104,22 @@ class LiveFlowTest {
 
         assertThat(text(delivery)).isEqualTo("b");
         assertThat(delivery.discardedBefore()).isEqualTo(5);
+    }
+
+    @Test
+    void aReleasedMessageIsNotDeliveredAfterItsExpiry() {
+        ConsumerSession session = open("").openSession();
+        Message brief = Message.to(TopicName.of("s")).text("a").ttlMillis(500).build();
+        LiveMessage sent = new LiveMessage(brief, false, SubjectPosition.NONE, SubjectPosition.NONE, 1_000);
+        live.stream().add(new LiveEvent.Received(LiveMessageType.UPDATE, sent, 3, OptionalLong.empty()));
+        live.stream().update("b", 1);
+        session.apply(Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT)), DeliveryAction.RELEASE);
+
+        now = now.plusMillis(500);
+
+        LiveDelivery next = (LiveDelivery) Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
+        assertThat(text(next)).isEqualTo("b");
+        assertThat(next.discardedBefore()).isEqualTo(3);
     }
 
     @Test
