@@ -20,12 +20,7 @@ import org.jspecify.annotations.Nullable;
  * leaves the draft unchanged. Used only by the committer thread. Callers must first validate settings with {@link
  * #requireValid}.
  */
-public final class EndpointSteps {
-    private final ConfigurationDraft draft;
-
-    public EndpointSteps(ConfigurationDraft draft) {
-        this.draft = draft;
-    }
+public record EndpointSteps(ConfigurationDraft draft) {
 
     /** Runs the checks on an endpoint's name and settings that need no VPN state. Any thread may call it. */
     public static void requireValid(EndpointKind kind, String name, EndpointSettings settings) {

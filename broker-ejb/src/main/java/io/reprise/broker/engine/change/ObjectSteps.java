@@ -11,12 +11,7 @@ import io.reprise.broker.model.settings.FirstVersion;
  * The operations on a VPN's configuration objects in a {@link ConfigurationDraft}. A rejected operation throws {@link
  * BrokerException} and leaves the draft unchanged. Used only by the committer thread.
  */
-public final class ObjectSteps {
-    private final ConfigurationDraft draft;
-
-    public ObjectSteps(ConfigurationDraft draft) {
-        this.draft = draft;
-    }
+public record ObjectSteps(ConfigurationDraft draft) {
 
     private ObjectView require(ObjectName name) {
         ObjectView object = draft.objects().find(name);

@@ -17,12 +17,7 @@ import java.util.List;
  * The operations on a VPN's replay log in a {@link ConfigurationDraft}. A rejected operation throws {@link
  * BrokerException} and leaves the draft unchanged. Used only by the committer thread.
  */
-public final class ReplayLogSteps {
-    private final ConfigurationDraft draft;
-
-    public ReplayLogSteps(ConfigurationDraft draft) {
-        this.draft = draft;
-    }
+public record ReplayLogSteps(ConfigurationDraft draft) {
 
     /** Runs the checks that need no VPN state. An enabled log without a quota would reject every publish. */
     public static void requireValid(String name, ReplayLogSettings settings) {

@@ -8,12 +8,7 @@ import io.reprise.broker.model.management.VpnSettings;
 import java.util.List;
 
 /** The operations on a VPN's own settings in a {@link ConfigurationDraft}. Used only by the committer thread. */
-public final class VpnSteps {
-    private final ConfigurationDraft draft;
-
-    public VpnSteps(ConfigurationDraft draft) {
-        this.draft = draft;
-    }
+public record VpnSteps(ConfigurationDraft draft) {
 
     /** Changes the settings. Lowering the quota does not remove stored messages. */
     public VpnConfig change(VpnSettings settings, long expectedVersion) {

@@ -16,14 +16,7 @@ import java.util.function.LongPredicate;
  * Recovery calls {@link #load} before clients are served, and sessions call {@link #attemptNotStored}. A <em>lane</em>
  * encodes a message's priority and partition. Guarded by the {@link DispatchMonitor}.
  */
-final class CommittedFeed {
-    private final DispatchMonitor monitor;
-    private final OfferTimer timer;
-
-    CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
-        this.monitor = monitor;
-        this.timer = timer;
-    }
+record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
 
     /**
      * Loads the recovered backlog. Deliveries that the log recorded as in progress before the restart count as

@@ -6,20 +6,12 @@ import io.reprise.broker.engine.log.Effect;
 import java.util.List;
 
 /** Forgets the least recently used publisher ids of a VPN that has more than its limit. */
-public final class PublisherEvictor implements BackgroundTask {
+public record PublisherEvictor(VpnCore core, long limit) implements BackgroundTask {
     private static final int BATCH = 500;
     private static final int MAX_BATCHES_PER_RUN = 1_000;
 
     /** A publisher's name has at most 300 characters. */
     private static final int MAX_EFFECT_BYTES = 1_210;
-
-    private final VpnCore core;
-    private final long limit;
-
-    public PublisherEvictor(VpnCore core, long limit) {
-        this.core = core;
-        this.limit = limit;
-    }
 
     @Override
     public void runOnce() {

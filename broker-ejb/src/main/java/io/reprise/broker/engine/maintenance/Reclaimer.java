@@ -14,17 +14,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Deletes log entries (one row per commit) and their large bodies (uploads) once nothing needs them any more [LOG.md L15]. */
-public final class Reclaimer implements BackgroundTask {
+public record Reclaimer(VpnCore core, AtomicLong durableTailFrom) implements BackgroundTask {
     private static final int BATCH = 1_000;
     private static final int MAX_BATCHES_PER_RUN = 100;
-
-    private final VpnCore core;
-    private final AtomicLong durableTailFrom;
-
-    public Reclaimer(VpnCore core, AtomicLong durableTailFrom) {
-        this.core = core;
-        this.durableTailFrom = durableTailFrom;
-    }
 
     @Override
     public void runOnce() {

@@ -17,12 +17,7 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 
 /** Submits delivery events to the VPN's commit thread. Thread-safe, because only that thread reads the state. */
-public final class Settlements implements SettlementSink {
-    private final VpnCore core;
-
-    public Settlements(VpnCore core) {
-        this.core = core;
-    }
+public record Settlements(VpnCore core) implements SettlementSink {
 
     @Override
     public PendingOutcome fail(EngineDelivery delivery) {

@@ -23,20 +23,12 @@ import org.jspecify.annotations.Nullable;
  * concurrent trimming. The index lets it skip entries without logged messages. A corrupt head loses only its own
  * messages [LOG.md L11]. Thread-safe. It blocks on the database, but each read is short [LOG.md L18].
  */
-public final class LogReader {
+public record LogReader(VpnStore store, EntryIndex index) {
     private static final System.Logger LOG = SafeLogger.of(LogReader.class);
 
     private static final int ENTRIES_PER_PAGE = 128;
     /** A page ends once this many bytes of heads have been read. */
     private static final long HEAD_BYTES_PER_PAGE = 256 << 10;
-
-    private final VpnStore store;
-    private final EntryIndex index;
-
-    public LogReader(VpnStore store, EntryIndex index) {
-        this.store = store;
-        this.index = index;
-    }
 
     /**
      * One page of logged messages.

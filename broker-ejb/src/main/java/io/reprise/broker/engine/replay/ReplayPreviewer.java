@@ -11,16 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Computes the preview of a replay from the metadata of the whole replay log. Not thread-safe. */
-public final class ReplayPreviewer {
-    private final VpnCore core;
-    private final LogReader log;
-    private final ReplayLocator locator;
-
-    public ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator) {
-        this.core = core;
-        this.log = log;
-        this.locator = locator;
-    }
+public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator) {
 
     /** Returns the counts. They may or may not include messages that are published or acknowledged during the call. */
     public ReplayPreview preview(EndpointConfig endpoint, ReplayPlan plan, boolean topicFilterEnabled) {

@@ -35,7 +35,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Prepares, commits and rolls back XA branches [LOG.md L26]. Used only by the committer thread. */
-record BranchDecider(VpnState state, PublishAcceptor acceptor, ReplayLogQuota log, RecentBranches recent, RollbackDelays delays) {
+record BranchDecider(
+        VpnState state, PublishAcceptor acceptor, ReplayLogQuota log, RecentBranches recent, RollbackDelays delays) {
 
     /** Prepares an XA branch. Returns false if that must wait for the next log entry (one commit's row). */
     boolean prepare(PrepareOperation prepare, Draft draft) {

@@ -30,19 +30,11 @@ import org.jspecify.annotations.Nullable;
  * Copies the oldest dirty parts of the state into checkpoint rows, between two log entries (commits) [LOG.md L15]. The committer copies a
  * batch, a background thread writes it, and the result is reported back on the committer thread. Only one batch is in progress at a time.
  */
-public final class CheckpointCopier {
+public record CheckpointCopier(String vpn, VpnState state) {
     public static final int MAX_ROWS = 256;
 
     /** The log's first commit number. Position 0 of the first index block stays empty. */
     private static final long FIRST_COMMIT_NO = 1;
-
-    private final String vpn;
-    private final VpnState state;
-
-    public CheckpointCopier(String vpn, VpnState state) {
-        this.vpn = vpn;
-        this.state = state;
-    }
 
     /** Returns the commit at which recovery would have to start once the last copied batch is stored. */
     public long tailFrom() {

@@ -12,7 +12,8 @@ import javax.sql.DataSource;
 import org.hibernate.StatelessSession;
 
 /** Reads and claims the rows of {@code vpn_owner}. Thread-safe. */
-record JpaOwnerTable(DataSource dataSource, VpnOpener opener, Duration ownerSilence, boolean galera) implements OwnerTable {
+record JpaOwnerTable(DataSource dataSource, VpnOpener opener, Duration ownerSilence, boolean galera)
+        implements OwnerTable {
     private static final String QUERY = """
             SELECT v.name, o.epoch, o.touch, COALESCE(o.node, ''), IF(o.heartbeat_epoch = o.epoch, o.address, ''),
                    o.heartbeat_epoch = o.epoch AND o.released, t.commit_no, o.since

@@ -90,8 +90,8 @@ class DiskBoundAfterRemovalTest {
     @ValueSource(ints = {INLINE, UPLOADED})
     void delayedMessagesAndTheirCopies(int size) {
         long due = broker.clock.millis() + 60_000;
-        commitWithNotes(i ->
-                WorkUnit.publishing(large("subject", size).deliveryTimeMillis(due).build()));
+        commitWithNotes(i -> WorkUnit.publishing(
+                large("subject", size).deliveryTimeMillis(due).build()));
         Storage.assertBound(broker);
 
         broker.clock.advance(Duration.ofMinutes(2));

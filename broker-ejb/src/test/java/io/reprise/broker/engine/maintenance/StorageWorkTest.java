@@ -123,9 +123,7 @@ class StorageWorkTest {
     private void deleteDenseAndCompact() {
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "dense", -1);
         broker.checkpointWholeLog();
-        broker.vpn
-                .live()
-                .snapshot(TopicName.of("none")); // compaction needs topic fan-out to have caught up
+        broker.vpn.live().snapshot(TopicName.of("none")); // compaction needs topic fan-out to have caught up
         broker.backgroundTasks.runAll();
     }
 

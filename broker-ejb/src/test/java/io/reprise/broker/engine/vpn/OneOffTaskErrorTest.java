@@ -7,7 +7,6 @@ import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;

@@ -14,7 +14,9 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /** Inspects and controls the calling thread's JTA transaction, which the container begins and ends. Thread-safe. */
-public final class ServerTransactions {
+public record ServerTransactions(
+        @Nullable TransactionSynchronizationRegistry registry,
+        @Nullable TransactionManager manager) {
     private static final Logger LOG = SafeLogger.of(ServerTransactions.class);
 
     /**
@@ -27,18 +29,9 @@ public final class ServerTransactions {
     /** The interface is an optional dependency. A server without it does not identify XA resources by name. */
     private static final boolean SUPPORTS_RESOURCE_NAMES = isPresent("org.jboss.tm.XAResourceWrapper");
 
-    private final @Nullable TransactionSynchronizationRegistry registry;
-    private final @Nullable TransactionManager manager;
-
     /** Creates an instance with the transaction manager found in JNDI. */
     public static ServerTransactions of(@Nullable TransactionSynchronizationRegistry registry) {
         return new ServerTransactions(registry, ServerNaming.transactionManager());
-    }
-
-    public ServerTransactions(
-            @Nullable TransactionSynchronizationRegistry registry, @Nullable TransactionManager manager) {
-        this.registry = registry;
-        this.manager = manager;
     }
 
     /** Returns the resource to enlist, labelled with the name under which the server recovers it. */

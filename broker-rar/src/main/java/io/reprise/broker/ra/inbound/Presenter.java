@@ -16,7 +16,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Converts one session's deliveries, passes them to the bean and settles them. Not thread-safe. */
-record Presenter(CreditReceiver receiver, BeanEndpoint endpoint, Settlement settlement, DeserializationAllowList allowList, BatchLimit limit, OutcomeListener outcomes) {
+record Presenter(
+        CreditReceiver receiver,
+        BeanEndpoint endpoint,
+        Settlement settlement,
+        DeserializationAllowList allowList,
+        BatchLimit limit,
+        OutcomeListener outcomes) {
     private static final Logger LOG = SafeLogger.of(Presenter.class);
 
     /** Receives the outcome of each delivery, on the delivery thread. */

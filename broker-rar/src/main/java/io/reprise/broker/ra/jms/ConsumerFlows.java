@@ -90,7 +90,8 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
 
     private ConsumerFlow openLive(ConsumerRequest request, LiveSubscriptionSpec liveSpec) {
         TopicFilter topic = TopicFilter.ofDirectSubscriber(request.destination().name());
-        return LiveFlow.open(vpn, topic, liveSpec, request.selector(), request.clientName(), new ResumePosition(), clock);
+        return LiveFlow.open(
+                vpn, topic, liveSpec, request.selector(), request.clientName(), new ResumePosition(), clock);
     }
 
     private ConsumerFlow openTemporary(ConsumerRequest request) {

@@ -1,10 +1,9 @@
 package io.reprise.broker.ra.live;
 
-import io.reprise.broker.model.live.Expiry;
-import java.time.InstantSource;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
@@ -17,6 +16,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,12 @@ public final class LiveFlow implements ConsumerFlow {
     private boolean closed;
     private String endReason = "";
 
-    private LiveFlow(VpnSpi vpn, LiveRequest initialRequest, String selector, ResumePosition resumePosition, InstantSource clock) {
+    private LiveFlow(
+            VpnSpi vpn,
+            LiveRequest initialRequest,
+            String selector,
+            ResumePosition resumePosition,
+            InstantSource clock) {
         this.clock = clock;
         this.vpn = vpn;
         this.initialRequest = initialRequest;

@@ -1,31 +1,31 @@
 package io.reprise.broker.ra.live;
 
-import io.reprise.broker.model.live.SubjectPosition;
-import io.reprise.broker.model.live.LiveMessage;
-import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.message.Message;
-import java.util.OptionalLong;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
+import io.reprise.broker.model.live.SubjectPosition;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.ScriptedLive;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

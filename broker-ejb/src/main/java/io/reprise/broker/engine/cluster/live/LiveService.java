@@ -8,12 +8,7 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import java.time.InstantSource;
 
 /** Carries a VPN's live subscriptions (those without a queue), retained messages and direct messages between cluster nodes. */
-public final class LiveService implements LinkService {
-    private final InstantSource clock;
-
-    public LiveService(InstantSource clock) {
-        this.clock = clock;
-    }
+public record LiveService(InstantSource clock) implements LinkService {
 
     @Override
     public ServiceId id() {

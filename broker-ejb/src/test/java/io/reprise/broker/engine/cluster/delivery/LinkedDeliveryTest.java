@@ -54,7 +54,9 @@ class LinkedDeliveryTest {
                 .createEndpoint(
                         EndpointKind.QUEUE,
                         "q",
-                        TestVpn.queue().with(Map.of("accessType", "exclusive", "maxRedelivery", 2L, "respectTtlEnabled", true)),
+                        TestVpn.queue()
+                                .with(Map.of(
+                                        "accessType", "exclusive", "maxRedelivery", 2L, "respectTtlEnabled", true)),
                         TestVpn.filters("q"));
         for (String text : List.of("a", "b", "c")) {
             owner.commit(WorkUnit.publishing(TestVpn.message("q", text))).orThrow();

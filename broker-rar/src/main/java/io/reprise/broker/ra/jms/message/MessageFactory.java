@@ -12,12 +12,7 @@ import org.apache.qpid.jms.message.JmsTextMessage;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the messages that an application fills and sends. Thread-safe. */
-public final class MessageFactory implements JmsMessageFactory {
-    private final MessageContext context;
-
-    public MessageFactory(MessageContext context) {
-        this.context = context;
-    }
+public record MessageFactory(MessageContext context) implements JmsMessageFactory {
 
     @Override
     public JmsMessage createMessage() {

@@ -15,12 +15,7 @@ import org.jspecify.annotations.Nullable;
  * keeps only retained, closure (the publisher's correlation tag), content type and dead message queue eligibility. With
  * the publisher id and sequence, the copy would be dropped as a duplicate.
  */
-public final class ReceivedProperties {
-    private final StoredMessage delivery;
-
-    public ReceivedProperties(StoredMessage delivery) {
-        this.delivery = delivery;
-    }
+public record ReceivedProperties(StoredMessage delivery) {
 
     Message message() {
         return delivery.message();

@@ -21,18 +21,12 @@ import java.io.InputStream;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class DeliveryPointParts {
+public record DeliveryPointParts(ConfigObjects objects) {
     private static final String PARTS =
             "msgVpns/{vpn}/restDeliveryPoints/{owner}/{collection:restConsumers|queueBindings}";
     private static final String READ = "{api:config|monitor}/" + PARTS;
     private static final String WRITE = "config/" + PARTS;
     private static final String NAME = "/{name}";
-
-    private final ConfigObjects objects;
-
-    public DeliveryPointParts(ConfigObjects objects) {
-        this.objects = objects;
-    }
 
     @GET
     @Path(READ)
