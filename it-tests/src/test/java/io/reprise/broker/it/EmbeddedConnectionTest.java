@@ -133,7 +133,7 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
     }
 
     @Test
-    void declaredUserConsumesFromAStandardQueueByPriority() throws Exception {
+    void addedUserConsumesByPriorityFromAQueueWithJmsDefaults() throws Exception {
         broker.addUser("ann", "right");
         Queue standard = broker.createStandardQueue("standard");
         ConnectionFactory factory = broker.connectionFactory();

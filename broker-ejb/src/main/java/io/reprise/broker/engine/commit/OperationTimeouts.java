@@ -4,7 +4,7 @@ import io.reprise.broker.engine.deliver.DispatchTimer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Applies the time limit to operations that have listeners, with one timer for all of them. Thread-safe. */
+/** Times out commit requests whose callers wait through a callback instead of blocking. One timer serves them all. Thread-safe. */
 final class OperationTimeouts {
     private final DispatchTimer timer;
     private final Map<Operation, Long> deadlinesNanos = new ConcurrentHashMap<>();

@@ -20,26 +20,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rebuilds what subscribers without a queue need from the metadata of log entries (commits): all retained messages (snapshots),
  * and the newest messages from the {@link HistoryRange} [LOG.md L28]. Runs on the recovery thread, before the VPN serves clients.
+ *
+ * @param originCommitNo the first entry since the VPN was created or last restored from a backup
  */
-final class SubjectRecovery {
+record SubjectRecovery(VpnStore store, VpnState state, SubjectHeads heads, LiveFeed live, long originCommitNo) {
     private static final System.Logger LOG = SafeLogger.of(SubjectRecovery.class);
     private static final int SNAPSHOT_ENTRIES_PER_PAGE = 1_000;
     private static final long PAGE_BYTES = 4 << 20;
-
-    private final VpnStore store;
-    private final VpnState state;
-    private final SubjectHeads heads;
-    private final LiveFeed live;
-    private final long originCommitNo;
-
-    /** @param originCommitNo the first entry since the VPN was created or last restored from a backup */
-    SubjectRecovery(VpnStore store, VpnState state, SubjectHeads heads, LiveFeed live, long originCommitNo) {
-        this.store = store;
-        this.state = state;
-        this.heads = heads;
-        this.live = live;
-        this.originCommitNo = originCommitNo;
-    }
 
     /** Passes the stored messages to the {@link SubjectHeads} and the live feed, in id order. */
     void run(VpnSettings settings, long nowMillis) {

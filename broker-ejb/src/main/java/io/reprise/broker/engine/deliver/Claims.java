@@ -79,7 +79,7 @@ final class Claims {
     }
 
     /** Returns whether the delivery's message has since been claimed again by any session. */
-    boolean isSuperseded(EngineDelivery delivery) {
+    boolean wasClaimedAgain(EngineDelivery delivery) {
         Claim claim = inFlight.get(delivery.msgId());
         return claim != null && claim.delivery != delivery;
     }

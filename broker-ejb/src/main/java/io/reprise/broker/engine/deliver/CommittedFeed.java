@@ -101,7 +101,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         timer.schedule();
     }
 
-    /** Advances the {@link DeliveryHorizon} after its new value was stored. */
+    /** Raises the {@link DeliveryHorizon}, the stored id up to which messages may be delivered without a log write. */
     void horizonStored(int priority, long msgId) {
         synchronized (monitor) {
             monitor.horizon().advance(priority, msgId);
@@ -109,8 +109,8 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     }
 
     /**
-     * Withholds the messages that a prepared XA branch acknowledges, all in one step. Otherwise the capacity freed by
-     * one could let a later message overtake another with the same key.
+     * Withholds the messages that a prepared XA branch acknowledges, all in one step. Otherwise the first would free
+     * room for a new delivery, which could overtake a remaining message with the same partition key.
      */
     void prepared(List<Long> msgIds) {
         Runnable hold = () -> msgIds.forEach(monitor.messages()::prepared);

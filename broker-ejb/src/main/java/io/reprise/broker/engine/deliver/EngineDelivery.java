@@ -335,8 +335,8 @@ public final class EngineDelivery implements Delivery {
     }
 
     /** Returns whether the message has since been delivered again; see {@link SessionDispatcher}. */
-    public boolean isSuperseded() {
-        return session.isSuperseded(this);
+    public boolean wasClaimedAgain() {
+        return session.wasClaimedAgain(this);
     }
 
     /** Whether the start or end of a replay removed its message from the endpoint. */
@@ -430,7 +430,7 @@ public final class EngineDelivery implements Delivery {
      */
     public void settlingFailed() {
         if (transition(Settlement.SETTLING, Settlement.PRESENTED)) {
-            session.presentedAgain(this);
+            session.acknowledgementRejected(this);
         } else if (transition(Settlement.SETTLING_ELSE_FAIL, Settlement.FAILING)) {
             // The thread that failed it may not have recorded that yet. Without it, the message would not be offered
             // again.
@@ -444,7 +444,7 @@ public final class EngineDelivery implements Delivery {
      * Thread-safe.
      */
     public void returnNotStored(boolean counts) {
-        session.returnUnstored(this, counts);
+        session.requeueAfterFailedWrite(this, counts);
     }
 
     /** Moves the delivery to its final state, and returns whether this call did so. */

@@ -184,7 +184,7 @@ final class EngineSession implements ConsumerSession {
     }
 
     private long claim(BooleanSupplier timedOut) {
-        dispatch.offerDue(); // a later message must not overtake one whose timer is late
+        dispatch.offerDue(); // a delayed message that is due goes first, even if its timer is late
         SelectorScan scan = flow.scan();
         return scan == null ? dispatcher.claim(this) : new SelectiveClaim(dispatch, this, scan).claim(timedOut);
     }
@@ -388,8 +388,8 @@ final class EngineSession implements ConsumerSession {
         dispatcher.beginReturn(delivery, DeliveryState.FAILED);
     }
 
-    boolean isSuperseded(EngineDelivery delivery) {
-        return dispatcher.isSuperseded(delivery);
+    boolean wasClaimedAgain(EngineDelivery delivery) {
+        return dispatcher.wasClaimedAgain(delivery);
     }
 
     PendingOutcome storeFailedAttempt(EngineDelivery delivery) {
@@ -402,12 +402,12 @@ final class EngineSession implements ConsumerSession {
             dispatch.context().wakeUps().execute(() -> storeFailedAttempt(delivery));
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "the server is stopping; not counted: " + delivery, e);
-            returnUnstored(delivery, true);
+            requeueAfterFailedWrite(delivery, true);
         }
     }
 
-    /** Handles a rejected acknowledgement. The application still has the delivery, so it must be stored as in progress. */
-    void presentedAgain(EngineDelivery delivery) {
+    /** The application still has the delivery, so the log must record it: a crash then counts it. A remote client that has left fails it. */
+    void acknowledgementRejected(EngineDelivery delivery) {
         if (!delivery.wasSent()) {
             dispatch.context().sink().presented(delivery);
         } else if (closed) {
@@ -415,7 +415,7 @@ final class EngineSession implements ConsumerSession {
         }
     }
 
-    void returnUnstored(EngineDelivery delivery, boolean counts) {
+    void requeueAfterFailedWrite(EngineDelivery delivery, boolean counts) {
         if (counts) {
             dispatch.feed().attemptNotStored(delivery);
         } else {

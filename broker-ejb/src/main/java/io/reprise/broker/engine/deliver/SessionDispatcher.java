@@ -328,9 +328,9 @@ final class SessionDispatcher {
      * Returns whether the delivery's message has been claimed again. This happens if a replay started after the
      * delivery, failed, and restored the message. Only an acknowledgement of the old delivery then has an effect.
      */
-    boolean isSuperseded(EngineDelivery delivery) {
+    boolean wasClaimedAgain(EngineDelivery delivery) {
         synchronized (monitor) {
-            return monitor.isCurrent(delivery) && monitor.messages().claims().isSuperseded(delivery);
+            return monitor.isCurrent(delivery) && monitor.messages().claims().wasClaimedAgain(delivery);
         }
     }
 

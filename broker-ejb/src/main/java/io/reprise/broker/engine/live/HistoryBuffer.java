@@ -36,7 +36,7 @@ final class HistoryBuffer {
         cells[offset + 2] = sizeBytes;
     }
 
-    /** Sets when the newest message expires; 0 if never. A lifetime too long for an int exceeds any time in the {@link History}. */
+    /** Sets when the newest message expires; 0 if never. The lifetime is capped at an int, longer than any {@link History} lasts. */
     void expireNewestAt(long expirationMillis) {
         if (expirationMillis != 0) {
             long lifetimeMillis = Math.max(0, expirationMillis - receivedMillis(size - 1));

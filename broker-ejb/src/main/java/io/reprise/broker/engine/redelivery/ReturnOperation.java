@@ -48,7 +48,7 @@ final class ReturnOperation extends Operation {
 
         AckRef ref = delivery.ref();
         // If the message returned after a replay and has been delivered again, only that newer attempt counts.
-        boolean current = !delivery.isSuperseded();
+        boolean current = !delivery.wasClaimedAgain();
         int deadLettered = 0;
         if (current && draft.isAcknowledgeable(ref)) {
             delivery.strikesAfterLoss()

@@ -17,22 +17,12 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Validates a replay request, and resolves it to a range of message ids. Thread-safe. May block on the database. */
-public final class ReplayLocator {
-    private final LogReader log;
-    private final long originBits;
-    private final InstantSource clock;
-    private final LongSupplier lastMsgId;
-
-    /**
-     * @param lastMsgId supplies the last assigned message id without blocking
-     */
-    public ReplayLocator(LogReader log, long originBits, InstantSource clock, LongSupplier lastMsgId) {
-        this.log = log;
-        this.originBits = originBits;
-        this.clock = clock;
-        this.lastMsgId = lastMsgId;
-    }
+/**
+ * Validates a replay request, and resolves it to a range of message ids. Thread-safe. May block on the database.
+ *
+ * @param lastMsgId supplies the last assigned message id without blocking
+ */
+public record ReplayLocator(LogReader log, long originBits, InstantSource clock, LongSupplier lastMsgId) {
 
     /**
      * Resolves a request to a range.

@@ -51,7 +51,7 @@ record BranchDecider(
         EncodedUnit work = prepare.work();
         // After a cancelled replay, the message may have been delivered again. A rollback here must not undo that.
         List<EngineDelivery> current = new ArrayList<>(work.acknowledgements());
-        current.removeIf(delivery -> delivery.isVoided() && delivery.isSuperseded());
+        current.removeIf(delivery -> delivery.isVoided() && delivery.wasClaimedAgain());
         List<AckRef> acks = acceptor.effectiveAcks(current, draft);
         PublishAcceptor.Plan plan = acceptor.plan(prepare, work.right(), work.messages(), acks, draft);
         List<RoutingDecision> planned = plan.accepted();

@@ -20,25 +20,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Submits retained direct messages in batches. The caller first stores large ones separately (uploads) [LOG.md L4]. Thread-safe. */
-final class SnapshotWriter {
+/**
+ * Submits retained direct messages in batches. The caller first stores large ones separately (uploads) [LOG.md L4]. Thread-safe.
+ *
+ * @param background deletes unused uploads
+ */
+record SnapshotWriter(Intake intake, VpnStore store, Executor background, long timeoutMillis) {
     /** The maximum size of one operation, which leaves room for other operations in the same commit. */
     private static final int BATCH_BYTES = 256 * 1024;
-
-    private final Intake intake;
-    private final VpnStore store;
-    private final Executor background;
-    private final long timeoutMillis;
-
-    /**
-     * @param background deletes unused uploads
-     */
-    SnapshotWriter(Intake intake, VpnStore store, Executor background, long timeoutMillis) {
-        this.intake = intake;
-        this.store = store;
-        this.background = background;
-        this.timeoutMillis = timeoutMillis;
-    }
 
     PreparedSnapshots prepare(List<DirectSnapshot> snapshots) {
         List<Item> items = new ArrayList<>(snapshots.size());

@@ -25,7 +25,7 @@ public final class HistoryChanges {
         }
     }
 
-    /** Raises the <em>floor</em>: the id up to which a topic's last message may be missing from the history. */
+    /** Raises the <em>floor</em>. A topic whose newest message has this id or a lower one may have lost its whole history. */
     public void raiseFloor(long msgId) {
         floorMsgId = Math.max(floorMsgId, msgId);
     }

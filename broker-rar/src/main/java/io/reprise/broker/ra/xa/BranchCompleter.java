@@ -26,21 +26,14 @@ import javax.transaction.xa.Xid;
  * second phase ends in success, a heuristic outcome, or {@code XAER_RMFAIL}, so that recovery tries again. A branch
  * that the engine does not know is {@code XAER_NOTA}. Narayana's recovery treats that as complete, which is correct
  * because prepares are durable.
+ *
+ * @param waitsInOutage false for XA recovery, which must not wait for an unavailable VPN: a stopping server waits for its scan
  */
-final class BranchCompleter {
+record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
     private static final Logger LOG = SafeLogger.of(BranchCompleter.class);
     private static final Set<BranchState> UNPREPARED = EnumSet.of(BranchState.ACTIVE, BranchState.ROLLBACK_ONLY);
     private static final Set<BranchState> UNDECIDED = EnumSet.of(
             BranchState.ACTIVE, BranchState.ROLLBACK_ONLY, BranchState.PREPARED, BranchState.PREPARE_UNKNOWN);
-
-    private final VpnAccess access;
-    private final boolean waitsInOutage;
-
-    /** @param waitsInOutage false for XA recovery, which must not wait for an unavailable VPN: a stopping server waits for its scan */
-    BranchCompleter(VpnAccess access, boolean waitsInOutage) {
-        this.access = access;
-        this.waitsInOutage = waitsInOutage;
-    }
 
     void commitOnePhase(Branch branch, Duration timeout) throws XAException {
         beginFirstPhase(branch);

@@ -19,18 +19,11 @@ import org.jspecify.annotations.Nullable;
  * Lists, commits and rolls back prepared branches for XA recovery, in one VPN or in all. A transaction manager treats a
  * branch as complete if a reachable resource manager does not list it. The whole listing therefore fails if any VPN is
  * unavailable. Thread-safe.
+ *
+ * @param primaryVpn the only VPN, or the first one to query
  */
-final class RecoveredBranches {
+record RecoveredBranches(VpnAccess primaryVpn, boolean allVpns) {
     private static final Logger LOG = SafeLogger.of(RecoveredBranches.class);
-
-    private final VpnAccess primaryVpn;
-    private final boolean allVpns;
-
-    /** {@code primaryVpn} is the only VPN, or the first one to query. */
-    RecoveredBranches(VpnAccess primaryVpn, boolean allVpns) {
-        this.primaryVpn = primaryVpn;
-        this.allVpns = allVpns;
-    }
 
     /** Commits or rolls back a branch that is still in this adapter's registry. */
     private interface RegisteredBranchAction {
