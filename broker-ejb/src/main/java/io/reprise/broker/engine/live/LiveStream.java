@@ -67,9 +67,10 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         return request.start();
     }
 
+    /** With conflation, a retransmission would replace a newer message of its subject. */
     @Override
     boolean wantsRetransmissions() {
-        return start() instanceof LiveStart.Nothing;
+        return start() instanceof LiveStart.Nothing && !isConflated;
     }
 
     synchronized boolean isAlive() {

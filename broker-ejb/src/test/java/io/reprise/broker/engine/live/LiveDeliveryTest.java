@@ -343,6 +343,20 @@ class LiveDeliveryTest {
     }
 
     @Test
+    void retransmissionDoesNotReplaceANewerConflatedMessage() {
+        LiveSubscription subscription = fixture.subscribe(conflated("a", 100), () -> {});
+        fixture.publish("a", "1", false);
+        fixture.publish("a", "2", false);
+        fixture.executor.runAll();
+        fixture.engine.retransmitted(LiveEngineFixture.message("a", "1", false, DeliveryMode.PERSISTENT));
+        fixture.executor.runAll();
+
+        fixture.clock.advance(Duration.ofMillis(100));
+
+        assertThat(fixture.eventTexts(subscription)).containsExactly("BEGUN", "UPDATE 2");
+    }
+
+    @Test
     void conflatedSubscriberIsNotifiedAtTheEndOfTheInterval() {
         AtomicInteger notifications = new AtomicInteger();
         LiveSubscription subscription = fixture.subscribe(conflated("a", 100), notifications::incrementAndGet);
