@@ -16,6 +16,10 @@ final class AccessSteps {
     static void createUser(VpnAdministration vpn) {
         vpn.objects().create(PROFILE, Acl.rules(DefaultAction.ALLOW, DefaultAction.ALLOW));
         vpn.objects().create(ObjectName.of(ObjectKind.CLIENT_USERNAME, World.USER), Acl.withProfile(World.USER));
+        vpn.objects()
+                .create(
+                        ObjectName.of(ObjectKind.CLIENT_USERNAME, World.OTHER_IDENTITY.username()),
+                        Acl.withProfile(World.USER));
     }
 
     static Step draw(RandomChoices choices) {

@@ -15,7 +15,6 @@ final class Binding {
     final MessageVpn vpn;
     final Flow flow;
     final List<Client> clients = new ArrayList<>();
-    final long boundMillis;
     boolean open = true;
     int sessionsOpened;
 
@@ -27,7 +26,6 @@ final class Binding {
         this.endpoint = endpoint;
         this.vpn = vpn;
         this.flow = flow;
-        this.boundMillis = endpoint.ledger.nowMillis();
     }
 
     /** Whether the access rules let {@link World#USER} consume from the endpoint. */

@@ -35,24 +35,26 @@ abstract class Client {
     /** The number of further messages that the client has requested. */
     int credit;
 
-    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> tasks;
     private final Queue<Delivery> arrivals = new ArrayDeque<>();
 
     Client(int slot, Binding binding) {
+        this(slot, binding, new ConcurrentLinkedQueue<>());
+    }
+
+    Client(int slot, Binding binding, Queue<Runnable> tasks) {
+        this.tasks = tasks;
         this.slot = slot;
         this.binding = binding;
     }
 
     static Client open(int slot, Binding binding) {
-        Client client = switch (binding.request.kind()) {
+        return switch (binding.request.kind()) {
             case POLLING -> new PollingClient(slot, binding);
             case PUSHED -> new PushedClient(slot, binding);
             case BATCHING -> new BatchingClient(slot, binding);
-            case REMOTE -> new RemoteClient(slot, binding);
+            case REMOTE -> new RemoteClient(slot, binding, new SharedConnection(binding));
         };
-        binding.clients.add(client);
-        binding.sessionsOpened++;
-        return client;
     }
 
     void addCredit(int messages) {

@@ -11,6 +11,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Steps that consumers perform. A consumer is addressed by its slot. */
@@ -28,7 +30,7 @@ final class ConsumerSteps {
             return new Bind(
                     slot,
                     choices.anyEndpoint(),
-                    choices.pick(Client.Kind.values()),
+                    choices.sometimes("links", 25) ? Client.Kind.REMOTE : choices.pick(Client.Kind.values()),
                     choices.sometimes("selectors", 60) ? choices.pick(Selection.values()) : Selection.ALL,
                     choices.pick(0, 1, 1, 3, 20),
                     choices.node(),
@@ -37,14 +39,18 @@ final class ConsumerSteps {
 
         @Override
         public void apply(World world) {
+            apply(world, binding -> Client.open(slot, binding));
+        }
+
+        private void apply(World world, Function<Binding, Client> session) {
             world.ledger
                     .endpoint(endpoint)
                     .filter(target -> !world.clients.containsKey(slot))
                     .filter(target -> selection == Selection.ALL || !target.isPartitioned())
-                    .ifPresent(target -> bind(world, target));
+                    .ifPresent(target -> bind(world, target, session));
         }
 
-        private void bind(World world, EndpointLedger target) {
+        private void bind(World world, EndpointLedger target, Function<Binding, Client> session) {
             boolean allowed = target.settings.egressEnabled() && (!restricted || Binding.isPermitted(target));
             MessageVpn vpn = world.connect(node, restricted);
             BindRequest request = new BindRequest(
@@ -64,14 +70,54 @@ final class ConsumerSteps {
             Violation.check(allowed, "forbidden bind", "%s was accepted", this);
             Binding binding = new Binding(this, target, vpn, flow);
             target.bindings.add(binding);
-            open(world, slot, binding, credit);
+            add(world, session.apply(binding), credit);
         }
     }
 
-    private static void open(World world, int slot, Binding binding, int credit) {
-        Client client = Client.open(slot, binding);
-        world.clients.put(slot, client);
+    private static void add(World world, Client client, int credit) {
+        client.binding.clients.add(client);
+        client.binding.sessionsOpened++;
+        world.clients.put(client.slot, client);
         client.addCredit(credit);
+    }
+
+    /** Attaches another link to the connection of the first remote consumer. */
+    record AddLink(int slot, String endpoint, int credit) implements Step {
+        static AddLink draw(RandomChoices choices) {
+            return new AddLink(choices.below(RandomChoices.CONSUMER_SLOTS), choices.anyEndpoint(), choices.pick(1, 3, 20));
+        }
+
+        @Override
+        public void apply(World world) {
+            firstRemote(world).ifPresent(first -> {
+                Bind same = first.binding.request;
+                new Bind(slot, endpoint, same.kind, Selection.ALL, credit, same.node, same.restricted)
+                        .apply(world, binding -> new RemoteClient(slot, binding, first.connection));
+            });
+        }
+    }
+
+    /** The first remote consumer loses its connection, and attaches the same links to a new one. */
+    record Reconnect() implements Step {
+        @Override
+        public void apply(World world) {
+            firstRemote(world).ifPresent(first -> {
+                List<RemoteClient> links = first.connection.lose();
+                links.forEach(link -> close(world, link));
+                world.awaitEngine();
+                SharedConnection connection = new SharedConnection(first.binding);
+                for (RemoteClient link : links) {
+                    link.binding.request.apply(world, binding -> new RemoteClient(link.slot, binding, connection));
+                }
+            });
+        }
+    }
+
+    private static Optional<RemoteClient> firstRemote(World world) {
+        return world.clients.values().stream()
+                .filter(client -> client.isRemote() && client.binding.open)
+                .map(RemoteClient.class::cast)
+                .findFirst();
     }
 
     /** Opens another session on a consumer's flow, as a bean with {@code maxSession} above 1 does. */
@@ -84,7 +130,7 @@ final class ConsumerSteps {
         public void apply(World world) {
             world.onClient(existingSlot, other -> {
                 if (other.binding.open && !other.isRemote() && !world.clients.containsKey(slot)) {
-                    open(world, slot, other.binding, 1);
+                    add(world, Client.open(slot, other.binding), 1);
                 }
             });
         }
@@ -145,7 +191,10 @@ final class ConsumerSteps {
         }
     }
 
-    /** Browses an endpoint. The browser must see only messages that the ledger expects, and must change nothing. */
+    /**
+     * Browses an endpoint. The browser must see only messages that the ledger expects, none before its first delivery
+     * time or after its expiry, and must change nothing.
+     */
     record BrowseAll(String name, Selection selection, int node) implements Step {
         static BrowseAll draw(RandomChoices choices) {
             return new BrowseAll(choices.anyEndpoint(), choices.pick(Selection.values()), choices.node());
@@ -171,6 +220,14 @@ final class ConsumerSteps {
                         "shows the ids %s for %s",
                         shown,
                         selected);
+                selected.stream().filter(copy -> shown.contains(copy.msgId)).forEach(copy -> {
+                    Violation.check(
+                            copy.maxAttempts > 0 || copy.notBeforeMillis <= world.ledger.nowMillis(),
+                            "browsed early",
+                            "%s",
+                            copy);
+                    Violation.check(!copy.isExpired(), "browsed after expiry", "%s", copy);
+                });
             });
         }
     }
@@ -180,7 +237,7 @@ final class ConsumerSteps {
         UNBIND,
         /** The session closes, and then the flow if it has no other. */
         CLOSE,
-        /** A remote consumer loses its connection. Any other closes its flow before its session. */
+        /** A remote consumer loses its connection, with all its links. Any other closes its flow before its session. */
         LOSE
     }
 
@@ -196,9 +253,8 @@ final class ConsumerSteps {
                     client.binding.close();
                 }
                 if (mode == StopMode.LOSE && client instanceof RemoteClient remote) {
-                    remote.lose();
-                }
-                if (mode != StopMode.UNBIND || client.unsettledDeliveries.isEmpty() || client.isRemote()) {
+                    remote.connection.lose().forEach(link -> close(world, link));
+                } else if (mode != StopMode.UNBIND || client.unsettledDeliveries.isEmpty() || client.isRemote()) {
                     close(world, client);
                 }
             });

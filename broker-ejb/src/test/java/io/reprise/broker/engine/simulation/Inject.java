@@ -19,6 +19,9 @@ record Inject(Deployment.Fault fault, int node) implements Step {
                 .filter(subscriber -> world.deployment.disrupts(fault, node, subscriber.request.node()))
                 .map(subscriber -> new LiveSteps.Recover(subscriber.request.slot()))
                 .toList();
+        List.copyOf(world.temporaryQueues.values()).stream()
+                .filter(queue -> world.deployment.disrupts(fault, node, queue.node()))
+                .forEach(queue -> queue.ended(world));
         if (fault == Deployment.Fault.HANDOVER) {
             finishDeliveries(world, ended);
         }

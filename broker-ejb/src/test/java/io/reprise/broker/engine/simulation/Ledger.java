@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The expected state of the broker: the messages that each endpoint must deliver, and the content of the replay log.
@@ -17,6 +18,9 @@ final class Ledger {
 
     /** Every confirmed message, in the VPN's order. */
     final List<ConfirmedMessage> confirmed = new ArrayList<>();
+
+    /** Every direct message, in the order of sending. */
+    final List<ConfirmedMessage> direct = new ArrayList<>();
 
     /** The last step that left the broker idle for long enough to reclaim space. */
     int lastIdleStep = -1;
@@ -58,6 +62,15 @@ final class Ledger {
 
     Collection<EndpointLedger> endpoints() {
         return endpoints.values();
+    }
+
+    long lastMsgId() {
+        return confirmed.isEmpty() ? 0 : confirmed.get(confirmed.size() - 1).msgId();
+    }
+
+    /** Returns the guaranteed and the direct messages. */
+    Stream<ConfirmedMessage> published() {
+        return Stream.concat(confirmed.stream(), direct.stream());
     }
 
     List<ConfirmedMessage> logged() {

@@ -3,6 +3,10 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,13 +16,22 @@ final class LiveSteps {
 
     private LiveSteps() {}
 
+    enum Buffer {
+        LARGE,
+        /** Overflows within one step. */
+        SMALL,
+        CONFLATING
+    }
+
     /** Subscribes, in place of the slot's previous subscriber. */
-    record Subscribe(int slot, String filter, LiveStart start, int node, boolean restricted) implements Step {
+    record Subscribe(int slot, String filter, LiveStart start, Buffer buffer, int node, boolean restricted)
+            implements Step {
         static Subscribe draw(RandomChoices choices) {
             return new Subscribe(
                     choices.below(SLOTS),
-                    choices.pick("t/0", "t/>"),
+                    choices.sometimes("direct", 80) ? choices.pick("d/0", "d/>", "*/0") : choices.pick("t/0", "t/>"),
                     choices.pick(new LiveStart.Snapshot(), new LiveStart.Nothing(), new LiveStart.History(2)),
+                    choices.sometimes("live buffers", 80) ? choices.pick(Buffer.SMALL, Buffer.CONFLATING) : Buffer.LARGE,
                     choices.node(),
                     choices.restricted());
         }
@@ -34,6 +47,37 @@ final class LiveSteps {
                 return;
             }
             Violation.check(allowed, "forbidden subscription", "%s was accepted", this);
+        }
+    }
+
+    /** Sends direct and guaranteed messages from one thread, and waits for the outcomes only at the end. */
+    record Burst(int node, List<Send> sends) implements Step {
+        static Burst draw(RandomChoices choices) {
+            return new Burst(
+                    choices.node(),
+                    choices.sends(choices.pick(1, 2, 3, 6)).stream()
+                            .map(send -> send.toLiveSubject(choices.pick("d/0", "d/0", "d/1"), choices.percent(60)))
+                            .toList());
+        }
+
+        @Override
+        public void apply(World world) {
+            Ledger ledger = world.ledger;
+            long nowMillis = ledger.nowMillis();
+            MessageVpn vpn = world.connect(node, false);
+            List<Runnable> records = new ArrayList<>();
+            for (Send send : sends) {
+                if (send.isDirect()) {
+                    vpn.live().publish(send.message(nowMillis).build());
+                    records.add(() ->
+                            ledger.direct.add(new ConfirmedMessage(send, ledger.lastMsgId(), nowMillis, nowMillis, false)));
+                } else {
+                    Transaction transaction = new Transaction(world, List.of(send), List.of());
+                    PendingOutcome outcome = vpn.submit(transaction.unit);
+                    records.add(() -> transaction.committed(outcome.await().orThrow()));
+                }
+            }
+            records.forEach(Runnable::run);
         }
     }
 
@@ -64,8 +108,7 @@ final class LiveSteps {
                 return;
             }
             subscriber.subscription.close();
-            if (subscriber.completeThroughMsgId < 0
-                    || (subscriber.request.restricted() && !world.ledger.maySubscribe)) {
+            if (subscriber.completeThroughMsgId < 0 || subscriber.isRevoked(world.ledger)) {
                 world.subscribers.remove(slot);
             } else {
                 subscriber.subscribe(world, new LiveStart.AfterMessage(subscriber.completeThroughMsgId));

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /**
  * Checks that a live subscriber gets its snapshots or missed messages, and then every later message once and in order,
  * unless the broker reports that it cannot recover. No message may arrive before its delivery time or after its expiry.
+ * {@link DirectMessages} and {@link Conflation} add their rules to the events that are read here.
  */
 final class LiveStreams implements Invariant {
     @Override
@@ -35,7 +36,7 @@ final class LiveStreams implements Invariant {
             return any;
         }
         Violation.check(
-                subscriber.lagged || isRevoked(world, subscriber) || mayMissDelayed(world.ledger, subscriber),
+                subscriber.lagged || subscriber.isRevoked(world.ledger) || mayMissWaiting(world.ledger, subscriber),
                 "subscription ended",
                 "%s: %s",
                 subscriber,
@@ -45,27 +46,21 @@ final class LiveStreams implements Invariant {
     }
 
     /**
-     * Subscribers do not read during an idle step, which exceeds the 15 s in which they must read a large message.
-     * Recovery is still checked.
+     * Subscribers do not read during an idle step, which exceeds the 15 s in which they must read a large message
+     * that was delayed or conflated. Recovery is still checked.
      */
-    private static boolean mayMissDelayed(Ledger ledger, Subscriber subscriber) {
+    private static boolean mayMissWaiting(Ledger ledger, Subscriber subscriber) {
         return ledger.lastIdleStep == ledger.step()
                 && ledger.confirmed.stream()
-                        .filter(sent -> sent.isDelayed()
-                                && sent.deliveryTimeMillis() > subscriber.afterMillis
-                                && sent.deliveryTimeMillis() <= ledger.nowMillis())
-                        .anyMatch(sent -> subscriber.wants(sent)
-                                && !subscriber.received.contains(sent.send().number()));
-    }
-
-    private static boolean isRevoked(World world, Subscriber subscriber) {
-        return subscriber.request.restricted() && !world.ledger.maySubscribe;
+                        .filter(sent -> subscriber.conflates()
+                                || (sent.isDelayed() && sent.deliveryTimeMillis() > subscriber.afterMillis))
+                        .anyMatch(sent -> subscriber.lacks(sent, ledger.nowMillis()));
     }
 
     private static void check(Ledger ledger, Subscriber subscriber, LiveEvent event) {
         if (event instanceof LiveEvent.Received received) {
             int number = Send.numberOf(received.message().message());
-            ConfirmedMessage sent = ledger.confirmed.stream()
+            ConfirmedMessage sent = ledger.published()
                     .filter(candidate -> candidate.send().number() == number)
                     .findFirst()
                     .orElse(null);
@@ -78,6 +73,7 @@ final class LiveStreams implements Invariant {
             if (!isResent(received, sent)) {
                 checkMessage(ledger, subscriber, sent, received.type());
             }
+            subscriber.discarded += received.discardedBefore();
             received.covers().ifPresent(covers -> subscriber.completeThroughMsgId = covers);
         } else if (event instanceof LiveEvent.Recovered recovered && !recovered.complete()) {
             subscriber.skipToSubscription();
@@ -102,6 +98,21 @@ final class LiveStreams implements Invariant {
         long nowMillis = ledger.nowMillis();
         Violation.check(nowMillis >= sent.deliveryTimeMillis(), "live message early", "%s got %s", subscriber, sent);
         Violation.check(!sent.isExpired(nowMillis), "live message expired", "%s got %s", subscriber, sent);
+        if (type == LiveMessageType.UPDATE) {
+            Conflation.checkUpdate(ledger, subscriber, sent);
+            DirectMessages.checkUpdate(ledger, subscriber, sent);
+        }
+        if (sent.send().isDirect()) {
+            Violation.check(
+                    type == LiveMessageType.UPDATE
+                            && subscriber.received.add(sent.send().number()),
+                    "direct message repeated",
+                    "%s got %s as %s",
+                    subscriber,
+                    sent,
+                    type);
+            return;
+        }
         switch (type) {
             case SNAPSHOT -> checkSnapshot(ledger, subscriber, sent);
             case HISTORICAL -> {}
@@ -159,7 +170,7 @@ final class LiveStreams implements Invariant {
             Violation.check(
                     earlier.msgId() >= sent.msgId()
                             || earlier.isDelayed()
-                            || !subscriber.mustReceive(earlier, ledger.nowMillis()),
+                            || !subscriber.mustReceive(earlier, ledger),
                     "live order",
                     "%s got %s before %s",
                     subscriber,
@@ -173,9 +184,9 @@ final class LiveStreams implements Invariant {
         for (Subscriber subscriber : world.subscribers.values()) {
             if (!subscriber.paused) {
                 Violation.check(
-                        !isRevoked(world, subscriber), "revoked subscriber", "%s is still subscribed", subscriber);
+                        !subscriber.isRevoked(world.ledger), "revoked subscriber", "%s is still subscribed", subscriber);
                 world.ledger.confirmed.forEach(sent -> Violation.check(
-                        !subscriber.mustReceive(sent, world.ledger.nowMillis()),
+                        subscriber.conflates() || !subscriber.mustReceive(sent, world.ledger),
                         "live message missing",
                         "%s waits for %s",
                         subscriber,

@@ -6,11 +6,16 @@ import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.publish.PendingOutcome;
+import java.util.Queue;
 
 /** A client to which a {@link Receiver} pushes messages. */
 abstract class ReceiverClient extends Client implements DeliveryHandler {
     ReceiverClient(int slot, Binding binding) {
         super(slot, binding);
+    }
+
+    ReceiverClient(int slot, Binding binding, Queue<Runnable> tasks) {
+        super(slot, binding, tasks);
     }
 
     abstract Receiver receiver();

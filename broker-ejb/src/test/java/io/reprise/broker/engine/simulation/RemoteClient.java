@@ -1,21 +1,21 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.consumer.Receiver;
-import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.consumer.RemoteReceiver;
 import io.reprise.broker.model.delivery.Delivery;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The only link of a {@link RemoteConnection}. */
+/** A link of a remote connection. */
 final class RemoteClient extends ReceiverClient {
-    private final RemoteConnection connection;
+    final SharedConnection connection;
     private final RemoteReceiver receiver;
 
-    RemoteClient(int slot, Binding binding) {
-        super(slot, binding);
-        connection = binding.vpn.openRemoteConnection(executor());
-        receiver = connection.attach(binding.flow, this);
+    RemoteClient(int slot, Binding binding, SharedConnection connection) {
+        super(slot, binding, connection.tasks);
+        this.connection = connection;
+        receiver = connection.remote.attach(binding.flow, this);
+        connection.links.add(this);
     }
 
     @Override
@@ -28,13 +28,9 @@ final class RemoteClient extends ReceiverClient {
         return true;
     }
 
-    /**
-     * A probe is a suspect message that is sent alone. An open or pending probe pauses the connection while any
-     * delivery is unsettled.
-     */
     @Override
     boolean isWaiting() {
-        return credit > 0 && (unsettledDeliveries.isEmpty() || !binding.endpoint.mayHaveSuspectMessages);
+        return credit > 0 && !connection.mayBePaused();
     }
 
     @Override
@@ -55,9 +51,8 @@ final class RemoteClient extends ReceiverClient {
         return receiver.enlist(delivery.token());
     }
 
-    /** Drops the connection. The attempt counts only for an unsettled probe that already had a strike. */
-    void lose() {
-        connection.lost();
+    /** Records the loss of the connection. The attempt counts only for an unsettled probe that already had a strike. */
+    void lost() {
         binding.endpoint.mayHaveSuspectMessages = true;
         boolean oldest = true;
         for (OpenDelivery open : List.copyOf(unsettledDeliveries)) {
@@ -74,7 +69,12 @@ final class RemoteClient extends ReceiverClient {
 
     @Override
     void close() {
-        connection.close();
+        connection.links.remove(this);
+        if (connection.links.isEmpty()) {
+            connection.remote.close();
+        } else {
+            receiver.close();
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.PublisherStamp;
@@ -21,11 +22,12 @@ record Send(
         int ttlMillis,
         int delayMillis,
         int bodyBytes,
-        boolean retained) {
+        boolean retained,
+        DeliveryMode mode) {
     static final String LOGGED_TOPICS = "t/>";
     static final int KEYS = 3;
 
-    private static final String NUMBER = "n";
+    static final String NUMBER = "n";
 
     static Send draw(RandomChoices choices) {
         String topic = choices.sometimes("queue sends", 15)
@@ -39,11 +41,28 @@ record Send(
                 choices.sometimes("time to live", 25) ? choices.pick(500, 2_000, 10_000) : 0,
                 choices.sometimes("delivery times", 20) ? choices.pick(500, 3_000, 20_000) : 0,
                 choices.sometimes("large bodies", 40) ? choices.pick(2_000, 100_000, 200_000, 400_000) : 8,
-                choices.sometimes("retained", 40));
+                choices.sometimes("retained", 40),
+                DeliveryMode.PERSISTENT);
+    }
+
+    Send nonPersistent() {
+        return new Send(
+                number, topic, key, priority, ttlMillis, delayMillis, bodyBytes, retained, DeliveryMode.NON_PERSISTENT);
+    }
+
+    /** Moves the message to a subject that only live subscribers read, so that a direct message is never promoted. */
+    Send toLiveSubject(String subject, boolean direct) {
+        return direct
+                ? new Send(number, subject, key, priority, ttlMillis, delayMillis, 8, false, DeliveryMode.DIRECT)
+                : new Send(number, subject, key, priority, ttlMillis, delayMillis, bodyBytes, retained, mode);
+    }
+
+    boolean isDirect() {
+        return mode == DeliveryMode.DIRECT;
     }
 
     static Send plain(int number) {
-        return new Send(number, "t/0", 0, Message.DEFAULT_PRIORITY, 0, 0, 8, false);
+        return new Send(number, "t/0", 0, Message.DEFAULT_PRIORITY, 0, 0, 8, false, DeliveryMode.PERSISTENT);
     }
 
     /** Returns an upper bound on what quotas count for the messages, which includes properties and topics. */
@@ -62,6 +81,7 @@ record Send(
                 .property("k", key)
                 .property("JMSXGroupID", "k" + key)
                 .correlationId("k" + key)
+                .deliveryMode(mode)
                 .priority(priority)
                 .ttlMillis(ttlMillis)
                 .deliveryTimeMillis(deliveryTimeMillis(nowMillis))
@@ -86,6 +106,7 @@ record Send(
                 + (ttlMillis == 0 ? "" : " ttl=" + ttlMillis)
                 + (delayMillis == 0 ? "" : " delay=" + delayMillis)
                 + (bodyBytes < 100 ? "" : " bytes=" + bodyBytes)
-                + (retained ? " retained" : "");
+                + (retained ? " retained" : "")
+                + (mode == DeliveryMode.PERSISTENT ? "" : " " + mode);
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -25,6 +26,38 @@ final class SendSteps {
             if (transaction.isStored(outcome, restricted)) {
                 transaction.committed(outcome.orThrow());
             }
+        }
+    }
+
+    /** Sends a non-persistent message. The broker may answer before it stores the message, and then gives no id. */
+    record PublishNonPersistent(int node, boolean restricted, Send send) implements Step {
+        static PublishNonPersistent draw(RandomChoices choices) {
+            return new PublishNonPersistent(
+                    choices.node(), choices.restricted(), Send.draw(choices).nonPersistent());
+        }
+
+        @Override
+        public void apply(World world) {
+            long commitNo = world.lastCommitNo();
+            Transaction transaction = new Transaction(world, List.of(send), List.of());
+            CommitOutcome outcome = world.connect(node, restricted)
+                    .commit(WorkUnit.sending(transaction.unit.publishes().get(0)));
+            if (outcome instanceof CommitOutcome.Admitted) {
+                world.awaitEngine();
+                outcome = new CommitOutcome.Stored(firstMsgIdAfter(world, commitNo), 1);
+            }
+            if (transaction.isStored(outcome, restricted)) {
+                transaction.committed(outcome.orThrow());
+            }
+        }
+
+        private long firstMsgIdAfter(World world, long commitNo) {
+            return world.deployment.store().log().stream()
+                    .filter(entry -> entry.commitNo() > commitNo)
+                    .flatMap(entry -> EntryCodec.decode(entry.head()).messages().stream())
+                    .findFirst()
+                    .orElseThrow(() -> new Violation("lost message", send + " was admitted but not stored", null))
+                    .msgId();
         }
     }
 

@@ -26,6 +26,9 @@ final class Simulation {
                 new ReplayRate(),
                 new MessageStates(),
                 new LiveStreams(),
+                new DirectMessages(),
+                new Conflation(),
+                new TemporaryLifetimes(),
                 new DiskUsage(),
                 new Progress());
     }

@@ -15,6 +15,7 @@ final class StepCatalog {
 
     private static final List<Kind> KINDS = List.of(
             new Kind(ALWAYS, 16, SendSteps.Publish::draw),
+            new Kind("non-persistent", 3, SendSteps.PublishNonPersistent::draw),
             new Kind("duplicates", 2, SendSteps.Resend::draw),
             new Kind("faults", 1, SendSteps.RefusedCommit::draw),
             new Kind("xa", 4, SendSteps.Prepare::draw),
@@ -22,6 +23,8 @@ final class StepCatalog {
             new Kind(ALWAYS, 6, SendSteps.Commit::draw),
             new Kind(ALWAYS, 7, ConsumerSteps.Bind::draw),
             new Kind("sessions", 2, ConsumerSteps.AddSession::draw),
+            new Kind("links", 2, ConsumerSteps.AddLink::draw),
+            new Kind("links", 2, choices -> new ConsumerSteps.Reconnect()),
             new Kind(ALWAYS, 12, ConsumerSteps.Credit::draw),
             new Kind(ALWAYS, 18, ConsumerSteps.Settle::draw),
             new Kind(ALWAYS, 4, ConsumerSteps.Stop::draw),
@@ -39,6 +42,10 @@ final class StepCatalog {
             new Kind("live", 3, LiveSteps.Subscribe::draw),
             new Kind("live", 2, LiveSteps.PauseReading::draw),
             new Kind("live", 1, LiveSteps.Recover::draw),
+            new Kind("direct", 5, LiveSteps.Burst::draw),
+            new Kind("direct", 1, LiveSteps.Subscribe::draw),
+            new Kind("temporary queues", 2, TemporarySteps.Create::draw),
+            new Kind("temporary queues", 3, TemporarySteps.Use::draw),
             new Kind("history", 1, LiveSteps.LimitHistory::draw),
             new Kind(ALWAYS, 8, TimeSteps.Advance::draw),
             new Kind("large bodies", 1, choices -> new TimeSteps.Idle()),

@@ -5,14 +5,18 @@ import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * A live subscriber and the messages that it has received. It reads whenever the broker is idle, unless it is paused.
  */
 final class Subscriber {
+    static final long CONFLATION_MILLIS = 1_000;
+
     final LiveSteps.Subscribe request;
 
     /** The numbers of the messages that it has received as updates or recovered. */
@@ -36,8 +40,20 @@ final class Subscriber {
 
     boolean paused;
 
-    /** Whether it has been paused since it subscribed. The broker may end a subscriber that falls behind. */
+    /** Whether it has a small buffer, or was paused since it subscribed. The broker may end a subscriber that falls behind. */
     boolean lagged;
+
+    /** The number of direct messages that were sent before the current subscription. */
+    int earlierDirect;
+
+    /** The number of direct messages that the current subscription has reported as dropped. */
+    long discarded;
+
+    /** When the current subscription last delivered an update, by subject. */
+    final Map<String, Long> updatedMillis = new HashMap<>();
+
+    /** Since when the current subscription has owed a message, by its number. */
+    final Map<Integer, Long> owedSinceMillis = new HashMap<>();
 
     LiveSubscription subscription;
 
@@ -48,16 +64,19 @@ final class Subscriber {
     }
 
     void subscribe(World world, LiveStart start) {
-        List<ConfirmedMessage> confirmed = world.ledger.confirmed;
-        subscribedAfterMsgId =
-                confirmed.isEmpty() ? 0 : confirmed.get(confirmed.size() - 1).msgId();
+        subscribedAfterMsgId = world.ledger.lastMsgId();
         subscribedMillis = world.ledger.nowMillis();
-        lagged = paused;
+        boolean small = request.buffer() == LiveSteps.Buffer.SMALL;
+        lagged = paused || small;
+        earlierDirect = world.ledger.direct.size();
+        discarded = 0;
+        updatedMillis.clear();
+        owedSinceMillis.clear();
         LiveRequest live = new LiveRequest(
                 List.of(TopicFilter.ofDirectSubscriber(request.filter())),
                 start,
-                Duration.ZERO,
-                1_000,
+                Duration.ofMillis(conflates() ? CONFLATION_MILLIS : 0),
+                small ? 2 : 1_000,
                 100_000_000,
                 toString());
         subscription =
@@ -74,15 +93,35 @@ final class Subscriber {
         return sent.matches(TopicFilter.of(request.filter()));
     }
 
-    /** Whether the broker must still deliver the message. */
-    boolean mustReceive(ConfirmedMessage sent, long nowMillis) {
-        boolean due = sent.isDelayed()
-                ? sent.deliveryTimeMillis() > afterMillis && sent.deliveryTimeMillis() <= nowMillis
-                : sent.msgId() > afterMsgId;
-        return due
-                && wants(sent)
+    boolean conflates() {
+        return request.buffer() == LiveSteps.Buffer.CONFLATING;
+    }
+
+    boolean isRevoked(Ledger ledger) {
+        return request.restricted() && !ledger.maySubscribe;
+    }
+
+    /** Whether the message is due and matches, and has not arrived. */
+    boolean lacks(ConfirmedMessage sent, long nowMillis) {
+        return sent.deliveryTimeMillis() <= nowMillis
+                && !received.contains(sent.send().number())
+                && wants(sent);
+    }
+
+    /** Whether the broker must still deliver the message, or report a direct one as dropped. */
+    boolean mustReceive(ConfirmedMessage sent, Ledger ledger) {
+        long nowMillis = ledger.nowMillis();
+        return lacks(sent, nowMillis)
+                && isAfterStart(sent, ledger)
                 && !sent.mayBeExpired(nowMillis)
-                && !received.contains(sent.send().number());
+                && !(conflates() && ledger.published().anyMatch(other -> other.mayReplace(sent, nowMillis)));
+    }
+
+    private boolean isAfterStart(ConfirmedMessage sent, Ledger ledger) {
+        if (sent.send().isDirect()) {
+            return ledger.direct.indexOf(sent) >= earlierDirect;
+        }
+        return sent.isDelayed() ? sent.deliveryTimeMillis() > afterMillis : sent.msgId() > afterMsgId;
     }
 
     @Override

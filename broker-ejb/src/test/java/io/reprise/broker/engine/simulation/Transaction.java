@@ -3,6 +3,7 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -77,12 +78,8 @@ final class Transaction {
         long msgId = stored.firstMsgId();
         Violation.check(stored.messages() == sends.size(), "outcome of a send", "%s for %s", stored, sends);
         for (Send send : sends) {
-            ConfirmedMessage sent = new ConfirmedMessage(
-                    send,
-                    msgId++,
-                    sentMillis,
-                    ledger.nowMillis(),
-                    logging && !TopicName.of(send.topic()).isQueueTopic());
+            boolean logged = logging && TopicFilter.of(Send.LOGGED_TOPICS).matches(TopicName.of(send.topic()));
+            ConfirmedMessage sent = new ConfirmedMessage(send, msgId++, sentMillis, ledger.nowMillis(), logged);
             Violation.check(
                     ledger.confirmed.stream().allMatch(earlier -> earlier.msgId() < sent.msgId()),
                     "total order",

@@ -8,6 +8,7 @@ import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ final class World implements AutoCloseable {
     static final String REPLAY_LOG = "log";
     static final int REPLAY_LOG_BYTES = 2_000_000;
     static final ClientIdentity IDENTITY = new ClientIdentity(USER, "10.1.2.3", false);
+    static final ClientIdentity OTHER_IDENTITY = new ClientIdentity("other", "10.1.2.4", false);
 
     private static final int MAX_ROUNDS = 500;
 
@@ -28,6 +30,8 @@ final class World implements AutoCloseable {
     final Map<Integer, Client> clients = new TreeMap<>();
     final Map<Integer, Transaction> branches = new TreeMap<>();
     final Map<Integer, Subscriber> subscribers = new TreeMap<>();
+    final Map<Integer, TemporaryQueue> temporaryQueues = new TreeMap<>();
+    final List<TemporaryQueue> endedTemporaryQueues = new ArrayList<>();
     final Deployment deployment;
 
     World(boolean clustered) {
@@ -102,7 +106,7 @@ final class World implements AutoCloseable {
         } while (before != threads.submitted() + lastCommitNo());
     }
 
-    private long lastCommitNo() {
+    long lastCommitNo() {
         List<LogEntry> log = deployment.store().log();
         return log.get(log.size() - 1).commitNo();
     }
