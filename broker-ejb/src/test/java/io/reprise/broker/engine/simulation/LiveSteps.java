@@ -6,9 +6,11 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Steps that live subscribers perform. */
 final class LiveSteps {
@@ -50,7 +52,7 @@ final class LiveSteps {
         }
     }
 
-    /** Sends direct and guaranteed messages from one thread, and waits for the outcomes only at the end. */
+    /** Sends direct and guaranteed messages from one thread. A direct message follows the others without waiting. */
     record Burst(int node, List<Send> sends) implements Step {
         static Burst draw(RandomChoices choices) {
             return new Burst(
@@ -66,12 +68,18 @@ final class LiveSteps {
             long nowMillis = ledger.nowMillis();
             MessageVpn vpn = world.connect(node, false);
             List<Runnable> records = new ArrayList<>();
+            Set<String> directSubjects = new HashSet<>();
             for (Send send : sends) {
                 if (send.isDirect()) {
+                    directSubjects.add(send.topic());
                     vpn.live().publish(send.message(nowMillis).build());
                     records.add(() ->
                             ledger.direct.add(new ConfirmedMessage(send, ledger.lastMsgId(), nowMillis, nowMillis, false)));
                 } else {
+                    if (directSubjects.remove(send.topic())) {
+                        // This message could overtake a direct one that still waits; see docs/campaigns.md.
+                        world.awaitEngine();
+                    }
                     Transaction transaction = new Transaction(world, List.of(send), List.of());
                     PendingOutcome outcome = vpn.submit(transaction.unit);
                     records.add(() -> transaction.committed(outcome.await().orThrow()));

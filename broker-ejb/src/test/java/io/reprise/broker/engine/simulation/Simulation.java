@@ -53,8 +53,12 @@ final class Simulation {
             world.ledger.beginStep();
             step.apply(world);
             check();
-            while (step instanceof FinalDrain drain && drain.advance(world)) {
-                check();
+            if (step instanceof FinalDrain drain) {
+                boolean more;
+                do {
+                    more = drain.advance(world);
+                    check();
+                } while (more);
             }
             return null;
         } catch (Violation violation) {
