@@ -167,7 +167,10 @@ final class ConsumerSteps {
         @Override
         public void apply(World world) {
             world.onClient(slot, client -> {
-                if (client instanceof BatchingClient) {
+                if (client instanceof BatchingClient && outcome == Outcome.ACCEPT) {
+                    // One commit, because a replay could fail between two and void the rest of the batch.
+                    new SendSteps.Commit(slot, 1, List.of()).apply(world);
+                } else if (client instanceof BatchingClient) {
                     settle(client, client.oldest(1), outcome);
                 } else if (!client.unsettledDeliveries.isEmpty()) {
                     settle(
