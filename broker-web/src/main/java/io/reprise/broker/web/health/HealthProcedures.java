@@ -2,9 +2,7 @@ package io.reprise.broker.web.health;
 
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.web.broker.JndiBrokerSource;
-import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
-import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,23 +22,8 @@ final class HealthProcedures {
 
     static void register(AfterBeanDiscovery discovery) {
         BrokerHealth health = new BrokerHealth(new JndiBrokerSource());
-        addProcedure(discovery, Liveness.Literal.INSTANCE, () -> live(health.fatalFailures()));
-        addProcedure(discovery, Readiness.Literal.INSTANCE, () -> ready(health.checks()));
-    }
-
-    /**
-     * The bean's class is the API interface, because CDI assigns a bean to the module of its class. WildFly looks for
-     * procedures only among the classes that its own subsystem sees, and not in the modules of an EAR.
-     */
-    private static void addProcedure(
-            AfterBeanDiscovery discovery, Annotation qualifier, org.eclipse.microprofile.health.HealthCheck procedure) {
-        Class<?> api = org.eclipse.microprofile.health.HealthCheck.class;
-        discovery
-                .addBean()
-                .beanClass(api)
-                .types(api, Object.class)
-                .qualifiers(qualifier, Any.Literal.INSTANCE)
-                .createWith(context -> procedure);
+        discovery.addBean(new ProcedureBean(Liveness.Literal.INSTANCE, () -> live(health.fatalFailures())));
+        discovery.addBean(new ProcedureBean(Readiness.Literal.INSTANCE, () -> ready(health.checks())));
     }
 
     static HealthCheckResponse live(List<HealthCheck> failures) {
