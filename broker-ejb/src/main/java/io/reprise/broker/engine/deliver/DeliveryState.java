@@ -47,7 +47,7 @@ public enum DeliveryState {
             case DELAYED -> EnumSet.of(FREE, IN_DOUBT, LEAVING, ACKNOWLEDGED, REMOVED);
             case IN_DOUBT -> EnumSet.of(FREE, DELAYED, ACKNOWLEDGED, REMOVED);
             case LEAVING -> EnumSet.of(FREE, DELAYED, HELD, IN_DOUBT, ACKNOWLEDGED, REMOVED);
-            case HELD -> EnumSet.of(FREE, LEAVING, IN_DOUBT, ACKNOWLEDGED, REMOVED);
+            case HELD -> EnumSet.of(FREE, DELAYED, LEAVING, IN_DOUBT, ACKNOWLEDGED, REMOVED);
             case ACKNOWLEDGED, REMOVED -> EnumSet.noneOf(DeliveryState.class);
         };
     }

@@ -4,7 +4,7 @@ import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.engine.log.MessageSlot;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.function.LongConsumer;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +16,7 @@ final class HeldDeadMessages {
     private static final int SIZE_BYTES = 1;
     private static final int ELIGIBLE = 2;
     private static final int ATTEMPTS = 3;
+    private static final int DUE_MILLIS = 4;
 
     private final PackedTable messages = new PackedTable(1);
 
@@ -24,8 +25,8 @@ final class HeldDeadMessages {
 
     private Object version = new Object();
 
-    void add(MessageSlot slot, int attempts) {
-        long[] row = {slot.msgId(), slot.sizeBytes(), slot.dmqEligible() ? 1 : 0, attempts};
+    void add(MessageSlot slot, int attempts, long dueMillis) {
+        long[] row = {slot.msgId(), slot.sizeBytes(), slot.dmqEligible() ? 1 : 0, attempts, dueMillis};
         messages.put(row);
         lower(minimums, row);
     }
@@ -40,6 +41,12 @@ final class HeldDeadMessages {
 
     boolean contains(long msgId) {
         return messages.get(msgId) != null;
+    }
+
+    /** Returns the time until which a held message was delayed, or 0. */
+    long dueMillis(long msgId) {
+        long[] row = messages.get(msgId);
+        return row == null ? 0 : row[DUE_MILLIS];
     }
 
     int size() {
@@ -60,9 +67,10 @@ final class HeldDeadMessages {
      * Removes the oldest messages that together fit the capacity, and those with fewer attempts than {@code
      * maxDeliveries}.
      *
+     * @param released is given the id and {@link #dueMillis} of each
      * @return whether any message was released
      */
-    boolean release(DeadLetterCapacity capacity, int maxDeliveries, LongConsumer released) {
+    boolean release(DeadLetterCapacity capacity, int maxDeliveries, BiConsumer<Long, Long> released) {
         int before = size();
         DeadLetterCapacity left = capacity;
         long[] leastKept = unbounded();
@@ -71,7 +79,7 @@ final class HeldDeadMessages {
             if (canLeave(row, left, maxDeliveries)) {
                 left = left.minus(row[SIZE_BYTES]);
                 remove(row[ID]);
-                released.accept(row[ID]);
+                released.accept(row[ID], row[DUE_MILLIS]);
             } else {
                 lower(leastKept, row);
             }

@@ -324,14 +324,15 @@ final class MessageStateTable {
 
     boolean reserve(long msgId) {
         long dueMillis = delays.dueMillis(msgId);
-        boolean reserved =
-                (takeUnpresented(msgId) || undeliverable.takeDead(msgId)) && undeliverable.reserve(msgId, dueMillis);
+        boolean reserved = undeliverable.isDead(msgId)
+                ? undeliverable.reserveIfHeld(msgId)
+                : takeUnpresented(msgId) && undeliverable.reserve(msgId, dueMillis);
         assert transitions.check(msgId, deliveryState(msgId));
         return reserved;
     }
 
     boolean reserveEvenIfCorrupt(long msgId) {
-        boolean reserved = reserve(msgId) || undeliverable.takeHeld(msgId) && undeliverable.reserve(msgId, 0);
+        boolean reserved = reserve(msgId) || undeliverable.reserveIfHeld(msgId);
         assert transitions.check(msgId, deliveryState(msgId));
         return reserved;
     }
@@ -354,16 +355,20 @@ final class MessageStateTable {
 
     void holdReserved(MessageSlot slot, DeathReason reason) {
         long msgId = slot.msgId();
-        if (undeliverable.restore(msgId) != null) {
-            undeliverable.dead(reason).add(slot, attempts(msgId));
+        Long dueMillis = undeliverable.restore(msgId);
+        if (dueMillis != null) {
+            undeliverable.dead(reason).add(slot, attempts(msgId), dueMillis);
             blockedKeys.remove(msgId);
         }
         assert transitions.check(msgId, deliveryState(msgId));
     }
 
-    /** Makes the messages that {@link HeldDeadMessages#release} selects deliverable again; returns whether there were any. */
-    boolean releaseDead(DeathReason reason, DeadLetterCapacity capacity, int maxDeliveries) {
-        return undeliverable.dead(reason).release(capacity, maxDeliveries, this::putBack);
+    /** Makes the messages that {@link HeldDeadMessages#release} selects deliverable or delayed again; returns whether there were any. */
+    boolean releaseDead(DeathReason reason, DeadLetterCapacity capacity, int maxDeliveries, long nowMillis) {
+        return undeliverable.dead(reason).release(capacity, maxDeliveries, (msgId, dueMillis) -> {
+            offer(msgId, dueMillis, nowMillis);
+            assert transitions.check(msgId, deliveryState(msgId));
+        });
     }
 
     /** Makes the delayed messages that are due deliverable. */

@@ -88,16 +88,20 @@ public final class RemovalReservations {
      * there is no consumer, because only a consumer would move them.
      */
     void releaseHeld(DeadLetterCapacity capacity) {
+        long nowMillis = monitor.context().clock().millis();
         boolean released;
         synchronized (monitor) {
             boolean expires = monitor.config().settings().respectTtlEnabled();
-            released = monitor.messages().releaseDead(DeathReason.TTL, capacity, expires ? 0 : Integer.MAX_VALUE);
+            released = monitor.messages()
+                    .releaseDead(DeathReason.TTL, capacity, expires ? 0 : Integer.MAX_VALUE, nowMillis);
             if (monitor.flows().size() > 0) {
-                released |= monitor.messages().releaseDead(DeathReason.REDELIVERY, capacity, highestDeliveryLimit());
+                released |= monitor.messages()
+                        .releaseDead(DeathReason.REDELIVERY, capacity, highestDeliveryLimit(), nowMillis);
             }
         }
         if (released) {
             monitor.changeAndWakeAll(() -> {});
+            timer.schedule();
         }
     }
 

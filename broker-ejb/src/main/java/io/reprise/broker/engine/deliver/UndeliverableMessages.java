@@ -63,15 +63,18 @@ final class UndeliverableMessages {
                 .sorted()
                 .limit(max)
                 .toList();
-        taken.forEach(msgId -> {
-            takeHeld(msgId);
-            reserved.put(msgId, 0L);
-        });
+        taken.forEach(this::reserveIfHeld);
         return taken;
     }
 
+    /** Reserves a held message of either kind, with the delay that it had. Returns false if it is not held. */
+    boolean reserveIfHeld(long msgId) {
+        long dueMillis = expired.dueMillis(msgId);
+        return (takeDead(msgId) || corrupt.remove(msgId)) && reserve(msgId, dueMillis);
+    }
+
     /** Removes a message that could not be dead-lettered, and returns whether it was present. */
-    boolean takeDead(long msgId) {
+    private boolean takeDead(long msgId) {
         return expired.remove(msgId) || exhausted.remove(msgId);
     }
 
@@ -87,11 +90,6 @@ final class UndeliverableMessages {
 
     boolean holdsDead() {
         return expired.size() + exhausted.size() > 0;
-    }
-
-    /** Removes a held message of either kind, and returns whether it was present. */
-    boolean takeHeld(long msgId) {
-        return takeDead(msgId) || corrupt.remove(msgId);
     }
 
     /** Returns a message's state, or null if it is not in this collection. */

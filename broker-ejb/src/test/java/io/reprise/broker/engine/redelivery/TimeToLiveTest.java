@@ -23,6 +23,7 @@ import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +113,33 @@ class TimeToLiveTest {
         broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, false);
 
         assertThat(broker.drain(broker.consume("q"))).containsExactly("m");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHeldExpiredMessageStillWaitsForItsDeliveryTime(boolean reservedMeanwhile) {
+        broker.createQueue("q", queue().with(EndpointAttributes.RESPECT_TTL_ENABLED, true), "q");
+        broker.change("#DEAD_MSG_QUEUE", EndpointAttributes.INGRESS_ENABLED, false);
+        broker.publish(Message.to(TopicName.of("q"))
+                .ttlMillis(5_000)
+                .deliveryTimeMillis(broker.clock.millis() + 20_000)
+                .text("m")
+                .build());
+        broker.clock.advance(Duration.ofSeconds(5));
+        broker.backgroundTasks.runAll();
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isEqualTo(1);
+        if (reservedMeanwhile) {
+            var reservations = Objects.requireNonNull(broker.core().dispatch().endpoint(broker.endpointId("q")))
+                    .reservations();
+            reservations.restore(reservations.reserve(1, Long.MAX_VALUE));
+        }
+
+        broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, false);
+
+        DeliverySession session = broker.consume("q");
+        assertThat(broker.drain(session)).isEmpty();
+        broker.clock.advance(Duration.ofSeconds(15));
+        assertThat(broker.drain(session)).containsExactly("m");
     }
 
     @Test
