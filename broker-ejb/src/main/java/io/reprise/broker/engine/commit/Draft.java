@@ -58,6 +58,7 @@ public final class Draft {
     private final Set<BranchId> branches = new HashSet<>();
     private final Set<Long> replays = new HashSet<>(0);
     private final Set<Long> overflowing = new HashSet<>(0);
+    private final Set<String> directTopics = new HashSet<>(0);
     private final List<EncodedMessage> duplicates = new ArrayList<>(0);
     private final List<Included> included = new ArrayList<>();
     private final List<EngineDelivery> markedDeliveries = new ArrayList<>();
@@ -203,6 +204,11 @@ public final class Draft {
         if (isRemovable(ref)) {
             addEffect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), delivery.deliveryCount()));
         }
+    }
+
+    /** Returns the modifiable set of topics that have a direct message waiting until this entry is stored. */
+    public Set<String> directTopics() {
+        return directTopics;
     }
 
     /** Records that this draft takes an endpoint over its quota, so that its oldest messages must be discarded. */

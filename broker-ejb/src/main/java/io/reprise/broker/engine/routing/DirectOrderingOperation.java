@@ -54,6 +54,7 @@ final class DirectOrderingOperation extends Operation {
     protected boolean decide(Draft draft) {
         if (!acceptor.parkIfBehindParked(this)) {
             released = true;
+            draft.directTopics().add(subject());
             draft.include(this, Outcomes.DONE);
         }
         return true;

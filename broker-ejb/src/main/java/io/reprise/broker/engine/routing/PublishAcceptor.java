@@ -30,6 +30,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +78,12 @@ final class PublishAcceptor {
         if (denied != null) {
             operation.settle(denied);
             return Plan.HANDLED;
+        }
+        Set<String> direct = draft.directTopics();
+        if (!direct.isEmpty()
+                && messages.stream()
+                        .anyMatch(next -> direct.contains(next.message().topic().text()))) {
+            return Plan.DEFERRED; // in this commit it would reach subscribers before the direct message
         }
         if (parked.isBehindAnother(messages)) {
             parked.park(operation, messages);

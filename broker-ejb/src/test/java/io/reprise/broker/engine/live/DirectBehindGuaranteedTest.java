@@ -60,6 +60,19 @@ class DirectBehindGuaranteedTest {
         assertThat(isNextBehind).containsExactly(true);
     }
 
+    @Test
+    void aLaterGuaranteedMessageDoesNotOvertakeAWaitingDirectOne() {
+        LiveSubscription live = subscribe();
+        var gate = vpn.holdCommitter();
+        vpn.vpn.submit(WorkUnit.publishing(sized(10)));
+        vpn.vpn.live().publish(direct("direct"));
+        PendingOutcome later = vpn.vpn.submit(WorkUnit.publishing(sized(20)));
+        gate.open();
+
+        assertThat(later.await()).isInstanceOf(Stored.class);
+        assertThat(sizes(live, 3)).containsExactly(10, 6, 20);
+    }
+
     private boolean queueBehindUndecided(Runnable onForward) {
         return vpn.liveStore().deferBehindGuaranteed(direct("direct"), onForward, () -> {});
     }

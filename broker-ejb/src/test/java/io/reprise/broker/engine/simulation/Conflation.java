@@ -35,7 +35,8 @@ final class Conflation implements Invariant {
     }
 
     private static void checkWait(long nowMillis, Subscriber subscriber, ConfirmedMessage newest) {
-        long sinceMillis = subscriber.owedSinceMillis.computeIfAbsent(newest.send().number(), number -> nowMillis);
+        long sinceMillis =
+                subscriber.owedSinceMillis.computeIfAbsent(newest.send().number(), number -> nowMillis);
         Violation.check(
                 nowMillis - sinceMillis < Subscriber.CONFLATION_MILLIS,
                 "newest message missing",

@@ -84,7 +84,8 @@ final class ConsumerSteps {
     /** Attaches another link to the connection of the first remote consumer. */
     record AddLink(int slot, String endpoint, int credit) implements Step {
         static AddLink draw(RandomChoices choices) {
-            return new AddLink(choices.below(RandomChoices.CONSUMER_SLOTS), choices.anyEndpoint(), choices.pick(1, 3, 20));
+            return new AddLink(
+                    choices.below(RandomChoices.CONSUMER_SLOTS), choices.anyEndpoint(), choices.pick(1, 3, 20));
         }
 
         @Override

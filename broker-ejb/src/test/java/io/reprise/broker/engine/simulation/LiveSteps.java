@@ -6,11 +6,9 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Steps that live subscribers perform. */
 final class LiveSteps {
@@ -33,7 +31,9 @@ final class LiveSteps {
                     choices.below(SLOTS),
                     choices.sometimes("direct", 80) ? choices.pick("d/0", "d/>", "*/0") : choices.pick("t/0", "t/>"),
                     choices.pick(new LiveStart.Snapshot(), new LiveStart.Nothing(), new LiveStart.History(2)),
-                    choices.sometimes("live buffers", 80) ? choices.pick(Buffer.SMALL, Buffer.CONFLATING) : Buffer.LARGE,
+                    choices.sometimes("live buffers", 80)
+                            ? choices.pick(Buffer.SMALL, Buffer.CONFLATING)
+                            : Buffer.LARGE,
                     choices.node(),
                     choices.restricted());
         }
@@ -68,18 +68,12 @@ final class LiveSteps {
             long nowMillis = ledger.nowMillis();
             MessageVpn vpn = world.connect(node, false);
             List<Runnable> records = new ArrayList<>();
-            Set<String> directSubjects = new HashSet<>();
             for (Send send : sends) {
                 if (send.isDirect()) {
-                    directSubjects.add(send.topic());
                     vpn.live().publish(send.message(nowMillis).build());
-                    records.add(() ->
-                            ledger.direct.add(new ConfirmedMessage(send, ledger.lastMsgId(), nowMillis, nowMillis, false)));
+                    records.add(() -> ledger.direct.add(
+                            new ConfirmedMessage(send, ledger.lastMsgId(), nowMillis, nowMillis, false)));
                 } else {
-                    if (directSubjects.remove(send.topic())) {
-                        // This message could overtake a direct one that still waits; see docs/campaigns.md.
-                        world.awaitEngine();
-                    }
                     Transaction transaction = new Transaction(world, List.of(send), List.of());
                     PendingOutcome outcome = vpn.submit(transaction.unit);
                     records.add(() -> transaction.committed(outcome.await().orThrow()));

@@ -168,9 +168,7 @@ final class LiveStreams implements Invariant {
                 sent);
         for (ConfirmedMessage earlier : ledger.confirmed) {
             Violation.check(
-                    earlier.msgId() >= sent.msgId()
-                            || earlier.isDelayed()
-                            || !subscriber.mustReceive(earlier, ledger),
+                    earlier.msgId() >= sent.msgId() || earlier.isDelayed() || !subscriber.mustReceive(earlier, ledger),
                     "live order",
                     "%s got %s before %s",
                     subscriber,
@@ -184,7 +182,10 @@ final class LiveStreams implements Invariant {
         for (Subscriber subscriber : world.subscribers.values()) {
             if (!subscriber.paused) {
                 Violation.check(
-                        !subscriber.isRevoked(world.ledger), "revoked subscriber", "%s is still subscribed", subscriber);
+                        !subscriber.isRevoked(world.ledger),
+                        "revoked subscriber",
+                        "%s is still subscribed",
+                        subscriber);
                 world.ledger.confirmed.forEach(sent -> Violation.check(
                         subscriber.conflates() || !subscriber.mustReceive(sent, world.ledger),
                         "live message missing",

@@ -20,7 +20,10 @@ final class TemporaryLifetimes implements Invariant {
 
     private static boolean exists(World world, TemporaryQueue queue) {
         try {
-            world.deployment.owner().vpn(Broker.DEFAULT_VPN).requirePermission(EndpointKind.QUEUE, queue.name(), Permission.READ_ONLY);
+            world.deployment
+                    .owner()
+                    .vpn(Broker.DEFAULT_VPN)
+                    .requirePermission(EndpointKind.QUEUE, queue.name(), Permission.READ_ONLY);
             return true;
         } catch (BrokerException e) {
             if (e.code() != ErrorCode.NOT_FOUND) {
