@@ -20,20 +20,10 @@ import java.util.TreeSet;
 /**
  * Imports the endpoints of one VPN. It ignores temporary endpoints, and never deletes the default dead message queue.
  */
-final class EndpointImport {
-    private final ConfigurationDraft draft;
-    private final VpnDefinition definition;
-    private final ImportOptions options;
-    private final ImportPlanBuilder planBuilder;
-    private final EndpointSteps steps;
-
-    EndpointImport(
-            ConfigurationDraft draft, VpnDefinition definition, ImportOptions options, ImportPlanBuilder planBuilder) {
-        this.draft = draft;
-        this.definition = definition;
-        this.options = options;
-        this.planBuilder = planBuilder;
-        this.steps = new EndpointSteps(draft);
+record EndpointImport(
+        ConfigurationDraft draft, VpnDefinition definition, ImportOptions options, ImportPlanBuilder planBuilder) {
+    private EndpointSteps steps() {
+        return new EndpointSteps(draft);
     }
 
     void run() {
@@ -68,7 +58,7 @@ final class EndpointImport {
         EndpointState endpointState = draft.endpointState(removed);
         long messages = endpointState == null ? 0 : endpointState.messages() + endpointState.reservedMessages();
         planBuilder.addDeletion(changeTarget(removed.kind(), removed.name()), messages, "on it");
-        planBuilder.tryStep(() -> steps.delete(removed.kind(), removed.name(), -1));
+        planBuilder.tryStep(() -> steps().delete(removed.kind(), removed.name(), -1));
     }
 
     private void importEndpoint(EndpointDefinition endpoint) {
@@ -78,7 +68,7 @@ final class EndpointImport {
         if (existing == null) {
             planBuilder.addChange(target, PlannedAction.CREATE);
             planBuilder.tryStep(
-                    () -> steps.create(kind, endpoint.name(), endpoint.settings(), endpoint.subscriptions()));
+                    () -> steps().create(kind, endpoint.name(), endpoint.settings(), endpoint.subscriptions()));
             planSubscriptions(endpoint, Set.of());
             return;
         }
@@ -86,7 +76,7 @@ final class EndpointImport {
                 isDeadMessageQueue(existing) && existing.settings().equals(DeadMessageQueues.defaultSettings());
         boolean topicChanged = isTopicChanged(endpoint, existing);
         planBuilder.reconcile(target, hasInitialSettings, differences(endpoint, existing, topicChanged), () -> {
-            steps.change(kind, endpoint.name(), endpoint.settings(), -1);
+            steps().change(kind, endpoint.name(), endpoint.settings(), -1);
             if (topicChanged) {
                 resubscribe(endpoint, new TreeSet<>(endpoint.subscriptions()));
             }
@@ -127,7 +117,7 @@ final class EndpointImport {
 
     private void resubscribe(EndpointDefinition endpoint, TreeSet<TopicFilter> filters) {
         EndpointConfig current = Objects.requireNonNull(draft.endpoint(endpoint.kind(), endpoint.name()));
-        steps.replaceSubscriptions(current, filters);
+        steps().replaceSubscriptions(current, filters);
     }
 
     private TreeSet<TopicFilter> planSubscriptions(EndpointDefinition endpoint, Set<TopicFilter> before) {

@@ -11,20 +11,10 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.TreeSet;
 
 /** Imports a VPN's replay log. Used only by the committer thread. */
-final class ReplayLogImport {
-    private final ConfigurationDraft draft;
-    private final VpnDefinition definition;
-    private final ImportOptions options;
-    private final ImportPlanBuilder planBuilder;
-    private final ReplayLogSteps steps;
-
-    ReplayLogImport(
-            ConfigurationDraft draft, VpnDefinition definition, ImportOptions options, ImportPlanBuilder planBuilder) {
-        this.draft = draft;
-        this.definition = definition;
-        this.options = options;
-        this.planBuilder = planBuilder;
-        this.steps = new ReplayLogSteps(draft);
+record ReplayLogImport(
+        ConfigurationDraft draft, VpnDefinition definition, ImportOptions options, ImportPlanBuilder planBuilder) {
+    private ReplayLogSteps steps() {
+        return new ReplayLogSteps(draft);
     }
 
     /** Prunes the existing log first, because a VPN can have only one. */
@@ -45,7 +35,7 @@ final class ReplayLogImport {
     private void delete(ReplayLogConfig removed) {
         long messages = draft.state().log().messages();
         planBuilder.addDeletion(changeTarget(removed.name()), messages, "in it");
-        planBuilder.tryStep(() -> steps.delete(removed.name(), -1));
+        planBuilder.tryStep(() -> steps().delete(removed.name(), -1));
     }
 
     private void importLog(ReplayLogDefinition log) {
@@ -53,7 +43,7 @@ final class ReplayLogImport {
         if (existing == null || !existing.name().equals(log.name())) {
             planBuilder.addChange(changeTarget(log.name()), PlannedAction.CREATE);
             planBuilder.tryStep(() -> {
-                steps.create(log.name(), log.settings());
+                steps().create(log.name(), log.settings());
                 importFilters(log);
             });
             return;
@@ -63,7 +53,7 @@ final class ReplayLogImport {
                 false,
                 ImportPlanBuilder.differences(
                         existing.settings().values(), log.settings().values()),
-                () -> steps.change(log.name(), log.settings(), -1));
+                () -> steps().change(log.name(), log.settings(), -1));
         importFilters(log);
     }
 
@@ -76,7 +66,7 @@ final class ReplayLogImport {
         TreeSet<TopicFilter> after = planBuilder.mergeFilters(
                 changeTarget(log.name()), DefinitionNames.TOPIC_FILTERS, before, log.filters());
         if (!after.equals(before)) {
-            steps.replaceFilters(existing, after);
+            steps().replaceFilters(existing, after);
         }
     }
 }

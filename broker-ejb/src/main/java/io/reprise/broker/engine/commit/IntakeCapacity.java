@@ -2,6 +2,7 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,27 +58,17 @@ final class IntakeCapacity {
     }
 
     private boolean await(int kib, long waitMillis) {
-        boolean interrupted = false;
         long deadlineNanos = System.nanoTime() + waitMillis * 1_000_000;
-        try {
-            while (true) {
-                try {
-                    while (isOverBudget()) {
-                        if (deadlineNanos - System.nanoTime() <= 0) {
-                            return false;
-                        }
-                        Thread.sleep(BUDGET_POLL_MILLIS);
-                    }
-                    return availableKib.tryAcquire(kib, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-                } catch (InterruptedException e) {
-                    interrupted = true;
+        Uninterruptibly.TimedWait wait = (timeout, unit) -> {
+            while (isOverBudget()) {
+                if (deadlineNanos - System.nanoTime() <= 0) {
+                    return false;
                 }
+                Thread.sleep(BUDGET_POLL_MILLIS);
             }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+            return availableKib.tryAcquire(kib, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+        };
+        return Uninterruptibly.await(wait, waitMillis * 1_000_000);
     }
 
     /** Releases the capacity of an operation that has left the queue. */

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.AccessType;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -200,24 +201,7 @@ final class DispatchMonitor {
 
     /** Waits uninterruptibly until nothing is in flight. Returns false if the deadline passes first. */
     synchronized boolean awaitSettled(long deadlineNanos) {
-        boolean interrupted = false;
-        try {
-            while (!messages.claims().isEmpty()) {
-                long remainingMillis = (deadlineNanos - System.nanoTime()) / 1_000_000;
-                if (remainingMillis <= 0) {
-                    return false;
-                }
-                try {
-                    wait(remainingMillis);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-            return true;
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        return Uninterruptibly.awaitCondition(
+                this, () -> messages.claims().isEmpty(), deadlineNanos - System.nanoTime());
     }
 }

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.model.work.Futures;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +25,7 @@ final class RecoveryScan {
                     state.branches().forEach(branch -> branches.add(branch.branch()));
                 })
                 .whenSettled(Runnable::run, listed::complete);
-        while (!Futures.await(listed, CHECK_INTERVAL_NANOS)) {
+        while (!Uninterruptibly.awaitDone(listed, CHECK_INTERVAL_NANOS)) {
             core.requireDatabase();
         }
         listed.join().orThrow();

@@ -16,6 +16,7 @@ import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.vpn.HealthCheck;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -387,7 +388,7 @@ final class VpnSupervisor implements LocalVpn {
 
     /** Waits until any thread has finished one attempt to open the VPN, or the timeout has passed. */
     void awaitFirstAttempt(Duration timeout) {
-        await(firstAttemptDone, timeout);
+        Uninterruptibly.await(firstAttemptDone::await, timeout.toNanos());
     }
 
     /** Records why the VPN could not be opened, and logs each cause once. */
@@ -525,32 +526,14 @@ final class VpnSupervisor implements LocalVpn {
     private static void close(OwnedVpn current, String reason, CountDownLatch latch, Duration timeout) {
         Rejected stopping = new Rejected(ErrorCode.VPN_DOWN, reason);
         current.close(stopping, isInOutage(current));
-        if (!await(latch, timeout)) {
+        if (!Uninterruptibly.await(latch::await, timeout.toNanos())) {
             current.close(stopping, true);
-            await(latch, timeout);
+            Uninterruptibly.await(latch::await, timeout.toNanos());
         }
     }
 
     /** Nothing can be stored in an outage, so waiting would only delay the server's stop. */
     private static boolean isInOutage(OwnedVpn current) {
         return !current.databaseFault().isEmpty();
-    }
-
-    private static boolean await(CountDownLatch latch, Duration timeout) {
-        boolean interrupted = false;
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        try {
-            while (true) {
-                try {
-                    return latch.await(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 }

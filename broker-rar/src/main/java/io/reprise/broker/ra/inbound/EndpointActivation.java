@@ -12,6 +12,7 @@ import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.EventCode;
 import io.reprise.broker.model.vpn.Coordination;
+import io.reprise.broker.model.work.Uninterruptibly;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterExecutor;
@@ -478,16 +479,6 @@ public final class EndpointActivation implements Activation {
     }
 
     private void awaitBinding() {
-        boolean interrupted = false;
-        while (bindInProgress) {
-            try {
-                wait();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Uninterruptibly.awaitCondition(this, () -> !bindInProgress, Long.MAX_VALUE);
     }
 }

@@ -8,31 +8,20 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import org.jspecify.annotations.Nullable;
 
-/** A message delivered to a live subscriber (a topic subscriber without a queue). It is never acknowledged or redelivered. Immutable. */
-public final class LiveDelivery implements Delivery {
-    private final long deliveryNumber;
-    private final LiveEvent.Received received;
-    private final long discardedBefore;
-    private final @Nullable Boolean recoveryComplete;
-    private final PositionTracker.TrackedEvent trackedEvent;
-
-    LiveDelivery(
-            long deliveryNumber,
-            LiveEvent.Received received,
-            long discardedBefore,
-            @Nullable Boolean recoveryComplete,
-            PositionTracker.TrackedEvent trackedEvent) {
-        this.deliveryNumber = deliveryNumber;
-        this.received = received;
-        this.discardedBefore = discardedBefore;
-        this.recoveryComplete = recoveryComplete;
-        this.trackedEvent = trackedEvent;
-    }
-
-    PositionTracker.TrackedEvent trackedEvent() {
-        return trackedEvent;
-    }
-
+/**
+ * A message delivered to a live subscriber (a topic subscriber without a queue). It is never acknowledged or redelivered. Immutable.
+ *
+ * @param discardedBefore the number of direct messages that this consumer lost since the previous message
+ * @param recoveryComplete whether the catch-up after a reconnect, just before this message, delivered all missed messages; null if
+ *     there was none
+ */
+public record LiveDelivery(
+        long deliveryNumber,
+        LiveEvent.Received received,
+        long discardedBefore,
+        @Nullable Boolean recoveryComplete,
+        PositionTracker.TrackedEvent trackedEvent)
+        implements Delivery {
     public LiveMessageType type() {
         return received.type();
     }
@@ -40,16 +29,6 @@ public final class LiveDelivery implements Delivery {
     /** Returns the message with its position in its topic's sequence. */
     public LiveMessage live() {
         return received.message();
-    }
-
-    /** Returns the number of direct messages that this consumer lost since the previous message. */
-    public long discardedBefore() {
-        return discardedBefore;
-    }
-
-    /** Returns whether the catch-up after a reconnect, just before this message, delivered all missed messages; null if there was none. */
-    public @Nullable Boolean recoveryComplete() {
-        return recoveryComplete;
     }
 
     /** Returns a negative token, which cannot collide with that of an endpoint's delivery. */

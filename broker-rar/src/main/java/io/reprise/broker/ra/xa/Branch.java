@@ -2,6 +2,7 @@ package io.reprise.broker.ra.xa;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -142,17 +143,7 @@ public final class Branch {
     }
 
     private void awaitDecision() {
-        boolean interrupted = false;
-        while (state == BranchState.DECIDING) {
-            try {
-                wait();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Uninterruptibly.awaitCondition(this, () -> state != BranchState.DECIDING, Long.MAX_VALUE);
     }
 
     private void notifyParticipants(BiConsumer<BranchParticipant, Branch> notification) {

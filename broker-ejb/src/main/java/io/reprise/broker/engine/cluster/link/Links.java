@@ -10,7 +10,7 @@ import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
-import io.reprise.broker.model.work.Futures;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -247,7 +247,7 @@ public final class Links implements Transport.Listener {
     public void close(Duration limit) {
         List<ClusterLink> all = List.copyOf(links.values());
         all.forEach(link -> link.retire("node '" + identity().node() + "' is stopping"));
-        Futures.await(
+        Uninterruptibly.awaitDone(
                 CompletableFuture.allOf(all.stream()
                         .flatMap(link -> Stream.of(link.peerEnded(), link.settled()))
                         .toArray(CompletableFuture<?>[]::new)),

@@ -13,7 +13,7 @@ import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.model.work.Futures;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +116,7 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
                 .map(node -> request(node, ALARMS_TOPIC, VPN_NAME.encode(vpnName))
                         .thenAccept(answer -> answers.put(node, ALARMS.decode(answer))))
                 .toArray(CompletableFuture<?>[]::new);
-        Futures.await(CompletableFuture.allOf(requests), ALARMS_TIMEOUT.toNanos());
+        Uninterruptibly.awaitDone(CompletableFuture.allOf(requests), ALARMS_TIMEOUT.toNanos());
         return Map.copyOf(answers);
     }
 

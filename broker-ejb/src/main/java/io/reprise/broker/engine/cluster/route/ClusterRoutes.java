@@ -31,8 +31,8 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
-import io.reprise.broker.model.work.Futures;
 import io.reprise.broker.model.work.SerialWork;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -299,7 +299,7 @@ public final class ClusterRoutes implements Routes, Membership {
             for (PendingOutcome send : vpn.sends().outstanding()) {
                 CompletableFuture<Boolean> settled = new CompletableFuture<>();
                 send.whenSettled(Runnable::run, outcome -> settled.complete(true));
-                Futures.await(settled, deadlineNanos - System.nanoTime());
+                Uninterruptibly.awaitDone(settled, deadlineNanos - System.nanoTime());
             }
         }
         state = State.STOPPED;

@@ -24,7 +24,7 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.model.vpn.VpnName;
-import io.reprise.broker.model.work.Futures;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -127,7 +127,7 @@ public final class RoutedBroker implements BrokerSpi {
                         ? CompletableFuture.runAsync(routes.engine()::discoverVpns, routes.workers())
                         : peers.request(peer.node(), VPNS_CHANGED, new byte[0]))
                 .toArray(CompletableFuture<?>[]::new);
-        Futures.await(CompletableFuture.allOf(announcements), ANNOUNCEMENT_LIMIT.toNanos());
+        Uninterruptibly.awaitDone(CompletableFuture.allOf(announcements), ANNOUNCEMENT_LIMIT.toNanos());
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.work.SerialWork;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +28,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -156,19 +156,8 @@ public final class SendQueue {
     }
 
     private synchronized boolean takeCredit(long bytes) {
-        long deadlineNanos = System.nanoTime() + route.timeout().toNanos();
-        boolean interrupted = false;
-        while (!hasCredit() && deadlineNanos - System.nanoTime() > 0) {
-            try {
-                TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        boolean granted = hasCredit();
+        boolean granted = Uninterruptibly.awaitCondition(
+                this, this::hasCredit, route.timeout().toNanos());
         usedBytes += granted ? bytes : 0;
         memory.set(usedBytes);
         return granted;
