@@ -83,7 +83,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule microProfileIsUsedOnlyByHealthProcedures = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.health\\.HealthProcedures")
+            .haveNameNotMatching(".*\\.health\\.(HealthProcedures|ProcedureBean)")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.eclipse.microprofile..");
@@ -91,7 +91,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule cdiIsUsedOnlyByHealthAndEngineResource = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.health\\.(MicroProfileHealth|HealthProcedures)")
+            .haveNameNotMatching(".*\\.health\\.(MicroProfileHealth|HealthProcedures|ProcedureBean)")
             .and()
             .doNotHaveSimpleName("EngineResource")
             .should()
