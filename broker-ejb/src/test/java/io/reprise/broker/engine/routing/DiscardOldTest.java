@@ -217,6 +217,8 @@ class DiscardOldTest {
     void queueFarAboveItsQuotaRejectsUntilEvictionCatchesUp() {
         broker.createQueue("q", discarding(), "q");
         fill();
+        // Only the periodic run evicts. An eviction after each commit can keep up with the publishes.
+        broker.core().dispatch().onOverflow(endpointId -> {});
         ScriptedStore.Gate gate = broker.holdCommitter();
         List<PendingOutcome> pending = new ArrayList<>();
         for (int i = 0; i < 3_000; i++) {
@@ -226,6 +228,7 @@ class DiscardOldTest {
         long stored =
                 pending.stream().filter(each -> each.await() instanceof Stored).count();
 
+        broker.backgroundTasks.runAll();
         awaitOverflowed(stored);
 
         assertThat(stored).isBetween(1L, 2_999L);
