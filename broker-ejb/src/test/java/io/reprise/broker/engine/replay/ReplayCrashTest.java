@@ -88,7 +88,7 @@ class ReplayCrashTest {
                         killed,
                         last.startCount(),
                         last.successCount());
-        verify(Files.readAllLines(file).stream().map(Event::parse).toList());
+        verify(Files.readAllLines(file).stream().map(Event::parse).toList(), kills);
     }
 
     private TestBroker open() {
@@ -155,12 +155,13 @@ class ReplayCrashTest {
      * Checks the events. The generation numbers the queue's successive backlogs: replayed copies have an even one, and the live
      * messages that follow have the next odd one.
      */
-    private static void verify(List<Event> events) {
+    private static void verify(List<Event> events, int kills) {
         TreeSet<Long> published = new TreeSet<>();
         events.stream().filter(event -> event.type() == 'P').forEach(event -> published.add(event.msgId()));
         Map<Integer, Set<Long>> received = new HashMap<>();
         Set<String> acknowledged = new HashSet<>();
         int lastReplay = 0;
+        int unseenAttempts = 0;
         for (Event event : events) {
             if (event.type() == 'A') {
                 acknowledged.add(event.key());
@@ -171,11 +172,12 @@ class ReplayCrashTest {
                 assertThat(missing(published, event.msgId(), before))
                         .as("skipped before %s", event)
                         .isEmpty();
-                boolean isNew = before.add(event.msgId());
-                assertThat(event.count()).as("count of %s", event).isLessThanOrEqualTo(isNew ? 2 : Integer.MAX_VALUE);
+                unseenAttempts += before.add(event.msgId()) ? event.count() - 1 : 0;
                 lastReplay = Math.max(lastReplay, replay);
             }
         }
+        // A kill may count the one delivery that the session was starting. Several kills can hit the same message.
+        assertThat(unseenAttempts).as("attempts that the consumer never saw").isLessThanOrEqualTo(kills);
         assertThat(missing(published, Long.MAX_VALUE, received.getOrDefault(lastReplay, Set.of())))
                 .as("never came in the last replay")
                 .isEmpty();
