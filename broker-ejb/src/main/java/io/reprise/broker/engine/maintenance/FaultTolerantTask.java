@@ -3,6 +3,7 @@ package io.reprise.broker.engine.maintenance;
 import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,9 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
             storeFailures = 0;
         } catch (StoreUnavailableException | FencedException | BrokerException e) {
             lastFailure = describe(e);
-            boolean early = e instanceof StoreUnavailableException && ++storeFailures <= UNLOGGED_STORE_FAILURES;
+            boolean unavailable = e instanceof StoreUnavailableException
+                    || (e instanceof BrokerException refused && refused.code() == ErrorCode.DATABASE_UNAVAILABLE);
+            boolean early = unavailable && ++storeFailures <= UNLOGGED_STORE_FAILURES;
             if (!early && databaseFault.get().isEmpty()) {
                 logOnce(System.Logger.Level.WARNING, null);
             }

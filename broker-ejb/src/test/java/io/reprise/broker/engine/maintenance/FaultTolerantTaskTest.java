@@ -40,6 +40,7 @@ class FaultTolerantTaskTest {
     @Test
     void doesNotLogADatabaseOutageEvenIfItNoticesItBeforeTheAlarm() {
         fail(REFUSED, 5);
+        fail(new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "no answer"), 1);
         databaseFault = "refused";
         fail(REFUSED, 100);
         fail(new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "no answer"), 100);
