@@ -55,6 +55,8 @@
     <version.qpid.jms>2.7.0</version.qpid.jms>
     <version.netty>4.2.21.Final</version.netty>
     <version.protonj2>1.5.0</version.protonj2>
+    <!-- As in version.wildfly -->
+    <version.artemis>2.44.0</version.artemis>
     <version.picocli>4.7.7</version.picocli>
     <version.slf4j>2.0.17</version.slf4j>
     <!-- What the server's HTTP is made of, for tests of broker-web without the server: as in version.wildfly -->
@@ -76,6 +78,7 @@
     <version.palantir>2.103.0</version.palantir>
     <!-- Tests -->
     <version.junit>5.14.1</version.junit>
+    <version.beanutils>1.11.0</version.beanutils>
     <version.protonj>0.34.1</version.protonj>
     <version.jqwik>1.10.1</version.jqwik>
     <version.commonmark>0.24.0</version.commonmark>
@@ -281,6 +284,56 @@
         <groupId>org.apache.qpid</groupId>
         <artifactId>protonj2</artifactId>
         <version>${version.protonj2}</version>
+      </dependency>
+      <!-- Only the packet and message classes are used, which need nothing but Netty's buffers -->
+      <dependency>
+        <groupId>org.apache.activemq</groupId>
+        <artifactId>artemis-core-client</artifactId>
+        <version>${version.artemis}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.activemq</groupId>
+        <artifactId>artemis-commons</artifactId>
+        <version>${version.artemis}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.activemq</groupId>
+        <artifactId>artemis-jakarta-client</artifactId>
+        <version>${version.artemis}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.activemq</groupId>
+        <artifactId>artemis-selector</artifactId>
+        <version>${version.artemis}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>commons-beanutils</groupId>
+        <artifactId>commons-beanutils</artifactId>
+        <version>${version.beanutils}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.qpid</groupId>

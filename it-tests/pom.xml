@@ -16,6 +16,8 @@
 
   <properties>
     <reprise.wildfly.home>${project.build.directory}/wildfly/wildfly-${version.wildfly}</reprise.wildfly.home>
+    <!-- An older remote client: the first for Jakarta EE 10, with Artemis 2.26 -->
+    <version.wildfly.oldClient>27.0.1.Final</version.wildfly.oldClient>
     <!-- The short forms of the long runs, see docs/campaigns.md -->
     <campaign.rounds>3</campaign.rounds>
     <campaign.messages>1000</campaign.messages>
@@ -198,6 +200,22 @@
       <artifactId>jqwik</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The rest of Artemis's client -->
+    <dependency>
+      <groupId>org.apache.activemq</groupId>
+      <artifactId>artemis-jakarta-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId>
+      <artifactId>artemis-selector</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>commons-beanutils</groupId>
+      <artifactId>commons-beanutils</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- What Qpid JMS needs as a remote client -->
     <dependency>
       <groupId>org.apache.qpid</groupId>
@@ -296,6 +314,24 @@
                   <version>${version.wildfly}</version>
                   <type>zip</type>
                   <outputDirectory>${project.build.directory}/wildfly</outputDirectory>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>old-client</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.wildfly</groupId>
+                  <artifactId>wildfly-client-all</artifactId>
+                  <version>${version.wildfly.oldClient}</version>
+                  <outputDirectory>${project.build.directory}/old-client</outputDirectory>
+                  <destFileName>jboss-client.jar</destFileName>
                 </artifactItem>
               </artifactItems>
             </configuration>
