@@ -147,6 +147,17 @@ public final class EndpointAttributes {
                             + " and can change only while the queue is empty.")
             .onQueuesOnly());
 
+    public static final EndpointAttribute<Boolean> GROUP_ORDER_ENABLED = declare(flag(
+            "groupOrderEnabled",
+            "Whether messages with the same JMSXGroupID are delivered in order, to one session at a time. "
+                    + "A change applies to messages that arrive afterwards."));
+    public static final EndpointAttribute<String> LAST_VALUE_KEY = declare(Declaration.of(
+            "lastValueKey",
+            new AttributeType.Text(200),
+            "",
+            "",
+            "Name of a message property, such as _AMQ_LVQ_NAME. A new message replaces the waiting one that "
+                    + "has the same value. If empty, nothing is replaced."));
     public static final EndpointAttribute<String> SELECTOR = declare(Declaration.of(
                     "selector",
                     new AttributeType.Text(4_000),

@@ -40,12 +40,14 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
 
     /**
      * Returns the Jakarta Messaging defaults, used for destinations declared in the application server. Any client may consume, a
-     * queue is non-exclusive, and {@link #withStandardDelivery} applies.
+     * queue is non-exclusive and keeps groups in order, and {@link #withStandardDelivery} applies.
      */
     public static EndpointSettings standard(EndpointKind kind) {
         EndpointSettings settings =
                 clientCreated(kind).withStandardDelivery().with(EndpointAttributes.PERMISSION, Permission.CONSUME);
-        return kind == EndpointKind.QUEUE ? settings.shared() : settings;
+        return kind == EndpointKind.QUEUE
+                ? settings.shared().with(EndpointAttributes.GROUP_ORDER_ENABLED, true)
+                : settings;
     }
 
     /** Returns these settings with time to live and priority respected, and a limit of {@value #STANDARD_DELIVERIES} deliveries. */
@@ -237,6 +239,15 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     /** Returns the selector for the messages that a topic endpoint stores; empty for all. */
     public String selector() {
         return get(EndpointAttributes.SELECTOR);
+    }
+
+    public boolean groupOrderEnabled() {
+        return get(EndpointAttributes.GROUP_ORDER_ENABLED);
+    }
+
+    /** Returns the name of the property by which a new message replaces a waiting one; empty if none is replaced. */
+    public String lastValueKey() {
+        return get(EndpointAttributes.LAST_VALUE_KEY);
     }
 
     public int partitionCount() {

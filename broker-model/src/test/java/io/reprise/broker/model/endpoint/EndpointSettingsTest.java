@@ -59,6 +59,8 @@ class EndpointSettingsTest {
         expected.put("respectMsgPriorityEnabled", false);
         expected.put("overflowPolicy", "reject");
         expected.put("partitionCount", 0L);
+        expected.put("groupOrderEnabled", false);
+        expected.put("lastValueKey", "");
 
         assertThat(QUEUE.toMap()).containsExactlyEntriesOf(expected);
     }
