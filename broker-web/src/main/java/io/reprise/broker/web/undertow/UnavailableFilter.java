@@ -9,12 +9,14 @@ import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.handlers.CanonicalPathHandler;
 import io.undertow.servlet.api.Deployment;
+import io.undertow.servlet.spec.HttpServletRequestImpl;
 import io.undertow.servlet.spec.ServletContextImpl;
 import io.undertow.util.Headers;
 import io.undertow.util.StatusCodes;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
-import java.lang.reflect.Proxy;
+import jakarta.servlet.ServletRequestEvent;
+import jakarta.servlet.ServletRequestListener;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Set;
@@ -24,14 +26,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Answers the API's requests with 503 while the web module is not deployed or the server is suspended. WildFly would send a 404 page or
  * an empty 503. The web module stops first, so the filter is registered with the host and outlives it: until the next deployment starts,
- * or for {@link #LINGER}. Named in {@code web.xml}.
+ * or for {@link #LINGER}. It also delays the stop until the running requests are answered. Named in {@code web.xml}.
  */
-public final class UnavailableFilter implements ServletContextListener {
+public final class UnavailableFilter implements ServletContextListener, ServletRequestListener {
     private static final System.Logger LOG = SafeLogger.of(UnavailableFilter.class);
     private static final Duration LINGER = Duration.ofMinutes(5);
+    private static final Duration DRAIN = Duration.ofSeconds(5);
     private static final String TEXT = "The broker is starting or stopping on this server";
 
     private final boolean sempAtRoot = WebSettings.sempAtRoot(System.getProperties());
+    private final RunningRequests requests = new RunningRequests();
     private volatile @Nullable Long stoppedNanos;
     private volatile @Nullable Registration registration;
 
@@ -58,13 +62,22 @@ public final class UnavailableFilter implements ServletContextListener {
         Registration added = registration;
         try {
             if (added != null) {
+                added.stopListener.close();
                 added.outliveHost();
             }
-        } catch (ReflectiveOperationException | RuntimeException unsupported) {
+        } catch (Exception unsupported) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Cannot answer requests with 503 after the HTTP host has stopped",
                     unsupported);
+        }
+    }
+
+    /** A stream or a waiting poll must not delay the stop, which is what ends it. */
+    @Override
+    public void requestDestroyed(ServletRequestEvent event) {
+        if (event.getServletRequest() instanceof HttpServletRequestImpl request && request.isAsyncStarted()) {
+            requests.release(request.getExchange());
         }
     }
 
@@ -77,6 +90,7 @@ public final class UnavailableFilter implements ServletContextListener {
         private final Deployment ownDeployment;
         private final String contextPath;
         private final Object filter;
+        private final AutoCloseable stopListener;
 
         /** The host's set of deployments, which reflects later changes. */
         private final Set<?> deployments;
@@ -86,19 +100,14 @@ public final class UnavailableFilter implements ServletContextListener {
             this.ownDeployment = ownDeployment;
             contextPath = ownDeployment.getDeploymentInfo().getContextPath();
             deployments = host.deployments();
-            Class<?> filterType = host.filterType();
-            filter = Proxy.newProxyInstance(
-                    filterType.getClassLoader(),
-                    new Class<?>[] {filterType},
-                    (proxy, method, arguments) -> switch (method.getName()) {
+            filter = UndertowHost.proxy(
+                    host.filterType(), "Reprise's 503 filter", (method, arguments) -> switch (method) {
                         case "wrap" -> (HttpHandler) exchange -> handle(exchange, (HttpHandler) arguments[0]);
-                        // Adds the filter as the innermost one, so that the administrator's filters also apply to these
-                        // responses.
+                        // The innermost filter, so that the administrator's filters also apply to these responses.
                         case "getPriority" -> Integer.MAX_VALUE;
-                        case "equals" -> proxy == arguments[0];
-                        case "hashCode" -> System.identityHashCode(proxy);
-                        default -> "Reprise's 503 filter";
+                        default -> null;
                     });
+            stopListener = host.beforeStopOf(ownDeployment, () -> requests.drain(DRAIN));
         }
 
         /** At a shutdown, open connections outlast the host and its filters. Adds a handler before the host that answers their requests. */
@@ -124,6 +133,10 @@ public final class UnavailableFilter implements ServletContextListener {
         private void handle(HttpServerExchange exchange, HttpHandler next) throws Exception {
             if (deployments.contains(ownDeployment)) {
                 if (isApi(exchange.getRequestPath())) {
+                    if (!requests.admit(exchange)) {
+                        refuse(exchange);
+                        return;
+                    }
                     exchange.addDefaultResponseListener(this);
                 }
             } else if (isObsolete()) {

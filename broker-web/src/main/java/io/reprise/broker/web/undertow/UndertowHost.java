@@ -3,13 +3,18 @@ package io.reprise.broker.web.undertow;
 import io.reprise.broker.web.broker.ServerServices;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.handlers.CanonicalPathHandler;
+import io.undertow.servlet.api.Deployment;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** WildFly's default HTTP host. Its classes are in a private module, so all access is by reflection. */
 final class UndertowHost {
     private static final String SERVICE = "org.wildfly.undertow.default-server.default-host";
+    private static final String EVENT_LISTENER = "org.wildfly.extension.undertow.UndertowEventListener";
 
     private final Object host;
 
@@ -43,6 +48,33 @@ final class UndertowHost {
 
     void removeFilter(Object filter) throws ReflectiveOperationException {
         host.getClass().getMethod("removeFilter", filterType()).invoke(host, filter);
+    }
+
+    /** Runs an action just before a deployment leaves the host and stops its servlets. Close the result to cancel it. */
+    AutoCloseable beforeStopOf(Deployment deployment, Runnable action) throws ReflectiveOperationException {
+        Method getService = get(host, "getServer").getClass().getDeclaredMethod("getUndertowService");
+        getService.setAccessible(true);
+        Object service = getService.invoke(get(host, "getServer"));
+        Class<?> type = host.getClass().getClassLoader().loadClass(EVENT_LISTENER);
+        Object listener = proxy(type, "Reprise's stop listener", (method, arguments) -> {
+            if (method.equals("onDeploymentStop") && arguments[0] == deployment) {
+                action.run();
+            }
+            return null;
+        });
+        service.getClass().getMethod("registerListener", type).invoke(service, listener);
+        return () -> service.getClass().getMethod("unregisterListener", type).invoke(service, listener);
+    }
+
+    /** Implements one of WildFly's private interfaces with a function of the method's name and arguments. */
+    static Object proxy(Class<?> type, String name, BiFunction<String, Object[], @Nullable Object> methods) {
+        return Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> switch (method.getName()) {
+                    case "equals" -> proxy == arguments[0];
+                    case "hashCode" -> System.identityHashCode(proxy);
+                    case "toString" -> name;
+                    default -> methods.apply(method.getName(), arguments);
+                });
     }
 
     /** Returns a live view of the host's deployments. */

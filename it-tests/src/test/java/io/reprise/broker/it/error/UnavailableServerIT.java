@@ -22,14 +22,18 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A client keeps publishing while the server is suspended, loses the broker's deployment, stops and starts. */
+/** Clients keep publishing while the server is suspended, loses the broker's deployment, stops and starts. */
 @Tag("system")
 class UnavailableServerIT {
     private static final String TOPIC = "/reprise/rest/v1/default/TOPIC/t";
+
+    /** Enough that some request is inside the web module when it stops. */
+    private static final int PUBLISHERS = 8;
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -44,12 +48,15 @@ class UnavailableServerIT {
             server.management().deploy(BrokerEar.file());
             URI uri = server.httpUri();
             awaitService(uri);
-            CompletableFuture<Void> publisher =
-                    CompletableFuture.runAsync(() -> keepPublishing(uri), task -> new Thread(task).start());
+            List<CompletableFuture<Void>> publishers = Stream.generate(() ->
+                            CompletableFuture.runAsync(() -> keepPublishing(uri), task -> new Thread(task).start()))
+                    .limit(PUBLISHERS)
+                    .toList();
             try {
                 server.management().call(Operations.createOperation("suspend"));
                 assertUnavailable(uri);
                 server.management().call(Operations.createOperation("resume"));
+                awaitService(uri);
 
                 server.management().undeploy(BrokerEar.file().getFileName().toString());
                 assertUnavailable(uri);
@@ -63,7 +70,7 @@ class UnavailableServerIT {
             } finally {
                 publishing = false;
             }
-            publisher.join();
+            publishers.forEach(CompletableFuture::join);
             assertThat(responses).containsExactlyInAnyOrder("stored", "503 1 application/problem+json");
         }
     }
@@ -88,13 +95,21 @@ class UnavailableServerIT {
     private void keepPublishing(URI server) {
         while (publishing) {
             try {
-                responses.add(summary(send(server, "POST", TOPIC)));
+                String response = summary(send(server, "POST", TOPIC));
+                responses.add(response);
+                if (!response.equals("stored")) {
+                    backOff();
+                }
             } catch (IOException notListening) {
-                LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+                backOff();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
         }
+    }
+
+    private static void backOff() {
+        LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
     }
 
     private static String summary(HttpResponse<String> response) {
