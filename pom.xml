@@ -57,6 +57,7 @@
     <version.protonj2>1.5.0</version.protonj2>
     <!-- As in version.wildfly -->
     <version.artemis>2.44.0</version.artemis>
+    <version.jandex>3.2.0</version.jandex>
     <version.picocli>4.7.7</version.picocli>
     <version.slf4j>2.0.17</version.slf4j>
     <!-- What the server's HTTP is made of, for tests of broker-web without the server: as in version.wildfly -->

@@ -21,6 +21,17 @@
   <dependencies>
     <!-- These are unpacked into the jar -->
     <dependency>
+      <groupId>io.reprise.broker</groupId>
+      <artifactId>broker-model</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.smallrye</groupId>
+      <artifactId>jandex</artifactId>
+      <version>${version.jandex}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <version>${version.picocli}</version>
@@ -74,6 +85,8 @@
                     </unzip>
                   </sequential>
                 </macrodef>
+                <library group="io.reprise.broker" name="broker-model"/>
+                <library group="io.smallrye" name="jandex"/>
                 <library group="info.picocli" name="picocli"/>
                 <library group="org.eclipse.parsson" name="parsson"/>
                 <library group="jakarta.json" name="jakarta.json-api"/>
