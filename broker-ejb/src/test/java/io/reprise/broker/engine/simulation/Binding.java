@@ -14,6 +14,7 @@ final class Binding {
     final EndpointLedger endpoint;
     final MessageVpn vpn;
     final Flow flow;
+    final String clientSession;
     final List<Client> clients = new ArrayList<>();
     boolean open = true;
     int sessionsOpened;
@@ -21,7 +22,8 @@ final class Binding {
     /** The step in which the broker ended the flow, or -1. */
     int endedStep = -1;
 
-    Binding(ConsumerSteps.Bind request, EndpointLedger endpoint, MessageVpn vpn, Flow flow) {
+    Binding(ConsumerSteps.Bind request, EndpointLedger endpoint, MessageVpn vpn, Flow flow, String clientSession) {
+        this.clientSession = clientSession;
         this.request = request;
         this.endpoint = endpoint;
         this.vpn = vpn;
@@ -32,6 +34,11 @@ final class Binding {
     static boolean isPermitted(EndpointLedger endpoint) {
         return endpoint.settings.permission() == Permission.CONSUME
                 && (endpoint.kind() == EndpointKind.QUEUE || endpoint.ledger.maySubscribe);
+    }
+
+    /** Whether this flow waits for the other's deliveries on an exclusive endpoint. */
+    boolean waitsFor(Binding other) {
+        return other != this && (clientSession.isEmpty() || !clientSession.equals(other.clientSession));
     }
 
     boolean isRevoked() {

@@ -68,7 +68,11 @@ final class Conservation {
         if (!copy.replayed || !copy.mayBeDeadLettered()) {
             return false;
         }
-        EndpointLedger queue = copy.endpoint.deadMessageQueue().orElseThrow();
+        EndpointLedger queue = copy.endpoint.deadMessageQueue(copy).orElse(null);
+        if (queue == null) {
+            // Deleting a copy also deletes its original.
+            return list(copy.endpoint).stream().noneMatch(view -> view.msgId() == copy.msgId);
+        }
         ExpectedCopy letter = copy.deadLetteredTo(queue);
         // A retried copy of the same message has another id, and can be dead-lettered once the failure restores it.
         List<Long> remaining =

@@ -11,7 +11,6 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -39,18 +38,22 @@ final class ConsumerSteps {
 
         @Override
         public void apply(World world) {
-            apply(world, binding -> Client.open(slot, binding));
+            apply(
+                    world,
+                    kind == Client.Kind.REMOTE ? "" : slot + " in step " + world.ledger.step(),
+                    binding -> Client.open(slot, binding));
         }
 
-        private void apply(World world, Function<Binding, Client> session) {
+        /** @param clientSession see {@link BindRequest#clientSession} */
+        void apply(World world, String clientSession, Function<Binding, Client> session) {
             world.ledger
                     .endpoint(endpoint)
                     .filter(target -> !world.clients.containsKey(slot))
                     .filter(target -> selection == Selection.ALL || !target.isPartitioned())
-                    .ifPresent(target -> bind(world, target, session));
+                    .ifPresent(target -> bind(world, target, clientSession, session));
         }
 
-        private void bind(World world, EndpointLedger target, Function<Binding, Client> session) {
+        private void bind(World world, EndpointLedger target, String clientSession, Function<Binding, Client> session) {
             boolean allowed = target.settings.egressEnabled() && (!restricted || Binding.isPermitted(target));
             MessageVpn vpn = world.connect(node, restricted);
             BindRequest request = new BindRequest(
@@ -59,7 +62,9 @@ final class ConsumerSteps {
                     "consumer " + slot,
                     selection.text,
                     Prefetch.INHERIT,
-                    RedeliveryOverride.NONE);
+                    RedeliveryOverride.NONE,
+                    List.of(),
+                    clientSession);
             Flow flow;
             try {
                 flow = vpn.bind(request);
@@ -68,7 +73,7 @@ final class ConsumerSteps {
                 return;
             }
             Violation.check(allowed, "forbidden bind", "%s was accepted", this);
-            Binding binding = new Binding(this, target, vpn, flow);
+            Binding binding = new Binding(this, target, vpn, flow, clientSession);
             target.bindings.add(binding);
             add(world, session.apply(binding), credit);
         }
@@ -81,44 +86,24 @@ final class ConsumerSteps {
         client.addCredit(credit);
     }
 
-    /** Attaches another link to the connection of the first remote consumer. */
-    record AddLink(int slot, String endpoint, int credit) implements Step {
-        static AddLink draw(RandomChoices choices) {
-            return new AddLink(
-                    choices.below(RandomChoices.CONSUMER_SLOTS), choices.anyEndpoint(), choices.pick(1, 3, 20));
+    /** Closes a consumer and binds another in the same client session, which does not wait for the first one's deliveries. */
+    record Replace(int slot, int newSlot) implements Step {
+        static Replace draw(RandomChoices choices) {
+            return new Replace(choices.slot(), choices.below(RandomChoices.CONSUMER_SLOTS));
         }
 
         @Override
         public void apply(World world) {
-            firstRemote(world).ifPresent(first -> {
-                Bind same = first.binding.request;
-                new Bind(slot, endpoint, same.kind, Selection.ALL, credit, same.node, same.restricted)
-                        .apply(world, binding -> new RemoteClient(slot, binding, first.connection));
-            });
-        }
-    }
-
-    /** The first remote consumer loses its connection, and attaches the same links to a new one. */
-    record Reconnect() implements Step {
-        @Override
-        public void apply(World world) {
-            firstRemote(world).ifPresent(first -> {
-                List<RemoteClient> links = first.connection.lose();
-                links.forEach(link -> close(world, link));
-                world.awaitEngine();
-                SharedConnection connection = new SharedConnection(first.binding);
-                for (RemoteClient link : links) {
-                    link.binding.request.apply(world, binding -> new RemoteClient(link.slot, binding, connection));
+            world.onClient(slot, client -> {
+                Binding old = client.binding;
+                if (!client.isRemote() && old.endpoint.isExclusive() && !world.clients.containsKey(newSlot)) {
+                    old.close();
+                    Bind same = old.request;
+                    new Bind(newSlot, same.endpoint, same.kind, same.selection, 3, same.node, same.restricted)
+                            .apply(world, old.clientSession, binding -> Client.open(newSlot, binding));
                 }
             });
         }
-    }
-
-    private static Optional<RemoteClient> firstRemote(World world) {
-        return world.clients.values().stream()
-                .filter(client -> client.isRemote() && client.binding.open)
-                .map(RemoteClient.class::cast)
-                .findFirst();
     }
 
     /** Opens another session on a consumer's flow, as a bean with {@code maxSession} above 1 does. */
@@ -257,7 +242,7 @@ final class ConsumerSteps {
                     client.binding.close();
                 }
                 if (mode == StopMode.LOSE && client instanceof RemoteClient remote) {
-                    remote.connection.lose().forEach(link -> close(world, link));
+                    remote.connection.lose(List.of()).forEach(link -> close(world, link));
                 } else if (mode != StopMode.UNBIND || client.unsettledDeliveries.isEmpty() || client.isRemote()) {
                     close(world, client);
                 }

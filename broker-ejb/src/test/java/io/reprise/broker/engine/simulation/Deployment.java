@@ -2,8 +2,11 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.model.compat.BrokerAdapter;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
+import java.util.stream.IntStream;
 
 /** The servers of a run. Nodes are numbered from 0; with a single server, every number refers to it. */
 interface Deployment extends AutoCloseable {
@@ -21,12 +24,23 @@ interface Deployment extends AutoCloseable {
     }
 
     /** Returns the broker that the node's clients use. */
-    Broker broker(int node);
+    BrokerSpi spi(int node);
+
+    default Broker broker(int node) {
+        return new BrokerAdapter(spi(node));
+    }
 
     /** Returns the owner's engine, without routing. */
     Broker owner();
 
     boolean isOwner(int node);
+
+    default int ownerNode() {
+        return IntStream.range(0, ThreeNodes.SIZE)
+                .filter(this::isOwner)
+                .findFirst()
+                .orElseThrow();
+    }
 
     InMemoryVpnStore store();
 
@@ -46,6 +60,7 @@ interface Deployment extends AutoCloseable {
     static TestSettings settings(TestSettings defaults) {
         return defaults.withMarkAges(Duration.ZERO, Duration.ZERO)
                 .withCacheBytes(500_000)
+                .withMaxPublisherIds(PublisherSteps.MAX_IDS)
                 .withReplayLogWait(Duration.ZERO);
     }
 }

@@ -7,13 +7,16 @@ import io.reprise.broker.engine.store.DiskBound;
  * constant.
  */
 final class DiskUsage implements Invariant {
+    static DiskBound measure(World world) {
+        return DiskBound.of(world.deployment.store(), world.monitor().vpn().settings(), world.ledger.nowMillis());
+    }
+
     @Override
     public void checkIdle(World world) {
-        if (world.ledger.lastIdleStep != world.ledger.step()) {
+        if (world.ledger.lastIdleStep != world.ledger.step() || world.ledger.reclaimBlockedMillis != 0) {
             return;
         }
-        DiskBound bytes =
-                DiskBound.of(world.deployment.store(), world.monitor().vpn().settings(), world.ledger.nowMillis());
+        DiskBound bytes = measure(world);
         Violation.check(
                 bytes.storedBytes() <= 2 * bytes.neededBytes() + DiskBound.ALLOWANCE_BYTES, "disk bound", "%s", bytes);
     }

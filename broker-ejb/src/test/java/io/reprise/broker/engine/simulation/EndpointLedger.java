@@ -48,8 +48,8 @@ final class EndpointLedger {
     EndpointLedger(Ledger ledger, String name, EndpointSettings settings, List<TopicFilter> filters) {
         this.ledger = ledger;
         this.name = name;
-        this.settings = settings;
         this.filters = new TreeSet<>(filters);
+        configure(settings);
     }
 
     EndpointKind kind() {
@@ -64,6 +64,17 @@ final class EndpointLedger {
         return settings.partitionCount() > 0;
     }
 
+    boolean hasHadLimit() {
+        return lowestLimit < Integer.MAX_VALUE;
+    }
+
+    void configure(EndpointSettings changed) {
+        settings = changed;
+        if (changed.maxRedelivery() > 0) {
+            lowestLimit = Math.min(lowestLimit, changed.maxRedelivery());
+        }
+    }
+
     RedeliveryPolicy policy() {
         return RedeliveryOverride.NONE.over(settings);
     }
@@ -75,8 +86,11 @@ final class EndpointLedger {
                 : filters.stream().anyMatch(filter -> filter.matches(topic));
     }
 
-    Optional<EndpointLedger> deadMessageQueue() {
-        return settings.deadMsgQueue().flatMap(queue -> ledger.endpoint(queue.text()));
+    /** Returns empty if the endpoint or the sender asked for the message to be deleted instead. */
+    Optional<EndpointLedger> deadMessageQueue(ExpectedCopy copy) {
+        return settings.deadMsgQueue()
+                .filter(queue -> copy.sent.send().isDmqEligible() || !settings.respectDmqEligibleEnabled())
+                .flatMap(queue -> ledger.endpoint(queue.text()));
     }
 
     /** Whether a message that is moved here must be accepted.  */
@@ -88,13 +102,13 @@ final class EndpointLedger {
 
     /** Whether the message must leave this endpoint when it is dead-lettered. */
     boolean canDeadLetter(ExpectedCopy copy) {
-        return deadMessageQueue().map(queue -> queue.mustAccept(copy)).orElse(true);
+        return deadMessageQueue(copy).map(queue -> queue.mustAccept(copy)).orElse(true);
     }
 
     /** Moves a message to the dead message queue, or deletes it if there is none. */
     void deadLetter(ExpectedCopy copy) {
         remove(copy);
-        deadMessageQueue().ifPresent(queue -> queue.copies.add(copy.deadLetteredTo(queue)));
+        deadMessageQueue(copy).ifPresent(queue -> queue.copies.add(copy.deadLetteredTo(queue)));
     }
 
     /**

@@ -20,6 +20,8 @@ final class EndpointSteps {
             choices -> Map.of("prefetch", choices.<Object>pick("none", 1, 3)),
             choices -> Map.of("respectTtlEnabled", choices.percent(50)),
             choices -> Map.of("maxTtl", choices.pick(0, 2, 10)),
+            choices -> Map.of("countLostDeliveries", choices.percent(50)),
+            choices -> Map.of("respectDmqEligibleEnabled", choices.percent(50)),
             choices -> Map.of("deliveryDelay", choices.pick(0, 0, 1)));
 
     private EndpointSteps() {}
@@ -87,11 +89,40 @@ final class EndpointSteps {
         @Override
         public void apply(World world) {
             world.ledger.endpoint(name).ifPresent(endpoint -> {
-                endpoint.settings = endpoint.settings.with(change);
-                if (endpoint.settings.maxRedelivery() > 0) {
-                    endpoint.lowestLimit = Math.min(endpoint.lowestLimit, endpoint.settings.maxRedelivery());
-                }
+                endpoint.configure(endpoint.settings.with(change));
                 world.administration().changeEndpoint(endpoint.kind(), name, endpoint.settings, -1);
+            });
+        }
+    }
+
+    /** Deletes an endpoint and creates it again. A transaction that acknowledges its old messages must still commit. */
+    record Recreate(String name) implements Step {
+        static Recreate draw(RandomChoices choices) {
+            return new Recreate(choices.endpoint());
+        }
+
+        @Override
+        public void apply(World world) {
+            world.ledger.endpoint(name).ifPresent(old -> {
+                world.administration().deleteEndpoint(old.kind(), name, -1);
+                world.createEndpoint(name, old.settings, List.copyOf(old.filters));
+                world.awaitEngine();
+                world.ledger.endpoints().stream()
+                        .flatMap(queue -> queue.copies.stream())
+                        .forEach(copy -> copy.originDeleted |= copy.origins.contains(name));
+                List<Client> clients = old.clients().toList();
+                for (Client client : clients) {
+                    Violation.check(
+                            !client.binding.open || client.binding.flow.end().isPresent(),
+                            "consumer of a deleted endpoint",
+                            "%s is still bound",
+                            client);
+                }
+                for (Client client : clients) {
+                    new SendSteps.Commit(client.slot, Integer.MAX_VALUE, List.of()).apply(world);
+                    ConsumerSteps.close(world, client);
+                }
+                clients.forEach(client -> client.binding.request.apply(world));
             });
         }
     }
@@ -131,9 +162,11 @@ final class EndpointSteps {
                     .endpoint(name)
                     .filter(endpoint -> endpoint.replay == null || !endpoint.replay.holdsBack)
                     .filter(endpoint -> !deadLetter
-                            || endpoint.deadMessageQueue()
-                                    .filter(EndpointSteps::acceptsEverything)
-                                    .isPresent())
+                            || endpoint.copies.stream()
+                                    .allMatch(copy -> endpoint.deadMessageQueue(copy)
+                                            .filter(EndpointSteps::acceptsEverything)
+                                            .isPresent()))
+                    .filter(endpoint -> !endpoint.copies.isEmpty())
                     .ifPresent(endpoint -> act(world.administration().messages(endpoint.kind(), name), endpoint));
         }
 
@@ -160,8 +193,9 @@ final class EndpointSteps {
         @Override
         public void apply(World world) {
             EndpointLedger queue = world.ledger.endpoint(name).orElseThrow();
-            List<ExpectedCopy> free =
-                    queue.copies.stream().filter(copy -> !copy.isTaken()).toList();
+            List<ExpectedCopy> free = queue.copies.stream()
+                    .filter(copy -> !copy.isTaken() && !copy.originDeleted)
+                    .toList();
             if (free.isEmpty()) {
                 return;
             }

@@ -15,7 +15,8 @@ final class ExclusiveOrder implements Invariant {
         for (ExpectedCopy other : copy.endpoint.copies) {
             Violation.check(
                     (other.voided && other.holder == null)
-                            || other.deliveringSessions().allMatch(session -> session.binding == client.binding),
+                            || other.deliveringSessions()
+                                    .noneMatch(session -> client.binding.waitsFor(session.binding)),
                     "standby started early",
                     "%s got %s while the previous consumer has %s",
                     client,

@@ -53,7 +53,19 @@ final class ExpectedCopy {
     /** The attempts that are certainly in the log. */
     int storedAttempts;
 
-    int strikes;
+    /** Whether it was open when a remote connection ended without an orderly close. */
+    boolean doubted;
+
+    int minStrikes;
+    int maxStrikes;
+
+    /** The step in which a lost connection last counted as an attempt. */
+    int lostStep = -1;
+
+    /** Whether a lost connection used up its last attempt on its first endpoint. */
+    boolean consumerLost;
+
+    boolean originDeleted;
 
     /** The clients that have acknowledged it in a prepared transaction. */
     final List<Client> preparedBy = new ArrayList<>();
@@ -100,6 +112,11 @@ final class ExpectedCopy {
         copy.origins.addAll(origins);
         copy.origins.add(endpoint.name);
         copy.firstOrigin = firstOrigin.isEmpty() ? endpoint.name : firstOrigin;
+        copy.originDeleted = originDeleted;
+        copy.consumerLost = firstOrigin.isEmpty()
+                && lostStep == endpoint.ledger.step()
+                && deadLetterDueStep == lostStep
+                && !isExpired();
         copy.expiresMillis = expiry(queue, 0);
         copy.arrive(0);
         return copy;
@@ -140,6 +157,8 @@ final class ExpectedCopy {
             maxAttempts = holder.delivery.deliveryCount();
         }
         voided |= isTaken();
+        doubted = false;
+        minStrikes = 0;
         holder = null;
     }
 

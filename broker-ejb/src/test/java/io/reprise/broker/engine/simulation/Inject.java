@@ -19,9 +19,13 @@ record Inject(Deployment.Fault fault, int node) implements Step {
                 .filter(subscriber -> world.deployment.disrupts(fault, node, subscriber.request.node()))
                 .map(subscriber -> new LiveSteps.Recover(subscriber.request.slot()))
                 .toList();
-        List.copyOf(world.temporaryQueues.values()).stream()
-                .filter(queue -> world.deployment.disrupts(fault, node, queue.node()))
-                .forEach(queue -> queue.ended(world));
+        List.copyOf(world.temporaries.values()).stream()
+                .filter(temporary -> world.deployment.disrupts(fault, node, temporary.node()))
+                .forEach(temporary -> temporary.ended(world));
+        world.locks.values().forEach(lock -> lock.mustBeLost |= world.deployment.disrupts(fault, node, lock.node));
+        if (world.deployment.isOwner(node) && (fault == Deployment.Fault.CRASH || fault == Deployment.Fault.FREEZE)) {
+            world.ledger.direct.stream().skip(world.ledger.flushedDirect).forEach(world.ledger.unflushedAtCrash::add);
+        }
         if (fault == Deployment.Fault.HANDOVER) {
             finishDeliveries(world, ended);
         }
@@ -50,6 +54,7 @@ record Inject(Deployment.Fault fault, int node) implements Step {
         world.threads.runRetries();
         world.awaitEngine();
 
+        world.locks.values().forEach(LockSteps.Held::checkNotified);
         running.forEach(held ->
                 SendSteps.commitExpectingRejection(world, held.client, List.of(held), "lost delivery committed"));
         ended.forEach(client -> ConsumerSteps.close(world, client));
@@ -70,6 +75,7 @@ record Inject(Deployment.Fault fault, int node) implements Step {
     private static void recordLoss(World world, OpenDelivery held) {
         Client client = held.client;
         if (client.isRemote()) {
+            held.copy.doubted |= !held.isVoid();
             held.returned();
         } else if (world.deployment.isOwner(client.binding.request.node()) && !(client instanceof BatchingClient)) {
             held.interrupted();

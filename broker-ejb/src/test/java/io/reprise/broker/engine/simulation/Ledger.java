@@ -3,10 +3,15 @@ package io.reprise.broker.engine.simulation;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +26,27 @@ final class Ledger {
 
     /** Every direct message, in the order of sending. */
     final List<ConfirmedMessage> direct = new ArrayList<>();
+
+    /** The stored copies of direct messages. */
+    final List<ConfirmedMessage> promoted = new ArrayList<>();
+
+    /** How many of the direct messages preceded the last writing of snapshots. */
+    int flushedDirect;
+
+    /** The direct messages whose snapshot a crash may have lost. */
+    final Set<ConfirmedMessage> unflushedAtCrash = new HashSet<>();
+
+    /** The numbers of the messages that were sent again after they were stored. */
+    final Set<Integer> resent = new HashSet<>();
+
+    /** The accepted sequences of the publisher id in {@link PublisherSteps}, by whether its user is the restricted one. */
+    final Map<Boolean, NavigableSet<Long>> sequences = Map.of(false, new TreeSet<>(), true, new TreeSet<>());
+
+    /** Since when the database has refused to delete content that exceeds the disk bound, or 0. */
+    long reclaimBlockedMillis;
+
+    /** Whether the database has lost a commit. */
+    boolean lostCommit;
 
     /** The last step that left the broker idle for long enough to reclaim space. */
     int lastIdleStep = -1;
@@ -73,9 +99,14 @@ final class Ledger {
         return Stream.concat(confirmed.stream(), direct.stream());
     }
 
+    Optional<ConfirmedMessage> published(int number) {
+        return published().filter(sent -> sent.send().number() == number).findFirst();
+    }
+
     List<ConfirmedMessage> logged() {
-        return confirmed.stream()
+        return Stream.concat(confirmed.stream(), promoted.stream())
                 .filter(sent -> sent.msgId() > trimmedThroughMsgId && sent.logged())
+                .sorted(Comparator.comparingLong(ConfirmedMessage::msgId))
                 .toList();
     }
 

@@ -52,13 +52,13 @@ final class LiveSteps {
         }
     }
 
-    /** Sends direct and guaranteed messages from one thread. A direct message follows the others without waiting. */
+    /** Sends direct and guaranteed messages from one thread, to subjects without endpoints. A direct message follows the others without waiting. */
     record Burst(int node, List<Send> sends) implements Step {
         static Burst draw(RandomChoices choices) {
             return new Burst(
                     choices.node(),
                     choices.sends(choices.pick(1, 2, 3, 6)).stream()
-                            .map(send -> send.toLiveSubject(choices.pick("d/0", "d/0", "d/1"), choices.percent(60)))
+                            .map(send -> send.toSubject(choices.pick("d/0", "d/0", "d/1"), choices.percent(60)))
                             .toList());
         }
 

@@ -5,13 +5,11 @@ import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SubjectPosition;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks that a live subscriber gets its snapshots or missed messages, and then every later message once and in order,
  * unless the broker reports that it cannot recover. No message may arrive before its delivery time or after its expiry.
- * {@link DirectMessages} and {@link Conflation} add their rules to the events that are read here.
+ * {@link Snapshots}, {@link DirectMessages} and {@link Conflation} add their rules to the events that are read here.
  */
 final class LiveStreams implements Invariant {
     @Override
@@ -60,17 +58,14 @@ final class LiveStreams implements Invariant {
     private static void check(Ledger ledger, Subscriber subscriber, LiveEvent event) {
         if (event instanceof LiveEvent.Received received) {
             int number = Send.numberOf(received.message().message());
-            ConfirmedMessage sent = ledger.published()
-                    .filter(candidate -> candidate.send().number() == number)
-                    .findFirst()
-                    .orElse(null);
+            ConfirmedMessage sent = ledger.published(number).orElse(null);
             Violation.check(
                     sent != null && subscriber.wants(sent),
                     "unexpected live message",
                     "%s got #%d",
                     subscriber,
                     number);
-            if (!isResent(received, sent)) {
+            if (!isResent(ledger, received, sent)) {
                 checkMessage(ledger, subscriber, sent, received.type());
             }
             subscriber.discarded += received.discardedBefore();
@@ -81,15 +76,15 @@ final class LiveStreams implements Invariant {
             if (subscriber.completeThroughMsgId < 0
                     && subscriber.request.start() instanceof LiveStart.Snapshot
                     && !subscriber.lagged) {
-                checkSnapshotsArrived(ledger, subscriber);
+                Snapshots.checkArrived(ledger, subscriber);
             }
             subscriber.completeThroughMsgId = begun.covers();
         }
     }
 
     /** A resent duplicate reaches live subscribers again, without a position. */
-    private static boolean isResent(LiveEvent.Received received, ConfirmedMessage sent) {
-        return sent.send().number() >= SendSteps.Resend.FIRST_NUMBER
+    private static boolean isResent(Ledger ledger, LiveEvent.Received received, ConfirmedMessage sent) {
+        return ledger.resent.contains(sent.send().number())
                 && received.message().position().equals(SubjectPosition.NONE);
     }
 
@@ -102,7 +97,7 @@ final class LiveStreams implements Invariant {
             Conflation.checkUpdate(ledger, subscriber, sent);
             DirectMessages.checkUpdate(ledger, subscriber, sent);
         }
-        if (sent.send().isDirect()) {
+        if (sent.send().isDirect() && type != LiveMessageType.SNAPSHOT) {
             Violation.check(
                     type == LiveMessageType.UPDATE
                             && subscriber.received.add(sent.send().number()),
@@ -114,48 +109,10 @@ final class LiveStreams implements Invariant {
             return;
         }
         switch (type) {
-            case SNAPSHOT -> checkSnapshot(ledger, subscriber, sent);
+            case SNAPSHOT -> Snapshots.checkReceived(ledger, subscriber, sent);
             case HISTORICAL -> {}
             case UPDATE, RECOVERED -> checkOrder(ledger, subscriber, sent);
         }
-    }
-
-    private static void checkSnapshot(Ledger ledger, Subscriber subscriber, ConfirmedMessage sent) {
-        boolean replaced = retained(ledger, subscriber)
-                .anyMatch(later -> later.send().topic().equals(sent.send().topic())
-                        && later.msgId() > sent.msgId()
-                        && !later.isDelayed());
-        Violation.check(
-                sent.send().retained() && (sent.isDelayed() || !replaced),
-                "wrong snapshot",
-                "%s got %s",
-                subscriber,
-                sent);
-        subscriber.snapshotSubjects.add(sent.send().topic());
-    }
-
-    /** A delayed message replaces the snapshot at some time after it is due, so only subjects without one are checked. */
-    private static void checkSnapshotsArrived(Ledger ledger, Subscriber subscriber) {
-        retained(ledger, subscriber)
-                .collect(Collectors.groupingBy(sent -> sent.send().topic()))
-                .forEach((subject, all) -> {
-                    ConfirmedMessage last = all.get(all.size() - 1);
-                    Violation.check(
-                            subscriber.snapshotSubjects.contains(subject)
-                                    || last.mayBeExpired(ledger.nowMillis())
-                                    || all.stream().anyMatch(ConfirmedMessage::isDelayed),
-                            "missing snapshot",
-                            "%s did not get %s",
-                            subscriber,
-                            last);
-                });
-    }
-
-    private static Stream<ConfirmedMessage> retained(Ledger ledger, Subscriber subscriber) {
-        return ledger.confirmed.stream()
-                .filter(sent -> sent.send().retained()
-                        && subscriber.wants(sent)
-                        && sent.msgId() <= subscriber.subscribedAfterMsgId);
     }
 
     private static void checkOrder(Ledger ledger, Subscriber subscriber, ConfirmedMessage sent) {

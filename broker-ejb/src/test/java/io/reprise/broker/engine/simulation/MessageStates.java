@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.vpn.Broker;
 
@@ -37,6 +38,12 @@ final class MessageStates implements Invariant {
                 "%s is with %s",
                 copy,
                 copy.holder == null ? "no consumer" : copy.holder.client);
+        Violation.check(
+                !copy.consumerLost || copy.view.deadLetter().orElseThrow().reason() == DeathReason.CONSUMER_LOST,
+                "death reason",
+                "%s has %s",
+                copy,
+                copy.view.deadLetter());
         // Only a consumer moves a held message that is at its delivery limit.
 
         boolean bound = copy.endpoint.bindings.stream().anyMatch(binding -> binding.open);

@@ -13,6 +13,7 @@ final class OpenDelivery {
     final Client client;
     final ExpectedCopy copy;
     final Delivery delivery;
+    final int step;
 
     /** Whether it is in a batch of two or more, whose failure does not count. */
     boolean batched;
@@ -29,6 +30,7 @@ final class OpenDelivery {
         this.client = client;
         this.copy = copy;
         this.delivery = delivery;
+        this.step = copy.endpoint.ledger.step();
     }
 
     /** Whether a replay or another acknowledgement has voided this delivery. */

@@ -33,14 +33,27 @@ final class Progress implements Invariant {
 
     /** Whether the client is waiting, and neither its own state nor the other consumers justify the wait. */
     private static boolean mustBeServed(Client client) {
+        return client.isWaiting() && isNextInLine(client);
+    }
+
+    /** Whether a message waits for the link, and only its connection's pause can justify that. */
+    static boolean isOwedMessage(RemoteClient link) {
+        EndpointLedger endpoint = link.binding.endpoint;
+        return link.credit > 0
+                && !endpoint.isPartitioned()
+                && isNextInLine(link)
+                && endpoint.copies.stream()
+                        .anyMatch(copy -> copy.isAvailable() && !copy.awaitsReplay() && link.binding.selects(copy));
+    }
+
+    private static boolean isNextInLine(Client client) {
         Binding binding = client.binding;
         EndpointLedger endpoint = binding.endpoint;
         boolean predecessorIsBusy = endpoint.isExclusive()
                 && endpoint.copies.stream()
                         .flatMap(ExpectedCopy::deliveringSessions)
-                        .anyMatch(other -> other.binding != binding);
-        return client.isWaiting()
-                && endpoint.activeBindings().contains(binding)
+                        .anyMatch(other -> binding.waitsFor(other.binding));
+        return endpoint.activeBindings().contains(binding)
                 && binding.remainingCapacity() > 0
                 && !predecessorIsBusy
                 && !lastAttemptMayRunAlone(client);

@@ -4,11 +4,16 @@ import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.consumer.RemoteReceiver;
 import io.reprise.broker.model.delivery.Delivery;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A link of a remote connection. */
 final class RemoteClient extends ReceiverClient {
     final SharedConnection connection;
+
+    /** The result of the last drain. */
+    int unusedCredit;
+
     private final RemoteReceiver receiver;
 
     RemoteClient(int slot, Binding binding, SharedConnection connection) {
@@ -16,6 +21,10 @@ final class RemoteClient extends ReceiverClient {
         this.connection = connection;
         receiver = connection.remote.attach(binding.flow, this);
         connection.links.add(this);
+    }
+
+    static Stream<RemoteClient> all(World world) {
+        return world.clients.values().stream().filter(Client::isRemote).map(RemoteClient.class::cast);
     }
 
     @Override
@@ -39,9 +48,19 @@ final class RemoteClient extends ReceiverClient {
     }
 
     @Override
+    public void onDrained(int unused) {
+        unusedCredit = unused;
+    }
+
+    @Override
     OpenDelivery hold(ExpectedCopy copy, Delivery delivery) {
+        boolean alone = connection.openDeliveries().findAny().isEmpty();
+        connection.mayHaveTimedOut |= !alone
+                && (RemoteProbes.needsProbe(copy, delivery)
+                        || connection.probe().isPresent());
+        connection.openDeliveries().forEach(open -> open.probe &= open.client == this);
         OpenDelivery taken = super.hold(copy, delivery);
-        taken.probe = unsettledDeliveries.size() == 1 && RemoteProbes.needsProbe(copy, delivery);
+        taken.probe = alone && RemoteProbes.needsProbe(copy, delivery);
         return taken;
     }
 
@@ -51,15 +70,30 @@ final class RemoteClient extends ReceiverClient {
         return receiver.enlist(delivery.token());
     }
 
-    /** Records the loss of the connection. The attempt counts only for an unsettled probe that already had a strike. */
-    void lost() {
+    /**
+     * Records the loss of the connection. The attempt counts only for an unsettled probe that already had a strike.
+     *
+     * @param blamed whether the oldest delivery gets a strike. It is open whether a voided one takes it
+     */
+    void lost(boolean blamed) {
         binding.endpoint.mayHaveSuspectMessages = true;
-        boolean oldest = true;
+        boolean isOldest = blamed && binding.open;
+        boolean mayBeOldest = blamed;
         for (OpenDelivery open : List.copyOf(unsettledDeliveries)) {
-            boolean counts = open.probe && open.copy.strikes > 0;
-            open.copy.strikes += oldest ? 1 : 0;
-            oldest &= open.isVoid();
+            ExpectedCopy copy = open.copy;
+            boolean struck = isOldest && !open.isVoid();
+            boolean mayCount =
+                    mayBeOldest && open.probe && binding.endpoint.settings.countLostDeliveries() && copy.maxStrikes > 0;
+            boolean counts = mayCount && struck && copy.minStrikes > 0;
+            copy.doubted |= !open.isVoid();
+            copy.minStrikes += struck ? 1 : 0;
+            copy.maxStrikes += mayBeOldest ? 1 : 0;
+            isOldest = false;
+            mayBeOldest &= open.isVoid();
             if (counts) {
+                copy.lostStep = binding.endpoint.ledger.step();
+                open.failed();
+            } else if (mayCount) {
                 open.perhapsFailed();
             } else {
                 open.returned();
@@ -79,6 +113,8 @@ final class RemoteClient extends ReceiverClient {
 
     @Override
     void closedWith(OpenDelivery unsettled) {
+        // Only a flow that the client ends is closed in an orderly way.
+        binding.endpoint.mayHaveSuspectMessages |= !binding.open;
         unsettled.returned();
     }
 }

@@ -28,6 +28,7 @@ record Send(
     static final int KEYS = 3;
 
     static final String NUMBER = "n";
+    static final String PUBLISHER_ID = "simulation";
 
     static Send draw(RandomChoices choices) {
         String topic = choices.sometimes("queue sends", 15)
@@ -50,15 +51,18 @@ record Send(
                 number, topic, key, priority, ttlMillis, delayMillis, bodyBytes, retained, DeliveryMode.NON_PERSISTENT);
     }
 
-    /** Moves the message to a subject that only live subscribers read, so that a direct message is never promoted. */
-    Send toLiveSubject(String subject, boolean direct) {
+    Send toSubject(String subject, boolean direct) {
         return direct
-                ? new Send(number, subject, key, priority, ttlMillis, delayMillis, 8, false, DeliveryMode.DIRECT)
+                ? new Send(number, subject, key, priority, ttlMillis, delayMillis, 8, retained, DeliveryMode.DIRECT)
                 : new Send(number, subject, key, priority, ttlMillis, delayMillis, bodyBytes, retained, mode);
     }
 
     boolean isDirect() {
         return mode == DeliveryMode.DIRECT;
+    }
+
+    boolean isDmqEligible() {
+        return number % 4 != 0;
     }
 
     static Send plain(int number) {
@@ -70,13 +74,18 @@ record Send(
         return sends.mapToLong(send -> send.bodyBytes + 200).sum();
     }
 
+    /** Returns a message that no endpoint, subscriber or replay log takes. */
+    static MessageBuilder unrouted() {
+        return Message.to(TopicName.of("unrouted"));
+    }
+
     static int numberOf(Message message) {
         return (Integer) message.properties().get(NUMBER);
     }
 
     MessageBuilder message(long nowMillis) {
         return Message.to(TopicName.of(topic))
-                .publisher(new PublisherStamp("simulation", number))
+                .publisher(new PublisherStamp(PUBLISHER_ID, number))
                 .property(NUMBER, number)
                 .property("k", key)
                 .property("JMSXGroupID", "k" + key)
@@ -86,6 +95,7 @@ record Send(
                 .ttlMillis(ttlMillis)
                 .deliveryTimeMillis(deliveryTimeMillis(nowMillis))
                 .retained(retained)
+                .dmqEligible(isDmqEligible())
                 .bytes(body());
     }
 

@@ -1,8 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.MessageVpn;
@@ -10,7 +8,7 @@ import java.util.List;
 
 /** Sends and transactions. */
 final class SendSteps {
-    private static final int BRANCHES = 2;
+    static final int BRANCHES = 2;
 
     private SendSteps() {}
 
@@ -29,41 +27,45 @@ final class SendSteps {
         }
     }
 
-    /** Sends a non-persistent message. The broker may answer before it stores the message, and then gives no id. */
-    record PublishNonPersistent(int node, boolean restricted, Send send) implements Step {
+    /**
+     * Sends a non-persistent message. The broker may answer before it stores the message, and then gives no id.
+     *
+     * @param refused whether the database refuses the commit, so that the message must be counted as lost
+     */
+    record PublishNonPersistent(int node, boolean restricted, Send send, boolean refused) implements Step {
         static PublishNonPersistent draw(RandomChoices choices) {
             return new PublishNonPersistent(
-                    choices.node(), choices.restricted(), Send.draw(choices).nonPersistent());
+                    choices.node(),
+                    choices.restricted(),
+                    Send.draw(choices).nonPersistent(),
+                    choices.sometimes("faults", 30));
         }
 
         @Override
         public void apply(World world) {
             long commitNo = world.lastCommitNo();
+            long lostBefore = world.monitor().statistics().lostMsgs();
             Transaction transaction = new Transaction(world, List.of(send), List.of());
+            boolean fails = refused && transaction.mustBeAccepted(restricted);
+            if (fails) {
+                world.deployment.store().refuseNextAppend("refused by the simulation");
+            }
             CommitOutcome outcome = world.connect(node, restricted)
                     .commit(WorkUnit.sending(transaction.unit.publishes().get(0)));
-            if (outcome instanceof CommitOutcome.Admitted) {
-                world.awaitEngine();
-                outcome = new CommitOutcome.Stored(firstMsgIdAfter(world, commitNo), 1);
-            }
-            if (transaction.isStored(outcome, restricted)) {
-                transaction.committed(outcome.orThrow());
-            }
-        }
+            world.awaitEngine();
 
-        private long firstMsgIdAfter(World world, long commitNo) {
-            return world.deployment.store().log().stream()
-                    .filter(entry -> entry.commitNo() > commitNo)
-                    .flatMap(entry -> EntryCodec.decode(entry.head()).messages().stream())
-                    .findFirst()
-                    .orElseThrow(() -> new Violation("lost message", send + " was admitted but not stored", null))
-                    .msgId();
+            boolean admitted = outcome instanceof CommitOutcome.Admitted;
+            long lost = world.monitor().statistics().lostMsgs() - lostBefore;
+            Violation.check(lost == (fails && admitted ? 1 : 0), "lost messages", "%d counted after %s", lost, outcome);
+            if (!fails && transaction.isStored(admitted ? outcome.orThrow() : outcome, restricted)) {
+                transaction.committedAfter(world, commitNo);
+            }
         }
     }
 
     /** Sends a message twice under one sequence, the second time after any number of other steps. */
     record Resend(int node, Send send) implements Step {
-        static final int FIRST_NUMBER = 1_000;
+        private static final int FIRST_NUMBER = 1_000;
 
         static Resend draw(RandomChoices choices) {
             return new Resend(choices.node(), Send.plain(FIRST_NUMBER + choices.below(3)));
@@ -75,15 +77,20 @@ final class SendSteps {
                 new Publish(node, false, List.of(send)).apply(world);
                 return;
             }
-            Message again = send.message(world.ledger.nowMillis()).build();
-            CommitOutcome outcome = world.connect(node, false).commit(WorkUnit.publishing(again));
-            Violation.check(
-                    outcome instanceof CommitOutcome.Stored stored && stored.messages() == 0,
-                    "duplicate detection",
-                    "resending %s gave %s",
-                    send,
-                    outcome);
+            resendStored(world, world.connect(node, false), List.of(send));
         }
+    }
+
+    /** Sends stored messages again. The broker must confirm them without storing them. */
+    static void resendStored(World world, MessageVpn vpn, List<Send> sends) {
+        sends.forEach(send -> world.ledger.resent.add(send.number()));
+        CommitOutcome outcome = vpn.commit(new Transaction(world, sends, List.of()).unit);
+        Violation.check(
+                outcome instanceof CommitOutcome.Stored stored && stored.messages() == 0,
+                "duplicate detection",
+                "resending %s gave %s",
+                sends,
+                outcome);
     }
 
     /** Acknowledges a consumer's oldest deliveries and sends messages, in one phase. */

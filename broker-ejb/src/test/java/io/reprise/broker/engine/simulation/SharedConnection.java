@@ -3,6 +3,7 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.model.consumer.RemoteConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
@@ -11,13 +12,20 @@ import java.util.stream.Stream;
 final class SharedConnection {
     final RemoteConnection remote;
     final List<RemoteClient> links = new ArrayList<>();
-    final long openedMillis;
+
+    /** When the connection last had no open delivery. No pause began earlier. */
+    long quietMillis;
+
+    /** Whether a pause has certainly timed out, so that the connection must never pause again. */
+    boolean timedOut;
+
+    boolean mayHaveTimedOut;
 
     /** The callbacks of all links, which any of them may run. */
     final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
     SharedConnection(Binding first) {
-        openedMillis = first.endpoint.ledger.nowMillis();
+        quietMillis = first.endpoint.ledger.nowMillis();
         remote = first.vpn.openRemoteConnection(tasks::add);
     }
 
@@ -30,14 +38,29 @@ final class SharedConnection {
      * unsettled.
      */
     boolean mayBePaused() {
-        return openDeliveries().findAny().isPresent()
-                && links.stream().anyMatch(link -> link.binding.endpoint.mayHaveSuspectMessages);
+        return !timedOut
+                && openDeliveries().findAny().isPresent()
+                && links.stream()
+                        .map(link -> link.binding.endpoint)
+                        .anyMatch(endpoint -> endpoint.mayHaveSuspectMessages && endpoint.hasHadLimit());
     }
 
-    /** Drops the connection, and returns its links. */
-    List<RemoteClient> lose() {
+    Optional<OpenDelivery> probe() {
+        return openDeliveries().filter(open -> open.probe).findAny();
+    }
+
+    /**
+     * Drops the connection, and returns its links.
+     *
+     * @param accepted the deliveries to accept in a transaction first. They count, and then no other is blamed
+     */
+    List<RemoteClient> lose(List<OpenDelivery> accepted) {
+        List<OpenDelivery> enlisted =
+                accepted.stream().filter(open -> !open.isVoid()).toList();
+        enlisted.forEach(open -> open.client.enlist(open.delivery));
         remote.lost();
-        links.forEach(RemoteClient::lost);
+        enlisted.forEach(OpenDelivery::failed);
+        links.forEach(link -> link.lost(enlisted.isEmpty()));
         return List.copyOf(links);
     }
 }

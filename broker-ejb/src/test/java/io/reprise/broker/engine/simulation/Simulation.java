@@ -23,13 +23,16 @@ final class Simulation {
                 new ExclusiveOrder(),
                 new PartitionOrder(),
                 new RemoteProbes(),
+                new ProbeOrder(),
                 new ReplayRate(),
                 new MessageStates(),
                 new LiveStreams(),
                 new DirectMessages(),
                 new Conflation(),
+                new Snapshots(),
                 new TemporaryLifetimes(),
                 new DiskUsage(),
+                new ExpectedAlarms(),
                 new Progress());
     }
 

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.store.InMemoryVpnCatalog;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.model.compat.BrokerAdapter;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.time.Duration;
@@ -30,8 +31,8 @@ final class SingleServer implements Deployment {
     }
 
     @Override
-    public Broker broker(int node) {
-        return new BrokerAdapter(engine);
+    public BrokerSpi spi(int node) {
+        return engine;
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.function.Function;
 final class StepCatalog {
     private static final int STEPS = 100;
     private static final String ALWAYS = "";
+    private static final String IN_CLUSTER = "cluster";
 
     /** A kind of step, which occurs only in the traces that use its feature. */
     private record Kind(String feature, int weight, Function<RandomChoices, Step> draw) {}
@@ -17,14 +18,20 @@ final class StepCatalog {
             new Kind(ALWAYS, 16, SendSteps.Publish::draw),
             new Kind("non-persistent", 3, SendSteps.PublishNonPersistent::draw),
             new Kind("duplicates", 2, SendSteps.Resend::draw),
+            new Kind("publisher ids", 3, PublisherSteps.UseSequence::draw),
+            new Kind("publisher ids", 1, PublisherSteps.ExceedLimit::draw),
             new Kind("faults", 1, SendSteps.RefusedCommit::draw),
+            new Kind("faults", 1, InterruptedCommit::draw),
             new Kind("xa", 4, SendSteps.Prepare::draw),
             new Kind("xa", 4, SendSteps.Decide::draw),
             new Kind(ALWAYS, 6, SendSteps.Commit::draw),
             new Kind(ALWAYS, 7, ConsumerSteps.Bind::draw),
             new Kind("sessions", 2, ConsumerSteps.AddSession::draw),
-            new Kind("links", 2, ConsumerSteps.AddLink::draw),
-            new Kind("links", 2, choices -> new ConsumerSteps.Reconnect()),
+            new Kind("sessions", 2, ConsumerSteps.Replace::draw),
+            new Kind("links", 2, RemoteSteps.AddLink::draw),
+            new Kind("links", 2, RemoteSteps.Reconnect::draw),
+            new Kind("links", 1, RemoteSteps.Drain::draw),
+            new Kind("crash loops", 1, RemoteSteps::drawCrashLoop),
             new Kind(ALWAYS, 12, ConsumerSteps.Credit::draw),
             new Kind(ALWAYS, 18, ConsumerSteps.Settle::draw),
             new Kind(ALWAYS, 4, ConsumerSteps.Stop::draw),
@@ -32,6 +39,7 @@ final class StepCatalog {
             new Kind("reconfiguration", 5, EndpointSteps.Configure::draw),
             new Kind("pauses", 3, EndpointSteps.Configure::drawSwitch),
             new Kind("subscriptions", 2, EndpointSteps.ToggleSubscription::draw),
+            new Kind("deletion", 1, EndpointSteps.Recreate::draw),
             new Kind("message actions", 3, EndpointSteps.MessageAction::draw),
             new Kind("dead message queues", 3, EndpointSteps.Retry::draw),
             new Kind("replay", 4, ReplaySteps.StartReplay::draw),
@@ -44,8 +52,10 @@ final class StepCatalog {
             new Kind("live", 1, LiveSteps.Recover::draw),
             new Kind("direct", 5, LiveSteps.Burst::draw),
             new Kind("direct", 1, LiveSteps.Subscribe::draw),
-            new Kind("temporary queues", 2, TemporarySteps.Create::draw),
-            new Kind("temporary queues", 3, TemporarySteps.Use::draw),
+            new Kind("promotion", 2, Promote::draw),
+            new Kind("temporaries", 2, TemporarySteps.Create::draw),
+            new Kind("temporaries", 3, TemporarySteps.Use::draw),
+            new Kind(IN_CLUSTER, 5, LockSteps::draw),
             new Kind("history", 1, LiveSteps.LimitHistory::draw),
             new Kind(ALWAYS, 8, TimeSteps.Advance::draw),
             new Kind("large bodies", 1, choices -> new TimeSteps.Idle()),
@@ -60,7 +70,7 @@ final class StepCatalog {
         for (Kind kind : KINDS) {
             boolean required = kind.feature().equals(ALWAYS)
                     || (clustered && kind.feature().equals("faults"));
-            if (required || choices.uses(kind.feature())) {
+            if (kind.feature().equals(IN_CLUSTER) ? clustered : required || choices.uses(kind.feature())) {
                 weighted.addAll(Collections.nCopies(kind.weight() * choices.pick(1, 2, 2, 3), kind));
             }
         }
@@ -70,11 +80,13 @@ final class StepCatalog {
         for (int slot = 0; slot < choices.slots(); slot++) {
             steps.add(ConsumerSteps.Bind.draw(choices, slot));
         }
-        for (int i = 0; i < STEPS; i++) {
-            steps.add(weighted.get(choices.below(weighted.size())).draw().apply(choices));
+        int end = steps.size() + STEPS;
+        while (steps.size() < end) {
+            Step step = weighted.get(choices.below(weighted.size())).draw().apply(choices);
+            steps.addAll(step instanceof Step.Series series ? series.steps() : List.of(step));
         }
         steps.add(new FinalDrain());
-        steps.add(new TimeSteps.Idle());
+        steps.addAll(StorageSteps.drawEnding(choices, clustered));
         return steps;
     }
 }

@@ -1,29 +1,35 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.MessageVpn;
 
-/** Checks that a temporary queue exists until its creator closes it, loses its link, or the ownership epoch ends. */
+/** Checks that something temporary exists until its last owner closes it or loses its link, or the ownership epoch ends. */
 final class TemporaryLifetimes implements Invariant {
     @Override
     public void checkIdle(World world) {
-        for (TemporaryQueue queue : world.temporaryQueues.values()) {
-            Violation.check(exists(world, queue), "temporary queue lost", "%s is gone", queue);
+        for (TemporaryDestination temporary : world.temporaries.values()) {
+            Violation.check(exists(world, temporary), "temporary lost", "%s is gone", temporary);
         }
-        for (TemporaryQueue queue : world.endedTemporaryQueues) {
-            Violation.check(!exists(world, queue), "temporary queue survived", "%s still exists", queue);
+        for (TemporaryDestination ended : world.endedTemporaries) {
+            boolean hasOtherOwner = world.temporaries.values().stream()
+                    .anyMatch(
+                            other -> other.handle().name().equals(ended.handle().name()));
+            Violation.check(hasOtherOwner || !exists(world, ended), "temporary survived", "%s still exists", ended);
         }
     }
 
-    private static boolean exists(World world, TemporaryQueue queue) {
+    private static boolean exists(World world, TemporaryDestination temporary) {
+        MessageVpn vpn = world.deployment.owner().vpn(Broker.DEFAULT_VPN);
         try {
-            world.deployment
-                    .owner()
-                    .vpn(Broker.DEFAULT_VPN)
-                    .requirePermission(EndpointKind.QUEUE, queue.name(), Permission.READ_ONLY);
+            if (temporary.kind() == TemporaryDestination.Kind.TOPIC) {
+                vpn.requirePublish(temporary.message(0));
+            } else {
+                vpn.requirePermission(
+                        temporary.handle().kind(), temporary.handle().name(), Permission.READ_ONLY);
+            }
             return true;
         } catch (BrokerException e) {
             if (e.code() != ErrorCode.NOT_FOUND) {

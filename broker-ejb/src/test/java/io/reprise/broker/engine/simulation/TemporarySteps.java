@@ -1,16 +1,18 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.simulation.TemporaryDestination.Kind;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
-import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.endpoint.Prefetch;
-import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,30 +20,57 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Steps on temporary queues, which are addressed by their slot. */
+/** Steps on temporary queues, topics and subscriptions, which are addressed by their slot. */
 final class TemporarySteps {
     private static final int SLOTS = 2;
+    private static final String SELECTOR = Send.NUMBER + " > 0";
 
     private TemporarySteps() {}
 
-    /** Creates a queue, after closing the slot's previous one. */
-    record Create(int slot, int node) implements Step {
+    /** Creates one, after closing the slot's previous one. */
+    record Create(int slot, int node, Kind kind) implements Step {
         static Create draw(RandomChoices choices) {
-            return new Create(choices.below(SLOTS), choices.node());
+            return new Create(
+                    choices.below(SLOTS),
+                    choices.node(),
+                    choices.sometimes("shared subscriptions", 50)
+                            ? Kind.SHARED_SUBSCRIPTION
+                            : choices.pick(Kind.values()));
         }
 
         @Override
         public void apply(World world) {
-            Optional.ofNullable(world.temporaryQueues.get(slot)).ifPresent(old -> {
+            Optional.ofNullable(world.temporaries.get(slot)).ifPresent(old -> {
                 old.handle().close();
                 old.ended(world);
             });
-            TemporaryEndpoint handle = world.connect(node, true).createTemporary(new TemporaryRequest.Queue());
-            world.temporaryQueues.put(slot, new TemporaryQueue(slot, node, handle, new ArrayList<>()));
+            String subscribed = kind == Kind.SUBSCRIPTION ? "own" + slot : "shared";
+            TemporaryEndpoint handle =
+                    world.connect(node, kind.isPrivate()).createTemporary(request(TopicFilter.of(subscribed)));
+            String topic = switch (kind) {
+                case QUEUE -> TopicName.QUEUE_PREFIX + handle.name();
+                case TOPIC -> handle.name();
+                case SUBSCRIPTION, SHARED_SUBSCRIPTION -> subscribed;
+            };
+            List<Integer> numbers = world.temporaries.values().stream()
+                    .filter(other -> other.topic().equals(topic))
+                    .map(TemporaryDestination::numbers)
+                    .findAny()
+                    .orElseGet(ArrayList::new);
+            world.temporaries.put(slot, new TemporaryDestination(slot, node, kind, handle, topic, numbers));
+        }
+
+        private TemporaryRequest request(TopicFilter topic) {
+            return switch (kind) {
+                case QUEUE -> new TemporaryRequest.Queue();
+                case TOPIC -> new TemporaryRequest.Topic();
+                case SUBSCRIPTION -> new TemporaryRequest.Subscription(topic, SELECTOR);
+                case SHARED_SUBSCRIPTION -> new TemporaryRequest.SharedSubscription("shared", topic, SELECTOR);
+            };
         }
     }
 
-    /** Another user sends to the queue and tries to read it. Only the creator may bind and browse. */
+    /** Sends to it and reads it. Another user may always send to a queue or topic, but only its creator may read. */
     record Use(int slot, int node, int number) implements Step {
         static Use draw(RandomChoices choices) {
             return new Use(choices.below(SLOTS), choices.node(), choices.nextNumber());
@@ -49,46 +78,77 @@ final class TemporarySteps {
 
         @Override
         public void apply(World world) {
-            TemporaryQueue queue = world.temporaryQueues.get(slot);
-            if (queue == null) {
+            TemporaryDestination temporary = world.temporaries.get(slot);
+            if (temporary == null) {
                 return;
             }
-            CommitOutcome outcome = queue.send(world, node, number);
-            Violation.check(outcome instanceof CommitOutcome.Stored, "temporary send", "%s: %s", queue, outcome);
+            MessageVpn creator =
+                    world.connect(temporary.node(), temporary.kind().isPrivate());
+            MessageVpn other = world.deployment.broker(node).vpn(Broker.DEFAULT_VPN, World.OTHER_IDENTITY);
+            switch (temporary.kind()) {
+                case QUEUE -> useQueue(temporary, creator, other);
+                case TOPIC -> useTopic(temporary, creator, other);
+                case SUBSCRIPTION, SHARED_SUBSCRIPTION ->
+                    useSubscription(temporary, creator, world.connect(node, false));
+            }
+        }
+
+        private void useQueue(TemporaryDestination queue, MessageVpn creator, MessageVpn other) {
+            send(other, queue, number);
             queue.numbers().add(number);
+            checkDenied(queue, () -> bind(other, queue.handle()).close());
+            checkDenied(queue, () -> browse(other, queue.handle()));
+            checkContent(creator, queue.handle(), queue.numbers());
+        }
 
-            MessageVpn other = TemporaryQueue.asOtherUser(world, node);
-            checkDenied(queue, () -> bind(other, queue).close());
-            checkDenied(queue, () -> browse(other, queue));
+        private void useTopic(TemporaryDestination topic, MessageVpn creator, MessageVpn other) {
+            TemporaryRequest request = new TemporaryRequest.Subscription(TopicFilter.of(topic.topic()), "");
+            checkDenied(topic, () -> other.createTemporary(request).close());
+            try (TemporaryEndpoint subscription = creator.createTemporary(request)) {
+                send(other, topic, number);
+                checkDenied(topic, () -> browse(other, subscription));
+                checkContent(creator, subscription, List.of(number));
+            }
+        }
 
-            MessageVpn creator = world.connect(queue.node(), true);
-            bind(creator, queue).close();
-            List<Integer> shown = browse(creator, queue);
-            Violation.check(
-                    shown.equals(queue.numbers()), "temporary content", "%s instead of %s", shown, queue.numbers());
+        private void useSubscription(TemporaryDestination subscription, MessageVpn creator, MessageVpn sender) {
+            send(sender, subscription, -number);
+            send(sender, subscription, number);
+            subscription.numbers().add(number);
+            checkContent(creator, subscription.handle(), subscription.numbers());
         }
     }
 
-    private static Flow bind(MessageVpn vpn, TemporaryQueue queue) {
-        return vpn.bind(new BindRequest(
-                EndpointKind.QUEUE, queue.name(), "reader", "", Prefetch.INHERIT, RedeliveryOverride.NONE));
+    private static void send(MessageVpn vpn, TemporaryDestination temporary, int number) {
+        CommitOutcome outcome = vpn.commit(WorkUnit.publishing(temporary.message(number)));
+        Violation.check(outcome instanceof CommitOutcome.Stored, "temporary send", "%s: %s", temporary, outcome);
     }
 
-    private static List<Integer> browse(MessageVpn vpn, TemporaryQueue queue) {
-        Browse browse = vpn.browse(EndpointKind.QUEUE, queue.name(), "");
+    private static void checkContent(MessageVpn creator, TemporaryEndpoint endpoint, List<Integer> numbers) {
+        bind(creator, endpoint).close();
+        List<Integer> shown = browse(creator, endpoint);
+        Violation.check(shown.equals(numbers), "temporary content", "%s instead of %s", shown, numbers);
+    }
+
+    private static Flow bind(MessageVpn vpn, TemporaryEndpoint endpoint) {
+        return vpn.bind(new BindRequest(endpoint.kind(), endpoint.name(), "reader"));
+    }
+
+    private static List<Integer> browse(MessageVpn vpn, TemporaryEndpoint endpoint) {
+        Browse browse = vpn.browse(endpoint.kind(), endpoint.name(), "");
         return Stream.generate(browse::next)
                 .takeWhile(Objects::nonNull)
                 .map(stored -> Send.numberOf(stored.message()))
                 .toList();
     }
 
-    private static void checkDenied(TemporaryQueue queue, Runnable read) {
+    private static void checkDenied(TemporaryDestination temporary, Runnable read) {
         try {
             read.run();
         } catch (BrokerException e) {
             Violation.check(e.code() == ErrorCode.ACCESS_DENIED, "temporary refusal", "%s", e.getMessage());
             return;
         }
-        throw new Violation("temporary queue not private", "another user read " + queue, null);
+        throw new Violation("temporary not private", "another user read " + temporary, null);
     }
 }

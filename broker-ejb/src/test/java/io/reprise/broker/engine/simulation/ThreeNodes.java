@@ -4,6 +4,7 @@ import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.stream.IntStream;
 
@@ -20,8 +21,8 @@ final class ThreeNodes implements Deployment {
     }
 
     @Override
-    public Broker broker(int node) {
-        return cluster.node(node).api();
+    public BrokerSpi spi(int node) {
+        return cluster.node(node).broker();
     }
 
     @Override

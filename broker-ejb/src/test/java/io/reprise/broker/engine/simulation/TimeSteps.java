@@ -17,6 +17,7 @@ final class TimeSteps {
             world.threads.clock().advance(Duration.ofMillis(millis));
             if (maintain) {
                 world.threads.runBackgroundTasks();
+                world.ledger.flushedDirect = world.ledger.direct.size();
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -55,15 +56,29 @@ final class Transaction {
         return Send.totalBytes(sends.stream());
     }
 
-    /** Checks that the broker rejected the unit exactly if it had to, and returns whether it stored it. */
-    boolean isStored(CommitOutcome outcome, boolean restricted) {
-        boolean denied = restricted && !ledger.mayPublish && !sends.isEmpty();
-        boolean unroutable = sends.stream()
+    private boolean isDenied(boolean restricted) {
+        return restricted && !ledger.mayPublish && !sends.isEmpty();
+    }
+
+    private boolean isUnroutable() {
+        return sends.stream()
                 .anyMatch(send -> TopicName.of(send.topic()).isQueueTopic()
                         && routes.get(send).isEmpty());
-        boolean mayExceedLog = logging && sizeBytes() + reservedBytes > World.REPLAY_LOG_BYTES;
+    }
+
+    /** Whether the unit is certain to reach the database. */
+    boolean mustBeAccepted(boolean restricted) {
+        return !isDenied(restricted)
+                && !isUnroutable()
+                && !(logging && sizeBytes() + reservedBytes > World.REPLAY_LOG_BYTES);
+    }
+
+    /** Checks that the broker rejected the unit exactly if it had to, and returns whether it stored it. */
+    boolean isStored(CommitOutcome outcome, boolean restricted) {
+        boolean denied = isDenied(restricted);
+        boolean unroutable = isUnroutable();
         boolean expected = outcome instanceof CommitOutcome.Rejected
-                ? denied || unroutable || mayExceedLog
+                ? !mustBeAccepted(restricted)
                 : outcome instanceof CommitOutcome.Stored && !denied && !unroutable;
         Violation.check(
                 expected, "outcome of a send", "%s, although denied=%s, missing queue=%s", outcome, denied, unroutable);
@@ -85,11 +100,18 @@ final class Transaction {
                     "total order",
                     "%s has no higher id than the messages before it",
                     sent);
-            ledger.confirmed.add(sent);
+            (send.isDirect() ? ledger.promoted : ledger.confirmed).add(sent);
             routes.get(send)
                     .forEach((endpoint, expiry) -> endpoint.copies.add(ExpectedCopy.published(endpoint, sent, expiry)));
         }
         acknowledged.forEach(OpenDelivery::acknowledged);
+    }
+
+    /** Records a commit whose answer has no ids. */
+    void committedAfter(World world, long commitNo) {
+        List<MessageSlot> stored =
+                world.storedAfter(commitNo).limit(sends.size()).toList();
+        committed(new CommitOutcome.Stored(stored.isEmpty() ? 0 : stored.get(0).msgId(), stored.size()));
     }
 
     void rolledBack() {

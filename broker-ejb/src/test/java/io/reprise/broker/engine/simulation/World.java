@@ -1,10 +1,11 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.VpnAdministration;
-import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The broker under test, its clients, and the ledger of its expected state. Used only by the simulation's thread. */
 final class World implements AutoCloseable {
@@ -30,8 +32,9 @@ final class World implements AutoCloseable {
     final Map<Integer, Client> clients = new TreeMap<>();
     final Map<Integer, Transaction> branches = new TreeMap<>();
     final Map<Integer, Subscriber> subscribers = new TreeMap<>();
-    final Map<Integer, TemporaryQueue> temporaryQueues = new TreeMap<>();
-    final List<TemporaryQueue> endedTemporaryQueues = new ArrayList<>();
+    final Map<Integer, TemporaryDestination> temporaries = new TreeMap<>();
+    final List<TemporaryDestination> endedTemporaries = new ArrayList<>();
+    final Map<Integer, LockSteps.Held> locks = new TreeMap<>();
     final Deployment deployment;
 
     World(boolean clustered) {
@@ -47,7 +50,11 @@ final class World implements AutoCloseable {
         EndpointSettings settings = EndpointSettings.clientCreated(kind)
                 .with(Map.of("permission", "consume", "maxBindCount", 10, "deadMsgQueue", Ledger.DEAD))
                 .with(attributes);
-        administration().createEndpoint(kind, name, settings, filters);
+        createEndpoint(name, settings, filters);
+    }
+
+    void createEndpoint(String name, EndpointSettings settings, List<TopicFilter> filters) {
+        administration().createEndpoint(settings.kind(), name, settings, filters);
         ledger.add(new EndpointLedger(ledger, name, settings, filters));
     }
 
@@ -107,8 +114,14 @@ final class World implements AutoCloseable {
     }
 
     long lastCommitNo() {
-        List<LogEntry> log = deployment.store().log();
-        return log.get(log.size() - 1).commitNo();
+        return deployment.store().lastCommitNo();
+    }
+
+    /** Returns the messages of later entries, for the cases in which the broker does not tell the sender their ids. */
+    Stream<MessageSlot> storedAfter(long commitNo) {
+        return deployment.store().log().stream()
+                .filter(entry -> entry.commitNo() > commitNo)
+                .flatMap(entry -> EntryCodec.decode(entry.head()).messages().stream());
     }
 
     @Override

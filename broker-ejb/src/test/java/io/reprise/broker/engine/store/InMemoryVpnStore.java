@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,11 +45,12 @@ public final class InMemoryVpnStore implements VpnStore {
     private boolean interrupted;
     private final AtomicLong heartbeats = new AtomicLong();
     private volatile boolean closed;
-    private volatile boolean readsFail;
+    private final Set<Call> failing = EnumSet.noneOf(Call.class);
 
     /** The calls that can be made to fail. */
     public enum Call {
         READ,
+        APPEND,
         UPLOAD,
         DELETE_UPLOADS,
         DELETE_ENTRIES,
@@ -56,7 +58,7 @@ public final class InMemoryVpnStore implements VpnStore {
         WRITE_CHECKPOINT
     }
 
-    /** How a call fails. Both kinds throw {@link StoreUnavailableException}. */
+    /** How a call fails. An append is abandoned, and the other calls throw {@link StoreUnavailableException}. */
     public enum Fault {
         /** The call had no effect. */
         NOT_DONE,
@@ -131,7 +133,18 @@ public final class InMemoryVpnStore implements VpnStore {
 
     /** Makes reads fail while writes succeed, as an exhausted connection pool does. */
     public void failReads(boolean fail) {
-        readsFail = fail;
+        failAlways(Call.READ, fail);
+    }
+
+    /** Makes every call of a kind other than {@code APPEND} fail without effect, or ends that. */
+    public void failAlways(Call call, boolean fail) {
+        synchronized (rows) {
+            if (fail) {
+                failing.add(call);
+            } else {
+                failing.remove(call);
+            }
+        }
     }
 
     /** Ends the simulated outage. */
@@ -153,6 +166,13 @@ public final class InMemoryVpnStore implements VpnStore {
     public void loseLastEntry() {
         synchronized (rows) {
             rows.log.pollLastEntry();
+        }
+    }
+
+    /** Returns the newest entry's number. */
+    public long lastCommitNo() {
+        synchronized (rows) {
+            return rows.log.lastKey();
         }
     }
 
@@ -249,9 +269,14 @@ public final class InMemoryVpnStore implements VpnStore {
                 rows.closeSlot(entry);
                 return AppendResult.of(AppendResult.Kind.REFUSED, reason);
             }
-            inSameTransaction.run();
-            rows.log.put(entry.commitNo(), entry);
-            return AppendResult.committed();
+            Fault fault = faults.remove(Call.APPEND);
+            if (fault != Fault.NOT_DONE) {
+                inSameTransaction.run();
+                rows.log.put(entry.commitNo(), entry);
+            }
+            return fault == null
+                    ? AppendResult.committed()
+                    : AppendResult.of(AppendResult.Kind.ABANDONED, "the connection failed");
         }
     }
 
@@ -480,7 +505,7 @@ public final class InMemoryVpnStore implements VpnStore {
 
     private <T> T runWithFaults(Call call, Supplier<T> action) {
         synchronized (rows) {
-            Fault fault = unavailable || (readsFail && call == Call.READ) ? Fault.NOT_DONE : faults.remove(call);
+            Fault fault = unavailable || failing.contains(call) ? Fault.NOT_DONE : faults.remove(call);
             if (fault == Fault.NOT_DONE) {
                 throw new StoreUnavailableException(call + " was told to fail", new java.io.IOException("away"));
             }
