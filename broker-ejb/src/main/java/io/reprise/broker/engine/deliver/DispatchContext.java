@@ -3,6 +3,7 @@ package io.reprise.broker.engine.deliver;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * The dependencies that the dispatchers of all endpoints of a VPN share.
@@ -16,6 +17,7 @@ import java.util.function.BooleanSupplier;
  * @param replays wakes the tasks that add replayed messages
  * @param clock the time source for expiry and delays
  * @param tokens finds deliveries for settlement
+ * @param hasSessionRecord tells whether any client session has a record with the given key
  * @param mayPresent false, which stops deliveries, while another broker could have taken the VPN over [LOG.md L10]
  */
 public record DispatchContext(
@@ -28,4 +30,5 @@ public record DispatchContext(
         ReplayWakeup replays,
         InstantSource clock,
         DeliveryTokens tokens,
-        BooleanSupplier mayPresent) {}
+        Predicate<String> hasSessionRecord,
+ BooleanSupplier mayPresent) {}

@@ -7,11 +7,13 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.traffic.Traffic;
+import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.List;
 import java.util.Optional;
@@ -188,10 +190,16 @@ public final class EndpointDispatch {
     /** Returns a message's priority, partition and expiry on this endpoint: as stored, or derived for a replayed copy. */
     public Placement placement(MessageSlot slot) {
         Placement stored = storedPlacement(slot);
-        long expirationMillis = config().expirationMillis(stored.expirationMillis());
+        long expirationMillis = stored.expirationMillis() != 0 && isExpiryHeld(slot) ? 0 : config().expirationMillis(stored.expirationMillis());
         return expirationMillis == stored.expirationMillis()
                 ? stored
                 : new Placement(stored.endpointId(), stored.lane(), expirationMillis);
+    }
+
+    /** Whether an MQTT session has begun to send the message at QoS 2, after which it must not expire [MQTT-4.3.3-7]. */
+    private boolean isExpiryHeld(MessageSlot slot) {
+        String name = config().name();
+        return EndpointName.isMqtt(name) && context().hasSessionRecord().test(SessionChange.expiryHoldKey(name, slot.msgId()));
     }
 
     private Placement storedPlacement(MessageSlot slot) {

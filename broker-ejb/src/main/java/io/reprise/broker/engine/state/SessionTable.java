@@ -71,6 +71,11 @@ public final class SessionTable implements SessionRecords {
         return new TreeMap<>(sessions.getOrDefault(sessionId, Map.of()));
     }
 
+    /** Returns whether any session has a record with this key. */
+    public boolean exists(String key) {
+        return holders.containsKey(key);
+    }
+
     @Override
     public boolean existsElsewhere(String sessionId, String key) {
         boolean own = sessions.getOrDefault(sessionId, Map.of()).containsKey(key);

@@ -27,6 +27,11 @@ public record SessionChange(String sessionId, String key, byte @Nullable [] valu
         return remove(sessionId, "");
     }
 
+    /** Returns the key of a record that keeps a message from expiring on a session's queue for as long as the record exists. */
+    public static String expiryHoldKey(String queueName, long msgId) {
+        return "hold/" + queueName + "/" + msgId;
+    }
+
     /** Returns an upper bound on its encoded size. */
     public int sizeBytes() {
         return 16 + 3 * (sessionId.length() + key.length()) + (value == null ? 0 : value.length);

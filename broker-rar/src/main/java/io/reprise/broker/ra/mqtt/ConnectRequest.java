@@ -12,19 +12,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The session parameters of a CONNECT. {@code assignedId} is set if the broker chose the client id, and
- * {@code expirySeconds} is as requested, before the broker's limit applies.
+ * {@code expirySeconds} is as requested, before the broker's limit applies. The subscriptions of a {@code bridge} are no-local and keep
+ * RETAIN, options that MQTT 3.1.1 has no other way to ask for.
  */
 record ConnectRequest(
         String clientId,
         boolean assignedId,
         boolean cleanStart,
+ boolean bridge,
         long expirySeconds,
         int keepAliveSeconds,
         int receiveMaximum,
         @Nullable Will will) {
     private static final int DEFAULT_RECEIVE_MAXIMUM = 65_535;
 
-    static ConnectRequest of(MqttConnectMessage connect, boolean version5) {
+    static ConnectRequest of(MqttConnectMessage connect, boolean version5, boolean bridge) {
         PacketProperties properties =
                 new PacketProperties(connect.variableHeader().properties());
         MqttException.require(
@@ -48,8 +50,7 @@ record ConnectRequest(
         String clientId = given.isEmpty() ? "auto-" + UUID.randomUUID() : given;
         return new ConnectRequest(
                 clientId,
-                given.isEmpty(),
-                clean,
+                given.isEmpty(), clean, bridge,
                 properties.number(SESSION_EXPIRY_INTERVAL, version5 || clean ? 0 : Long.MAX_VALUE),
                 connect.variableHeader().keepAliveTimeSeconds(),
                 (int) properties.number(RECEIVE_MAXIMUM, DEFAULT_RECEIVE_MAXIMUM),

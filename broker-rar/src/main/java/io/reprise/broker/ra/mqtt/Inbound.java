@@ -13,7 +13,6 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.QueuedPublisher;
-import io.reprise.broker.model.topic.TopicName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Publishes a client's messages, and acknowledges them in order once they are stored. Used only on its session's executor. */
 final class Inbound {
-    private static final byte[] PRESENT = {};
+    
 
     private final SessionContext context;
     private final Client client;
@@ -35,13 +34,11 @@ final class Inbound {
     /** The QoS 2 packet ids that the client has not released. */
     private final Map<Integer, Receipt> receipts = new HashMap<>();
 
-    /** The number of publishes that count towards Receive Maximum. */
-    private int unconfirmed;
+    
 
     private enum Receipt {
         UNDECIDED,
-        STORED,
-        RESTORED
+        STORED
     }
 
     Inbound(SessionContext context, Sources sources, Consumer<MqttException> close) {
@@ -57,7 +54,7 @@ final class Inbound {
         context.store()
                 .read(SessionStore.INBOUND)
                 .keySet()
-                .forEach(id -> receipts.put(Integer.valueOf(id), Receipt.RESTORED));
+                .forEach(id -> receipts.put(Integer.valueOf(id), Receipt.STORED));
     }
 
     boolean isBusy() {
@@ -68,7 +65,10 @@ final class Inbound {
         return receipts.get(packetId) == Receipt.UNDECIDED;
     }
 
-    /** Handles a PUBLISH whose payload is a byte array. */
+    /**
+     * Handles a PUBLISH whose payload is a byte array. Receive Maximum is not enforced, because stock clients exceed it;
+     * {@link ClientSocket} stops reading instead.
+     */
     void publish(MqttMessage packet, int packetBytes) {
         MqttPublishVariableHeader header = (MqttPublishVariableHeader) packet.variableHeader();
         int qos = packet.fixedHeader().qosLevel().value();
@@ -84,17 +84,12 @@ final class Inbound {
                             ""));
             return;
         }
-        unconfirmed += qos > 0 ? 1 : 0;
-        MqttException.require(
-                !client.packets().version5()
-                        || unconfirmed <= Packets.receiveMaximum(context.wire().settings()),
-                Reason.RECEIVE_MAXIMUM_EXCEEDED,
-                "More publishes are unconfirmed than the Receive Maximum of CONNACK allows");
+        
         if (qos == 2) {
             receipts.put(id, Receipt.UNDECIDED);
         }
         try {
-            PendingOutcome outcome = topic.startsWith(ReplayCommand.RESERVED)
+            PendingOutcome outcome = topic.startsWith(ReplayCommand.RESERVED) && !topic.startsWith(ResponseTopics.PREFIX)
                     ? replay(topic, qos, (byte[]) packet.payload())
                     : submit(topic, packet, header);
             whenSettled(outcome, packetBytes, refusal -> confirm(qos, id, refusal));
@@ -117,7 +112,7 @@ final class Inbound {
         String topic = header.topicName().isEmpty() ? aliases.getOrDefault(alias, "") : header.topicName();
         MqttException.require(!topic.isEmpty(), Reason.PROTOCOL_ERROR, "PUBLISH has neither a topic nor a known alias");
         if (alias > 0) {
-            aliases.put(alias, TopicName.of(topic).text());
+            aliases.put(alias, ResponseTopics.encode(ResponseTopics.decode(topic)));
         }
         return topic;
     }
@@ -136,7 +131,7 @@ final class Inbound {
         if (qos == 2 && context.isPersistent()) {
             // The message and its packet id are stored in one commit. After a crash, a retransmission is therefore
             // recognised if and only if the message was stored.
-            context.store().fenced(unit).change(context.store().set(SessionStore.INBOUND + header.packetId(), PRESENT));
+            context.store().fenced(unit).change(context.store().set(SessionStore.INBOUND + header.packetId(), SessionStore.PRESENT));
         }
         return publisher.submit(unit);
     }
@@ -145,7 +140,7 @@ final class Inbound {
         MqttException.require(
                 topic.equals(ReplayCommand.TOPIC),
                 Reason.INVALID_TOPIC,
-                "The only topic under " + ReplayCommand.RESERVED + " is " + ReplayCommand.TOPIC);
+                "Topics under " + ReplayCommand.RESERVED + " are reserved, except " + ReplayCommand.TOPIC + " and Response Topics");
         MqttException.require(qos > 0, Reason.IMPLEMENTATION_SPECIFIC, "A replay must be requested at QoS 1 or 2");
         MqttException.require(
                 context.isPersistent(), Reason.IMPLEMENTATION_SPECIFIC, "A replay requires a persistent session");
@@ -157,12 +152,9 @@ final class Inbound {
     private void confirm(int qos, int id, @Nullable MqttException refusal) {
         if (qos == 2 && refusal == null) {
             receipts.put(id, Receipt.STORED);
-        } else if (qos > 0) {
-            unconfirmed--;
-            if (qos == 2) {
-                receipts.remove(id);
-            }
-        }
+        } else if (qos == 2) {
+ receipts.remove(id);
+ }
         MqttMessageType type = qos == 1 ? MqttMessageType.PUBACK : MqttMessageType.PUBREC;
         if (refusal != null && (qos == 0 || !client.packets().version5())) {
             close.accept(refusal);
@@ -176,7 +168,7 @@ final class Inbound {
     /** Handles a PUBREL. The client may reuse the id after PUBCOMP, so its record is deleted first. */
     void release(int id, int packetBytes) {
         Receipt receipt = receipts.remove(id);
-        unconfirmed -= receipt == Receipt.STORED ? 1 : 0;
+        
         Runnable complete = () ->
                 reply(MqttMessageType.PUBCOMP, id, receipt == null ? Reason.PACKET_ID_NOT_FOUND : Reason.SUCCESS, "");
         if (receipt == null || !context.isPersistent()) {

@@ -21,7 +21,6 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
-import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.jms.message.CorrelationId;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -54,13 +53,13 @@ final class MessageMapping {
         String responseTopic = properties.text(RESPONSE_TOPIC);
         List<StringPair> pairs = properties.userProperties();
         Map<String, Object> common = commonProperties(pairs);
-        return Message.to(TopicName.of(topic))
+        return Message.to(ResponseTopics.decode(topic))
                 .deliveryMode(qos == 0 ? DeliveryMode.DIRECT : DeliveryMode.PERSISTENT)
                 .qos(qos)
                 .retained(retain)
                 .ttlMillis(expirySeconds < 0 ? 0 : Math.max(MIN_TTL_MILLIS, expirySeconds * 1000))
                 .contentType(properties.text(CONTENT_TYPE))
-                .replyTo(responseTopic == null ? null : TopicName.of(responseTopic))
+                .replyTo(responseTopic == null ? null : ResponseTopics.decode(responseTopic))
                 .correlationId(correlationId(properties.bytes(CORRELATION_DATA)))
                 .properties(common)
                 .envelope(envelope(format == 0, common.size() == pairs.size() ? List.of() : pairs))
@@ -111,9 +110,8 @@ final class MessageMapping {
         if (message.contentType() != null && fits(message.contentType())) {
             out.add(new StringProperty(CONTENT_TYPE, message.contentType()));
         }
-        if (message.replyTo() != null
-                && MqttFilter.isTopicName(message.replyTo().text())) {
-            out.add(new StringProperty(RESPONSE_TOPIC, message.replyTo().text()));
+        if (message.replyTo() != null) {
+ out.add(new StringProperty(RESPONSE_TOPIC, ResponseTopics.encode(message.replyTo())));
         }
         byte[] correlation = CorrelationId.toBytes(message.correlationId());
         if (correlation != null && correlation.length <= MAX_FIELD_BYTES) {

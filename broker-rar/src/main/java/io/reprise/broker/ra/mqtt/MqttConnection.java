@@ -85,7 +85,7 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
     private void connect(MqttConnectMessage connect) {
         Packets replies = Packets.of(connect, framer.isVersion5());
         packets = replies;
-        ConnectRequest request = ConnectRequest.of(connect, replies.version5());
+        ConnectRequest request = ConnectRequest.of(connect, replies.version5(), framer.isBridge());
         socket.updateReading();
         byte[] password = connect.payload().passwordInBytes();
         wire.login(

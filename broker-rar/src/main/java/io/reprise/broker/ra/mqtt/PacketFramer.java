@@ -31,7 +31,11 @@ final class PacketFramer extends ByteToMessageDecoder {
         return syntax.isVersion5();
     }
 
-    void stop() {
+    boolean isBridge() {
+ return syntax.isBridge();
+ }
+
+ void stop() {
         stopped = true;
     }
 

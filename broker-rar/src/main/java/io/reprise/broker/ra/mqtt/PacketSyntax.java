@@ -40,6 +40,9 @@ final class PacketSyntax {
     private static final int PINGREQ = 0xC0;
     private static final int DISCONNECT = 0xE0;
 
+    /** MQTT 3.1.1 with the bit by which Mosquitto and other brokers announce a bridge. */
+    private static final int BRIDGE_LEVEL = 0x84;
+
     /** Bounds the objects that one packet can make the decoder allocate. */
     private static final int MAX_ITEMS = 4096;
 
@@ -58,9 +61,14 @@ final class PacketSyntax {
 
     private boolean connected;
     private boolean version5;
+    private boolean bridge;
 
     boolean isVersion5() {
         return version5;
+    }
+
+    boolean isBridge() {
+        return bridge;
     }
 
     /** Checks a packet's first byte, so that another protocol is refused at once. */
@@ -93,6 +101,10 @@ final class PacketSyntax {
     private void connect(ByteBuf in) {
         connected = true;
         String name = field(in).toString(UTF_8);
+        bridge = in.getUnsignedByte(in.readerIndex()) == BRIDGE_LEVEL;
+        if (bridge) {
+            in.setByte(in.readerIndex(), 4); // Netty's decoder knows only the standard levels.
+        }
         int level = in.readUnsignedByte();
         MqttException.require(
                 !name.equals("MQIsdp"), Reason.UNSUPPORTED_VERSION, "MQTT 3.1 is not supported; use 3.1.1 or 5");

@@ -53,9 +53,7 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
                 properties.number(REQUEST_PROBLEM_INFORMATION, 1) == 1);
     }
 
-    static int receiveMaximum(WireSettings settings) {
-        return Math.min(settings.maxUnconfirmed(), MAX_PACKET_ID);
-    }
+    
 
     /** Returns the effective keep-alive time. Only version 5 lets the broker shorten it [MQTT-3.2.2-21]. */
     int keepAliveSeconds(ConnectRequest request, WireSettings settings) {
@@ -66,7 +64,7 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
 
     MqttMessage accepted(ConnectRequest request, boolean sessionPresent, long expirySeconds, WireSettings settings) {
         MqttProperties properties = new MqttProperties();
-        properties.add(new IntegerProperty(RECEIVE_MAXIMUM, receiveMaximum(settings)));
+        properties.add(new IntegerProperty(RECEIVE_MAXIMUM, settings.maxUnconfirmed()));
         properties.add(new IntegerProperty(MAXIMUM_PACKET_SIZE, settings.maxMessageBytes()));
         properties.add(new IntegerProperty(TOPIC_ALIAS_MAXIMUM, MAX_ALIASES));
         if (request.assignedId()) {

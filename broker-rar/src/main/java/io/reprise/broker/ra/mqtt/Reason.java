@@ -25,7 +25,7 @@ enum Reason {
     INVALID_FILTER(0x8F),
     INVALID_TOPIC(0x90),
     PACKET_ID_NOT_FOUND(0x92),
-    RECEIVE_MAXIMUM_EXCEEDED(0x93),
+    
     INVALID_TOPIC_ALIAS(0x94),
     PACKET_TOO_LARGE(0x95),
     QUOTA_EXCEEDED(0x97),
@@ -72,7 +72,7 @@ enum Reason {
                 CloseReason.LOGIN_REFUSED;
             case UNAVAILABLE, IMPLEMENTATION_SPECIFIC -> CloseReason.UNAVAILABLE;
             case TAKEN_OVER -> CloseReason.TAKEN_OVER;
-            case RECEIVE_MAXIMUM_EXCEEDED, PACKET_TOO_LARGE, QUOTA_EXCEEDED -> CloseReason.LIMIT_EXCEEDED;
+            case PACKET_TOO_LARGE, QUOTA_EXCEEDED -> CloseReason.LIMIT_EXCEEDED;
             case ADMINISTRATIVE_ACTION -> CloseReason.ADMINISTRATOR;
             case UNSPECIFIED -> CloseReason.INTERNAL_ERROR;
             default -> CloseReason.PROTOCOL_ERROR;

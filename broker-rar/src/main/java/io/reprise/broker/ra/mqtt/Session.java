@@ -74,7 +74,14 @@ final class Session implements Executor {
         commands.add(new Command(
                 session -> session.mustWait(packet),
                 ConnectedSession.blocks(packet),
-                () -> ifCurrent(client, session -> session.receive(packet, packetBytes))));
+                () -> ifCurrent(client, session -> {
+                    try {
+                        session.receive(packet, packetBytes);
+                    } catch (MqttException illegal) {
+                        // The earlier publishes are acknowledged first, or the client would send them again.
+                        commands.addFirst(new Command(ConnectedSession::isPublishing, false, () -> session.close(illegal)));
+                    }
+                })));
         wake();
     }
 

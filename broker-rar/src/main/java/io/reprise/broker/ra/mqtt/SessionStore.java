@@ -26,6 +26,9 @@ record SessionStore(BrokerSpi broker, SessionId id, SessionLock lock) {
     /** Key prefix followed by the packet id of an unfinished delivery. */
     static final String OUTBOUND = "out/";
 
+    /** The value of a record whose key says everything. */
+    static final byte[] PRESENT = {};
+
     /** Returns a store for reading, which takes no lock. */
     static SessionStore forReading(BrokerSpi broker, SessionId id) {
         return new SessionStore(broker, id, new SessionLock(broker, id, () -> {}));

@@ -139,8 +139,9 @@ final class Subscriptions {
             case SEND_AT_SUBSCRIBE_IF_NOT_YET_EXISTS -> isNew;
             case DONT_SEND_AT_SUBSCRIBE -> false;
         };
-        return new Granted(
-                new Subscription(filter, qos, options.isNoLocal(), options.isRetainAsPublished(), identifier),
+        boolean bridge = client.request().bridge();
+        boolean noLocal = options.isNoLocal() || (bridge && !filter.isShared());
+        return new Granted(new Subscription(filter, qos, noLocal, options.isRetainAsPublished() || bridge, identifier),
                 wantsRetained && !filter.isShared());
     }
 

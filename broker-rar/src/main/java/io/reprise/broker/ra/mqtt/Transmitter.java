@@ -5,6 +5,7 @@ import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.session.SessionChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -128,6 +129,10 @@ final class Transmitter {
             flight.delivery = pending.withoutContent();
             if (flight.qos == 2) {
                 pending.exempt();
+                if (resumed == null && flight.stored && pending.delivery().expirationMillis() != 0) {
+                    flight.holdsExpiry = true;
+                    unit.change(context.store().set(expiryHoldKey(flight), SessionStore.PRESENT));
+                }
             } else {
                 duplicate |= pending.isOwn()
                         && (pending.delivery().doubted() || pending.delivery().redelivered());
@@ -195,7 +200,19 @@ final class Transmitter {
         }
     }
 
+    private String expiryHoldKey(InFlightPublish flight) {
+        return SessionChange.expiryHoldKey(SessionQueues.nameOf(client.id()), flight.message.id());
+    }
+
+    private void endExpiryHold(InFlightPublish flight) {
+        if (flight.holdsExpiry) {
+            flight.holdsExpiry = false;
+            unit.change(context.store().remove(expiryHoldKey(flight)));
+        }
+    }
+
     private void release(InFlightPublish flight) {
+        endExpiryHold(flight);
         flight.state = InFlightPublish.State.RELEASED;
         flight.sequence = ++sequence;
         store(flight, unit);
@@ -203,6 +220,7 @@ final class Transmitter {
     }
 
     private void finish(InFlightPublish flight) {
+ endExpiryHold(flight);
         inFlight.remove(flight.packetId);
         if (flight.stored) {
             unit.change(context.store().remove(flight.key()));

@@ -136,7 +136,6 @@ class MqttDeliveryTest extends MqttFixture {
         engine.vpn()
                 .commit(WorkUnit.publishing(Message.to(TopicName.of("a+b")).build())
                         .publish(Message.to(TopicName.of("t"))
-                                .replyTo(TopicName.queueTopic("q"))
                                 .property("nul", "\0")
                                 .property("n", 5)
                                 .build()))

@@ -27,11 +27,14 @@ import io.reprise.broker.ra.wire.WireServer;
 import io.reprise.broker.ra.wire.WireSettings;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 
 /** The engine in memory behind an MQTT listener. Every user's password is {@code secret}. */
@@ -39,14 +42,17 @@ abstract class MqttFixture {
     static final String VPN = Broker.DEFAULT_VPN;
 
     private final List<MqttPeer> peers = new ArrayList<>();
-    InMemoryBroker engine = InMemoryBroker.start();
+    /** Moves the engine's clock ahead. */
+    final AtomicLong skippedMillis = new AtomicLong();
+
+    InMemoryBroker engine = InMemoryBroker.start(() -> Instant.now().plusMillis(skippedMillis.get()), UnaryOperator.identity());
     private WireServer server = listen(engine.broker());
 
     private static WireServer listen(BrokerSpi broker) {
         broker.shared(Credentials.class, Credentials::new)
                 .setCheck((user, password) ->
                         Optional.of(ClientIdentity.inServer(user)).filter(known -> password.equals("secret")));
-        Map<String, String> settings = Map.of(
+        Map<String, String> settings = Map.of("reprise.wire.amqp.enabled", "true", "reprise.wire.amqp.port", "0",
                 "reprise.wire.mqtt.enabled",
                 "true",
                 "reprise.wire.mqtt.port",
@@ -79,8 +85,12 @@ abstract class MqttFixture {
         server = listen(engine.broker());
     }
 
+    int port(Protocol protocol) {
+        return server.port(protocol);
+    }
+
     MqttPeer open(int level) throws IOException {
-        MqttPeer peer = new MqttPeer(server.port(Protocol.MQTT), level);
+        MqttPeer peer = new MqttPeer(port(Protocol.MQTT), level);
         peers.add(peer);
         return peer;
     }

@@ -10,4 +10,7 @@ import org.junit.jupiter.api.Tag;
 class MqttOverLinkTest {
     @Nested
     class MqttRetainedSuite extends MqttRetainedTest {}
+
+    @Nested
+    class StockClientSuite extends StockClientTest {}
 }

@@ -169,19 +169,6 @@ class MqttSyntaxTest extends MqttFixture {
     }
 
     @Test
-    void disconnectsAClientThatExceedsTheReceiveMaximum() throws IOException {
-        MqttPeer peer = clean("a");
-        for (int id = 1; id <= 256; id++) {
-            peer.startPublish("t", 2, 0, id, "", "");
-        }
-        assertThat(peer.receive(256)).containsOnly("PUBREC");
-
-        peer.startPublish("t", 2, 0, 257, "", "");
-
-        assertThat(peer.read()).hasToString("DISCONNECT 93");
-    }
-
-    @Test
     void disconnectsASilentClient() throws IOException {
         MqttPeer peer = open(5);
 
