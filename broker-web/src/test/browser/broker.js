@@ -12,6 +12,12 @@ export async function call(method, path, body, type = "application/json") {
 
 export const monitor = (path) => call("GET", `SEMP/v2/monitor/msgVpns/default/${path}`);
 
+/** @param {{ webSocket: boolean }} kind */
+export const mqttPort = async ({ webSocket }) =>
+  (await monitor("listeners")).find(
+    ({ protocol, tlsEnabled, webSocketEnabled }) => protocol === "mqtt" && !tlsEnabled && webSocketEnabled === webSocket,
+  ).port;
+
 export const act = (path) => call("PUT", `SEMP/v2/action/msgVpns/default/${path}`, "{}");
 
 export const put = (path, settings = {}) =>

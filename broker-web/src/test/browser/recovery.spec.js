@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
 import mqtt from "mqtt";
-import { call, createQueue, depth, monitor, password, publish, ROOT } from "./broker.js";
+import { call, createQueue, depth, monitor, mqttPort, password, publish, ROOT } from "./broker.js";
 import { test } from "./console.js";
 
 test("an alarm shows its remedy, and an in-doubt transaction is committed", async ({ ui }) => {
@@ -25,7 +25,7 @@ test("an alarm shows its remedy, and an in-doubt transaction is committed", asyn
 });
 
 test("an operator disconnects an MQTT client and deletes its session", async ({ ui }) => {
-  const { port } = (await monitor("listeners")).find(({ protocol, tlsEnabled }) => protocol === "mqtt" && !tlsEnabled);
+  const port = await mqttPort({ webSocket: false });
   const clientId = "<b>station</b>";
   const options = { clientId, clean: false, reconnectPeriod: 0, username: "client", password: password("client") };
   const client = await mqtt.connectAsync(`mqtt://${new URL(ROOT).hostname}:${port}`, options);

@@ -10,7 +10,8 @@ import { placeholder } from "../ui/states.js";
 import { buttonColumn, numberColumn, PagedTable, textColumn, timeColumn, usePagedList } from "../ui/table.js";
 
 /** @param {Row} row a listener or connection */
-const protocol = (row) => row.protocol.toUpperCase() + (row.tlsEnabled ? " over TLS" : "");
+const protocol = (row) =>
+  row.protocol.toUpperCase() + (row.webSocketEnabled ? " over WebSocket" : "") + (row.tlsEnabled ? " over TLS" : "");
 
 export function Connections() {
   const path = inVpn("listeners");

@@ -24,12 +24,14 @@ final class Logins {
     private final BrokerSpi broker;
     private final String anonymousUsername;
     private final BooleanSupplier serverSuspended;
+    private final LoginThrottle throttle;
     private volatile boolean suspended = true;
 
-    Logins(BrokerSpi broker, String anonymousUsername, BooleanSupplier serverSuspended) {
+    Logins(BrokerSpi broker, WireSettings settings, WireHost host) {
         this.broker = broker;
-        this.anonymousUsername = anonymousUsername;
-        this.serverSuspended = serverSuspended;
+        anonymousUsername = settings.anonymousUsername();
+        serverSuspended = host.suspended();
+        throttle = new LoginThrottle(settings.loginBlockTime(), host.clock());
     }
 
     /** Authenticates before it looks up the VPN, so that unauthenticated clients cannot discover VPN names. */
@@ -46,8 +48,8 @@ final class Logins {
 
     private ClientIdentity authenticate(String user, @Nullable String password, String address) {
         if (!user.isEmpty()) {
-            ClientIdentity known =
-                    broker.shared(Credentials.class, Credentials::new).login(user, password);
+            Credentials credentials = broker.shared(Credentials.class, Credentials::new);
+            ClientIdentity known = throttle.check(user, password == null ? "" : password, address, () -> credentials.login(user, password));
             return new ClientIdentity(known.username(), address, known.administrator());
         }
         if (anonymousUsername.isEmpty()) {

@@ -78,6 +78,9 @@ public final class WireConnection {
     void start(WireProtocol protocol) {
         channel.pipeline().addLast(new FlushConsolidationHandler(WRITES_PER_FLUSH, true), watch);
         try {
+            if (listener.webSocket()) {
+                WebSocketUpgrade.install(this, listener);
+            }
             handler = protocol.accept(this);
         } finally {
             channel.pipeline().addLast(new PipelineEnd());

@@ -29,7 +29,7 @@ public final class WireContext {
         budget = new BufferBudget(settings.bufferBytes());
         memory = MemoryBudget.of(broker);
         memory.allowFor(settings.bufferBytes());
-        logins = new Logins(broker, settings.anonymousUsername(), host.suspended());
+        logins = new Logins(broker, settings, host);
         threads = WireThreads.start(host.threads(), ThreadFailures.of(broker));
     }
 

@@ -79,10 +79,10 @@ public final class WireServer implements AutoCloseable {
         listener.open();
     }
 
-    /** Returns the first open listener of a protocol. */
+    /** Returns the first open listener of a protocol that is not a WebSocket listener. */
     public Optional<ListenerView> listener(Protocol protocol) {
         return context.registry().listeners().stream()
-                .filter(listener -> listener.protocol() == protocol)
+                .filter(listener -> listener.protocol() == protocol && !listener.webSocket())
                 .findFirst();
     }
 

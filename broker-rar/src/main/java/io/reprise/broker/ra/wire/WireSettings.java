@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.spi.access.AllowedOrigins;
 import io.reprise.broker.model.spi.wire.ListenerView;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -14,14 +15,16 @@ import java.util.Map;
 /** The validated values of {@link WireKeys}. Immutable. */
 public final class WireSettings {
     private final AttributeValues values;
+    private final AllowedOrigins allowedOrigins;
 
-    private WireSettings(AttributeValues values) {
-        this.values = values;
+    private WireSettings(AttributeValues values, AllowedOrigins allowedOrigins) {
+ this.values = values;
+ this.allowedOrigins = allowedOrigins;
     }
 
-    /** Reads {@code reprise.wire.*}. Throws {@code INVALID_PARAMETER}, naming each unknown name and bad value. */
+    /** Reads {@code reprise.wire.*} and the allowed origins. Throws {@code INVALID_PARAMETER}, naming each unknown name and bad value. */
     public static WireSettings read(Map<?, ?> properties) {
-        WireSettings settings = new WireSettings(WireKeys.ALL.readProperties(WireKeys.PREFIX, properties));
+        WireSettings settings = new WireSettings(WireKeys.ALL.readProperties(WireKeys.PREFIX, properties), AllowedOrigins.read(properties));
         settings.listeners().forEach(settings::requireSecure);
         return settings;
     }
@@ -55,7 +58,7 @@ public final class WireSettings {
         return WireKeys.PORTS.stream()
                 .filter(port -> values.get(port.enabled()))
                 .map(port -> new ListenerView(
-                        port.protocol(), port.tls(), address().getHostAddress(), number(port.number())))
+                        port.protocol(), port.tls(), port.webSocket(), address().getHostAddress(), number(port.number())))
                 .toList();
     }
 
@@ -74,6 +77,14 @@ public final class WireSettings {
 
     Duration loginTimeout() {
         return Duration.ofMillis(values.get(WireKeys.LOGIN_TIMEOUT));
+    }
+
+    Duration loginBlockTime() {
+        return Duration.ofSeconds(values.get(WireKeys.LOGIN_BLOCK_TIME));
+    }
+
+    AllowedOrigins allowedOrigins() {
+        return allowedOrigins;
     }
 
     int maxLoginBytes() {

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 record WireThreads(EventLoopGroup loops, ExecutorService workers, ExecutorService logins, AtomicBoolean stopping) {
     static final long STOP_SECONDS = 10;
     private static final int WORKERS = 16;
+    /** {@link LoginThrottle} relies on this number. */
     private static final int LOGINS = 4;
 
     static WireThreads start(ThreadFactory factory, ThreadFailures failures) {

@@ -1,6 +1,6 @@
 package io.reprise.broker.web.undertow;
 
-import io.reprise.broker.web.settings.AllowedOrigins;
+import io.reprise.broker.model.spi.access.AllowedOrigins;
 import io.undertow.servlet.ServletExtension;
 import io.undertow.servlet.api.DeploymentInfo;
 import jakarta.servlet.ServletContext;
@@ -9,7 +9,7 @@ import jakarta.servlet.ServletContext;
 public final class RequestHandlers implements ServletExtension {
     @Override
     public void handleDeployment(DeploymentInfo deployment, ServletContext context) {
-        AllowedOrigins origins = AllowedOrigins.parse(System.getProperty(AllowedOrigins.NAME, ""));
+        AllowedOrigins origins = AllowedOrigins.read(System.getProperties());
         deployment.addInitialHandlerChainWrapper(
                 next -> new OriginGuard(origins, new UrlEscaper(new HeaderNormalizer(new Http2KeepAlive(next)))));
     }

@@ -3,10 +3,10 @@ package io.reprise.broker.web.undertow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.spi.access.AllowedOrigins;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
-import io.reprise.broker.web.settings.AllowedOrigins;
 import io.reprise.broker.web.settings.WebSettings;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;

@@ -9,20 +9,29 @@ import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SharedBroker;
 import io.reprise.broker.it.suite.SuiteUsers;
+import io.reprise.broker.model.testing.MqttPeer;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
 import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.JmsQueue;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -113,7 +122,7 @@ class AmqpSystemIT extends AmqpSuite {
             SharedBroker.management().call(Operations.createOperation("suspend"));
 
             assertThat(failure.get()).contains("suspended", "amqp:connection:forced");
-            assertThatThrownBy(factory::createConnection).hasMessageContaining("temporary");
+            assertThatThrownBy(factory::createConnection).isInstanceOf(JMSException.class).isNotInstanceOf(JMSSecurityException.class);
         } finally {
             SharedBroker.management().call(Operations.createOperation("resume"));
         }
@@ -124,6 +133,7 @@ class AmqpSystemIT extends AmqpSuite {
     void theTlsListenersOpenOnceTheirElytronContextExists() throws Exception {
         Map<String, String> properties = new HashMap<>(Listeners.onFreePort("amqps"));
         properties.putAll(Listeners.onFreePort("mqtts"));
+ properties.putAll(Listeners.onFreePort("wss"));
         properties.put("reprise.wire.sslContext", "amqp");
         properties.forEach((name, value) -> add(Map.of("value", value), "system-property", name));
         try (JMSContext before = factory("amqp", "").createContext()) {
@@ -151,6 +161,8 @@ class AmqpSystemIT extends AmqpSuite {
             SharedBroker.client().subscribe("amqp.tls", "secure/topic");
             publishOverMqtts(store, "secure/topic", "hello");
             assertThat(text(consumer)).isEqualTo("hello");
+ publishOverWss(store, "secure/topic", "from a page");
+ assertThat(text(consumer)).isEqualTo("from a page");
         }
         JmsConnectionFactory plainText =
                 new JmsConnectionFactory("amqp://" + Listeners.uri("amqps").getAuthority());
@@ -176,6 +188,38 @@ class AmqpSystemIT extends AmqpSuite {
                         topic,
                         text)
                 .split(" ")));
+    }
+
+    private static void publishOverWss(Path trustStore, String topic, String text) throws Exception {
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(KeyStore.getInstance(trustStore.toFile(), STORE_PASSWORD.toCharArray()));
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        CompletableFuture<Integer> closed = new CompletableFuture<>();
+        WebSocket socket = HttpClient.newBuilder()
+                .sslContext(tls)
+                .build()
+                .newWebSocketBuilder()
+                .subprotocols("mqtt")
+                .buildAsync(Listeners.uri("wss"), new WebSocket.Listener() {
+                    @Override
+                    public CompletionStage<?> onClose(WebSocket same, int status, String reason) {
+                        closed.complete(status);
+                        return closed;
+                    }
+                })
+                .get();
+        String credentials = MqttPeer.text(USER) + MqttPeer.text(SuiteUsers.password(USER));
+        String packets = packet("10", MqttPeer.text("MQTT") + "05c2000000" + MqttPeer.text("page") + credentials)
+                + packet("32", MqttPeer.text(topic) + "0001020101" + MqttPeer.text(text).substring(4))
+                + packet("e0", "");
+        socket.sendBinary(ByteBuffer.wrap(HexFormat.of().parseHex(packets)), true);
+        assertThat(closed.get(1, TimeUnit.MINUTES)).isEqualTo(WebSocket.NORMAL_CLOSURE);
+    }
+
+    /** Returns an MQTT packet of under 128 bytes as hexadecimal text. */
+    private static String packet(String type, String body) {
+        return type + HexFormat.of().toHexDigits((byte) (body.length() / 2)) + body;
     }
 
     /** Returns the key store, which lives as long as the server does. */

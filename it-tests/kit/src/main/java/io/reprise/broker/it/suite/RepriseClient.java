@@ -252,7 +252,7 @@ public final class RepriseClient {
                 .toList();
     }
 
-    /** Waits until the {@code amqp}, {@code amqps}, {@code mqtt} or {@code mqtts} listener is open, and returns its URI. */
+    /** Waits until a listener, such as {@code amqp}, {@code mqtts} or {@code ws}, is open, and returns its URI. */
     public URI awaitListener(String scheme, Duration timeout) {
         return Awaitility.await("the " + scheme + " listener")
                 .atMost(timeout)
@@ -270,6 +270,7 @@ public final class RepriseClient {
                 .map(row -> new ListenerView(
                                 Protocol.valueOf(row.get("protocol").asString().toUpperCase(Locale.ROOT)),
                                 row.get("tlsEnabled").asBoolean(),
+row.get("webSocketEnabled").asBoolean(false),
                                 row.get("address").asString(),
                                 row.get("port").asInt())
                         .uri());
