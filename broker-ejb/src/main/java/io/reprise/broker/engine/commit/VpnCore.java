@@ -106,7 +106,7 @@ public final class VpnCore {
                 replays,
                 clock,
                 new DeliveryTokens(),
- state.sessions()::exists,
+                state.sessions()::exists,
                 store.status()::mayPresent));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
         this.overflow = new OverflowControl(dispatch);

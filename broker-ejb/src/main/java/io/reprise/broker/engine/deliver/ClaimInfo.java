@@ -10,8 +10,9 @@ import java.util.OptionalInt;
  * @param suspect whether the message may have been in flight when the broker last crashed
  * @param strikes present if it was unsettled on a lost connection, with the number of losses attributed to it; see
  *     {@link RemoteDeliveryHistory}
+ * @param annotations see {@link ConsumerAnnotations}
  */
-record ClaimInfo(int attempts, boolean isBeyondHorizon, boolean suspect, OptionalInt strikes) {
+record ClaimInfo(int attempts, boolean isBeyondHorizon, boolean suspect, OptionalInt strikes, byte[] annotations) {
     /** Returns whether this delivery must be stored in the database before the application receives it. */
     boolean mustMark() {
         return attempts > 0 || suspect;

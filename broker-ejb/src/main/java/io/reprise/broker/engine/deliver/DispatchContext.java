@@ -31,4 +31,4 @@ public record DispatchContext(
         InstantSource clock,
         DeliveryTokens tokens,
         Predicate<String> hasSessionRecord,
- BooleanSupplier mayPresent) {}
+        BooleanSupplier mayPresent) {}

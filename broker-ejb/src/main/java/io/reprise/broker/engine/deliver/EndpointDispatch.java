@@ -190,7 +190,9 @@ public final class EndpointDispatch {
     /** Returns a message's priority, partition and expiry on this endpoint: as stored, or derived for a replayed copy. */
     public Placement placement(MessageSlot slot) {
         Placement stored = storedPlacement(slot);
-        long expirationMillis = stored.expirationMillis() != 0 && isExpiryHeld(slot) ? 0 : config().expirationMillis(stored.expirationMillis());
+        long expirationMillis = stored.expirationMillis() != 0 && isExpiryHeld(slot)
+                ? 0
+                : config().expirationMillis(stored.expirationMillis());
         return expirationMillis == stored.expirationMillis()
                 ? stored
                 : new Placement(stored.endpointId(), stored.lane(), expirationMillis);
@@ -199,7 +201,8 @@ public final class EndpointDispatch {
     /** Whether an MQTT session has begun to send the message at QoS 2, after which it must not expire [MQTT-4.3.3-7]. */
     private boolean isExpiryHeld(MessageSlot slot) {
         String name = config().name();
-        return EndpointName.isMqtt(name) && context().hasSessionRecord().test(SessionChange.expiryHoldKey(name, slot.msgId()));
+        return EndpointName.isMqtt(name)
+                && context().hasSessionRecord().test(SessionChange.expiryHoldKey(name, slot.msgId()));
     }
 
     private Placement storedPlacement(MessageSlot slot) {

@@ -4,12 +4,12 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
-import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * application code, and <em>marked</em> when the log records that, so that the attempt counts after a crash. The thread
  * that wins the transition out of {@code PRESENTED} settles it. Thread-safe.
  */
-public final class EngineDelivery implements Delivery {
+public final class EngineDelivery implements AnnotatedDelivery {
     /** The state of the settlement; see docs/reference/state-machine.md. */
     public enum Settlement {
         /** The application holds the delivery, and has not settled it. */
@@ -164,6 +164,16 @@ public final class EngineDelivery implements Delivery {
     private boolean transition(Settlement from, Settlement to) {
         assert from.next().contains(to) : from + " to " + to;
         return settlement.compareAndSet(from, to);
+    }
+
+    @Override
+    public byte[] annotations() {
+        return claimInfo.annotations();
+    }
+
+    @Override
+    public void annotate(byte[] replacement) {
+        session.dispatch().remoteReturns().annotate(this, replacement);
     }
 
     @Override

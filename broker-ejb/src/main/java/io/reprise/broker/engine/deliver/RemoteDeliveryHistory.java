@@ -22,6 +22,8 @@ final class RemoteDeliveryHistory {
     private final TreeSet<Long> overAlarmThreshold = new TreeSet<>();
     private final Map<Long, Map<EngineSession, Refusals>> refusals = new HashMap<>(0);
 
+    private final ConsumerAnnotations annotations = new ConsumerAnnotations();
+
     private static final class Refusals {
         int releases;
         boolean withheld;
@@ -69,7 +71,12 @@ final class RemoteDeliveryHistory {
         return !suspects.isEmpty() && suspects.contains(msgId);
     }
 
+    ConsumerAnnotations annotations() {
+        return annotations;
+    }
+
     void forget(long msgId) {
+        annotations.forget(msgId);
         suspects.remove(msgId);
         if (strikes.remove(msgId)) {
             overAlarmThreshold.remove(msgId);

@@ -38,6 +38,14 @@ record RemoteReturns(DispatchMonitor monitor, OfferTimer timer) {
         }
     }
 
+    void annotate(EngineDelivery delivery, byte[] annotations) {
+        synchronized (monitor) {
+            if (monitor.messages().claims().isClaimedBy(delivery)) {
+                monitor.messages().remoteHistory().annotations().put(delivery.msgId(), annotations);
+            }
+        }
+    }
+
     /** Releases a delivery. Repeated releases are delayed, because a consumer with credit would otherwise spin. */
     void releaseWithBackoff(EngineDelivery delivery) {
         release(delivery, messages -> {

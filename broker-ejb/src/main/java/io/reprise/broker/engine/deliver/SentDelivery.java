@@ -5,10 +5,11 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 import java.util.Optional;
 
 /** A delivery with its content, for an AMQP or MQTT consumer. While the client prefetches, the engine keeps only the delivery. */
-record SentDelivery(EngineDelivery delivery, Message message) implements Delivery {
+record SentDelivery(EngineDelivery delivery, Message message) implements AnnotatedDelivery {
     @Override
     public long token() {
         return delivery.token();
@@ -52,6 +53,16 @@ record SentDelivery(EngineDelivery delivery, Message message) implements Deliver
     @Override
     public int replay() {
         return delivery.replay();
+    }
+
+    @Override
+    public byte[] annotations() {
+        return delivery.annotations();
+    }
+
+    @Override
+    public void annotate(byte[] replacement) {
+        delivery.annotate(replacement);
     }
 
     @Override

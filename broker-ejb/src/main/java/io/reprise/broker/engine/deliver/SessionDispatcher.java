@@ -189,7 +189,8 @@ final class SessionDispatcher {
                     attempts,
                     monitor.horizon().isBeyond(priority, msgId),
                     suspect || monitor.messages().remoteHistory().isSuspect(msgId),
-                    monitor.messages().remoteHistory().strikes(msgId));
+                    monitor.messages().remoteHistory().strikes(msgId),
+                    monitor.messages().remoteHistory().annotations().of(msgId));
         }
     }
 

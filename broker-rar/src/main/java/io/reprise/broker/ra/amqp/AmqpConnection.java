@@ -198,6 +198,11 @@ final class AmqpConnection {
         return !awaitingRoom;
     }
 
+    boolean hasPartialDelivery(Binary transactionId) {
+        return links.stream()
+                .anyMatch(link -> link instanceof IncomingLink incoming && incoming.hasPartial(transactionId));
+    }
+
     void resumeLinks() {
         List.copyOf(links).forEach(AmqpLink::resume);
     }

@@ -1,16 +1,21 @@
 package io.reprise.broker.ra.amqp;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.ra.amqp.message.Address;
 import io.reprise.broker.ra.wire.WireConnection;
 import org.apache.qpid.protonj2.engine.Link;
 import org.apache.qpid.protonj2.engine.LinkState;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.transport.ErrorCondition;
+import org.apache.qpid.protonj2.types.transport.Flow;
 import org.jspecify.annotations.Nullable;
 
 /** The life cycle of a link: bind, open, stop, unbind. The last two may be called at any stage, and more than once. */
 abstract class AmqpLink<L extends Link<L>> {
+    /** The flow property that asks for messages within a transaction [AMQP 1.0 §4.4.3]. */
+    private static final Symbol TRANSACTION_ID = Symbol.valueOf("txn-id");
+
     final AmqpConnection connection;
     final WireConnection wire;
     final L proton;
@@ -51,6 +56,25 @@ abstract class AmqpLink<L extends Link<L>> {
     final Address createDynamicNode(Symbol @Nullable [] capabilities) {
         dynamicNode = connection.nodes().createTemporary(!Termini.isTopic(capabilities));
         return dynamicNode;
+    }
+
+    /** Handles a change of the link's credit or its session's window. */
+    final void onFlow() {
+        Flow flow = connection.transport().linkFlow();
+        if (flow == null || !isActive()) {
+            resume();
+        } else if (proton.isSender()
+                && flow.getProperties() != null
+                && flow.getProperties().get(TRANSACTION_ID) != null) {
+            fail(AmqpErrors.of(
+                    ErrorCode.NOT_SUPPORTED,
+                    "Transactional acquisition is not supported; put the outcomes in the transaction"));
+        } else {
+            resume();
+            if (flow.getEcho() && isActive()) {
+                EngineFilter.writeFlow(proton);
+            }
+        }
     }
 
     final boolean isActive() {

@@ -30,6 +30,7 @@ import org.apache.qpid.protonj2.types.transport.AMQPHeader;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Close;
 import org.apache.qpid.protonj2.types.transport.ErrorCondition;
+import org.apache.qpid.protonj2.types.transport.Flow;
 import org.apache.qpid.protonj2.types.transport.Open;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,7 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
     private @Nullable WireClient client;
     private @Nullable AmqpConnection connection;
     private @Nullable ErrorCondition closeError;
+    private @Nullable EngineFilter filter;
     private boolean amqpStarted;
 
     private AmqpTransport(WireConnection wire) {
@@ -112,9 +114,11 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
                 refusal -> refuseHeader(SaslLogin.reasonFor(refusal), String.valueOf(refusal.getMessage())));
     }
 
-    /** Answers with the header that the client should have sent [AMQP 1.0 §2.2]. */
+    /** Answers with the header that the client should have sent [AMQP 1.0 §2.2], unless it should only try again. */
     private void refuseHeader(CloseReason reason, String detail) {
-        writer.write((client == null ? AMQPHeader.getSASLHeader() : AMQPHeader.getAMQPHeader()).getBuffer());
+        if (reason != CloseReason.UNAVAILABLE) {
+            writer.write((client == null ? AMQPHeader.getSASLHeader() : AMQPHeader.getAMQPHeader()).getBuffer());
+        }
         wire.disconnect(reason, detail);
     }
 
@@ -128,7 +132,7 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
             }
         });
         created.errorHandler(failed -> wire.execute(() -> onFailure(failed.failureCause())));
-        EngineFilter.install(created, this);
+        filter = EngineFilter.install(created, this);
         // Half the real timeout is advertised [AMQP 1.0 §2.4.5].
         created.start()
                 .setContainerId(CONTAINER_ID)
@@ -223,9 +227,15 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
         if (periodMillis > 0) {
             Future<?> heartbeat = wire.channel()
                     .eventLoop()
-                    .scheduleWithFixedDelay(
-                            () -> writer.writeDirectly(null), periodMillis, periodMillis, TimeUnit.MILLISECONDS);
+                    .scheduleWithFixedDelay(this::sendHeartbeat, periodMillis, periodMillis, TimeUnit.MILLISECONDS);
             wire.channel().closeFuture().addListener(closed -> heartbeat.cancel(false));
+        }
+    }
+
+    /** Nothing may follow a close frame [AMQP 1.0 §2.4.3]. */
+    private void sendHeartbeat() {
+        if (wire.isOpen()) {
+            writer.writeDirectly(null);
         }
     }
 
@@ -235,6 +245,12 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
 
     FrameReader reader() {
         return reader;
+    }
+
+    /** Returns the flow frame for a link that is being handled now, or null. */
+    @Nullable
+    Flow linkFlow() {
+        return Objects.requireNonNull(filter).linkFlow();
     }
 
     /** Closes with a more specific condition than the reason alone would give. */

@@ -29,7 +29,7 @@ final class BrowserLink extends OutgoingLink {
 
     BrowserLink(AmqpConnection connection, Sender proton) {
         super(connection, proton);
-        source = Termini.withSupportedFilters(proton.getRemoteSource());
+        source = Termini.inEffect(proton.getRemoteSource()).setDistributionMode(Termini.COPY);
     }
 
     @Override

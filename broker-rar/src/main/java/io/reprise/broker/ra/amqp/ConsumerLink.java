@@ -8,11 +8,13 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.NetworkReceiver;
 import io.reprise.broker.model.spi.wire.CloseReason;
+import io.reprise.broker.ra.amqp.message.Modifications;
 import io.reprise.broker.ra.jms.ConsumerRequest;
 import java.util.Objects;
 import org.apache.qpid.protonj2.engine.OutgoingDelivery;
@@ -23,8 +25,11 @@ import org.apache.qpid.protonj2.types.messaging.Modified;
 import org.apache.qpid.protonj2.types.messaging.Received;
 import org.apache.qpid.protonj2.types.messaging.Rejected;
 import org.apache.qpid.protonj2.types.messaging.Source;
+import org.apache.qpid.protonj2.types.messaging.TerminusExpiryPolicy;
 import org.apache.qpid.protonj2.types.transactions.TransactionalState;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.DeliveryState;
+import org.apache.qpid.protonj2.types.transport.ErrorCondition;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers messages from a queue, a topic endpoint or a subscription without a queue, and translates the client's outcomes. */
@@ -32,9 +37,14 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
     private static final System.Logger LOG = SafeLogger.of(ConsumerLink.class);
 
     private @Nullable Binding binding;
+    private boolean expired;
     private volatile @Nullable NetworkReceiver receiver;
 
-    private record Binding(Source source, ConsumerRequest request, ConsumerFlow flow) {}
+    private record Binding(Source source, ConsumerRequest request, ConsumerFlow flow) {
+        boolean expiresOnDetach() {
+            return request.durable() && source.getExpiryPolicy() == TerminusExpiryPolicy.LINK_DETACH;
+        }
+    }
 
     ConsumerLink(AmqpConnection connection, Sender proton) {
         super(connection, proton);
@@ -45,12 +55,13 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
         Nodes nodes = connection.nodes();
         Source source = proton.getRemoteSource() == null
                 ? nodes.findSubscription(proton.getName(), proton.getRemoteDesiredCapabilities())
-                : Termini.withSupportedFilters(proton.getRemoteSource());
+                : proton.getRemoteSource();
         if (source.isDynamic()) {
-            source.setAddress(createDynamicNode(source.getCapabilities()).text());
+            source.setAddress(createDynamicNode(source.getCapabilities()).text())
+                    .setDynamicNodeProperties(Termini.DYNAMIC_NODE);
         }
         ConsumerRequest request = nodes.consumerRequest(proton.getName(), source);
-        binding = new Binding(source, request, nodes.bind(request));
+        binding = new Binding(Termini.inEffect(source), request, nodes.bind(request));
     }
 
     @Override
@@ -139,6 +150,14 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
             return;
         }
         transfer.setLinkedResource(null);
+        if (outcome instanceof Modified modified && receiver().find(token) instanceof AnnotatedDelivery delivery) {
+            try {
+                Modifications.record(delivery, modified);
+            } catch (BrokerException e) {
+                fail(new ErrorCondition(AmqpError.RESOURCE_LIMIT_EXCEEDED, e.getMessage()));
+                return;
+            }
+        }
         Outcome effect = effectOf(outcome);
         if (state instanceof TransactionalState transactional
                 && (effect == Outcome.ACCEPT || effect == Outcome.REJECT)) {
@@ -216,13 +235,26 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
     void unbind() {
         if (binding != null) {
             binding.flow().close();
+            expireTerminus(binding);
         }
         super.unbind();
     }
 
+    /** Deletes a durable subscription that expires with its last link [AMQP 1.0 §3.5.6]. */
+    private void expireTerminus(Binding bound) {
+        if (bound.expiresOnDetach() && !expired) {
+            expired = true;
+            try {
+                connection.nodes().unsubscribe(bound.request());
+            } catch (BrokerException inUse) {
+                LOG.log(System.Logger.Level.DEBUG, "A detached subscription was kept: " + inUse.getMessage());
+            }
+        }
+    }
+
     @Override
     void deleteTerminus() {
-        if (binding != null && binding.request().durable()) {
+        if (binding != null && binding.request().durable() && !binding.expiresOnDetach()) {
             connection.nodes().unsubscribe(binding.request());
         }
     }

@@ -13,6 +13,7 @@ import org.apache.qpid.protonj2.types.transactions.Coordinator;
 import org.apache.qpid.protonj2.types.transactions.Declare;
 import org.apache.qpid.protonj2.types.transactions.Declared;
 import org.apache.qpid.protonj2.types.transactions.Discharge;
+import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
 import org.apache.qpid.protonj2.types.transactions.TxnCapability;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.ErrorCondition;
@@ -74,6 +75,11 @@ final class CoordinatorLink extends IncomingLink {
     }
 
     private void discharge(IncomingDelivery transfer, Discharge request) {
+        if (declared.contains(request.getTxnId()) && connection.hasPartialDelivery(request.getTxnId())) {
+            fail(new ErrorCondition(
+                    TransactionErrors.TRANSACTION_ROLLBACK, "Rolled back: a message of the transaction is incomplete"));
+            return;
+        }
         LocalTransaction transaction =
                 declared.remove(request.getTxnId()) ? connection.transactions().remove(request.getTxnId()) : null;
         Runnable done = () -> answer(transfer, Accepted.getInstance());

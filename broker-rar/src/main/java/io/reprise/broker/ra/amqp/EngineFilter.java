@@ -2,41 +2,88 @@ package io.reprise.broker.ra.amqp;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.wire.CloseReason;
+import java.lang.reflect.Method;
 import org.apache.qpid.protonj2.engine.AMQPPerformativeEnvelopePool;
 import org.apache.qpid.protonj2.engine.Engine;
 import org.apache.qpid.protonj2.engine.EngineHandler;
 import org.apache.qpid.protonj2.engine.EngineHandlerContext;
 import org.apache.qpid.protonj2.engine.IncomingAMQPEnvelope;
+import org.apache.qpid.protonj2.engine.Link;
 import org.apache.qpid.protonj2.engine.OutgoingAMQPEnvelope;
 import org.apache.qpid.protonj2.engine.impl.ProtonConstants;
+import org.apache.qpid.protonj2.engine.impl.ProtonLink;
+import org.apache.qpid.protonj2.engine.impl.ProtonSession;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Attach;
 import org.apache.qpid.protonj2.types.transport.Close;
+import org.apache.qpid.protonj2.types.transport.End;
+import org.apache.qpid.protonj2.types.transport.ErrorCondition;
 import org.apache.qpid.protonj2.types.transport.Flow;
+import org.apache.qpid.protonj2.types.transport.Open;
 import org.apache.qpid.protonj2.types.transport.Performative;
 import org.apache.qpid.protonj2.types.transport.Transfer;
 import org.jspecify.annotations.Nullable;
 
 /** Adjusts the behaviour of the protonj2 protocol engine at the level of decoded frames. */
 final class EngineFilter implements EngineHandler {
+    private static final Method WRITE_FLOW = findWriteFlow();
+
     private final AmqpTransport transport;
     private final AMQPPerformativeEnvelopePool<IncomingAMQPEnvelope> envelopes =
             AMQPPerformativeEnvelopePool.incomingEnvelopePool(1);
+
+    private boolean opened;
+    private @Nullable Flow linkFlow;
 
     private EngineFilter(AmqpTransport transport) {
         this.transport = transport;
     }
 
     /** Adds the filter as the second handler. Incoming frames pass from the last handler to the first, which consumes them. */
-    static void install(Engine engine, AmqpTransport transport) {
+    static EngineFilter install(Engine engine, AmqpTransport transport) {
+        EngineFilter filter = new EngineFilter(transport);
         EngineHandler performatives = engine.pipeline().first();
         engine.pipeline()
                 .removeFirst()
-                .addFirst("filter", new EngineFilter(transport))
+                .addFirst("filter", filter)
                 .addFirst(ProtonConstants.AMQP_PERFORMATIVE_HANDLER, performatives);
+        return filter;
+    }
+
+    /** protonj2 shows a link's handler neither {@code echo} nor the properties of the frame that it is handling. */
+    @Nullable
+    Flow linkFlow() {
+        return linkFlow;
+    }
+
+    /** Sends a link's flow state, for which protonj2 has no public method. */
+    static void writeFlow(Link<?> link) {
+        try {
+            WRITE_FLOW.invoke(link.getSession(), link);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot send the flow state of link '" + link.getName() + "'", e);
+        }
+    }
+
+    private static Method findWriteFlow() {
+        try {
+            Method method = ProtonSession.class.getDeclaredMethod("writeFlow", ProtonLink.class);
+            method.setAccessible(true);
+            return method;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("This version of protonj2 is not supported", e);
+        }
     }
 
     @Override
     public void handleRead(EngineHandlerContext context, IncomingAMQPEnvelope frame) {
+        opened |= frame.getBody() instanceof Open;
+        if (!opened && frame.getBody() != null) {
+            transport.disconnect(
+                    CloseReason.PROTOCOL_ERROR,
+                    new ErrorCondition(AmqpError.ILLEGAL_STATE, "The first frame must be an open"));
+            return;
+        }
         if (resumesLink(frame.getBody())) {
             transport.disconnect(
                     CloseReason.PROTOCOL_ERROR,
@@ -46,8 +93,11 @@ final class EngineFilter implements EngineHandler {
         if (frame.getBody() instanceof Flow flow && flow.hasHandle()) {
             // When the session window reopens, protonj2 wakes all links only if the flow frame has no link handle.
             context.fireRead(envelopes.take(flow.copy().clearHandle().setEcho(false), frame.getChannel(), null));
+            // protonj2 keeps the credit in an int.
+            linkFlow = flow.setLinkCredit(Math.min(flow.getLinkCredit(), Integer.MAX_VALUE));
         }
         context.fireRead(frame);
+        linkFlow = null;
     }
 
     /** Whether the frame asks to resume a link, which protonj2 would silently ignore [AMQP 1.0 §2.6.13]. */
@@ -67,7 +117,13 @@ final class EngineFilter implements EngineHandler {
                     .disconnect(
                             CloseReason.PROTOCOL_ERROR,
                             "Invalid frame: " + close.getError().getDescription());
+        } else if (frame.getBody() instanceof End end && end.getError() != null) {
+            // protonj2 ends only the session for a handle in use, which must close the connection [AMQP 1.0 §2.7.3].
+            transport.disconnect(CloseReason.PROTOCOL_ERROR, end.getError());
         } else {
+            if (frame.getBody() instanceof Flow flow && flow.getLinkCredit() > Integer.MAX_VALUE) {
+                flow.setLinkCredit(0); // Negative: the client withdrew credit that transfers on their way had used.
+            }
             context.fireWrite(frame);
         }
     }

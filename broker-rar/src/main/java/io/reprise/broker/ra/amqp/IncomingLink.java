@@ -7,6 +7,7 @@ import io.reprise.broker.ra.wire.WireSettings;
 import java.io.ByteArrayOutputStream;
 import org.apache.qpid.protonj2.engine.IncomingDelivery;
 import org.apache.qpid.protonj2.engine.Receiver;
+import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.UnsignedLong;
 import org.apache.qpid.protonj2.types.messaging.Rejected;
 import org.apache.qpid.protonj2.types.transactions.TransactionalState;
@@ -20,13 +21,14 @@ import org.jspecify.annotations.Nullable;
 abstract class IncomingLink extends AmqpLink<Receiver> {
     private final WireSettings settings;
     private @Nullable ByteArrayOutputStream partial;
+    private @Nullable DeliveryState partialState;
     private int credit;
     private int unanswered;
 
     IncomingLink(AmqpConnection connection, Receiver proton) {
         super(connection, proton);
         settings = wire.context().settings();
-        proton.deliveryReadHandler(this::onTransfer);
+        proton.deliveryReadHandler(this::onTransfer).creditStateUpdateHandler(updated -> onFlow());
     }
 
     /** Handles a complete message by calling {@link #answer}, now or later, or by throwing a {@link BrokerException}. */
@@ -101,11 +103,19 @@ abstract class IncomingLink extends AmqpLink<Receiver> {
             partial = new ByteArrayOutputStream();
         }
         partial.writeBytes(bytes);
+        partialState = transfer.getRemoteState();
         if (!transfer.isPartial()) {
             byte[] whole = partial.toByteArray();
             dropPartial();
             complete(transfer, whole);
         }
+    }
+
+    /** Whether a part of a message has been sent in this transaction. */
+    final boolean hasPartial(Binary transactionId) {
+        return partial != null
+                && partialState instanceof TransactionalState state
+                && transactionId.equals(state.getTxnId());
     }
 
     private void dropPartial() {
@@ -133,9 +143,9 @@ abstract class IncomingLink extends AmqpLink<Receiver> {
         return reserved;
     }
 
-    /** A presettled transfer has no outcome, so its error closes the link. */
+    /** An error closes the link if the transfer is presettled, or its source cannot take a rejection [AMQP 1.0 §4.3]. */
     final void reject(IncomingDelivery transfer, ErrorCondition error) {
-        if (transfer.isRemotelySettled() && isActive()) {
+        if ((transfer.isRemotelySettled() || !Termini.supportsRejection(proton.getRemoteSource())) && isActive()) {
             fail(error);
         } else {
             answer(transfer, new Rejected(error));

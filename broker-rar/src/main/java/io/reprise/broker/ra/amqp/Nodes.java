@@ -110,7 +110,7 @@ final class Nodes {
             selector = ConsumerRequest.narrowSelector(
                     vpn, selector, "JMS_Reprise_Origin IS NULL OR JMS_Reprise_Origin <> '" + origin + "'");
         }
-        boolean durable = source.getDurable() != null && source.getDurable() != TerminusDurability.NONE;
+        boolean durable = Termini.isDurable(source);
         boolean shared = Termini.has(source.getCapabilities(), Termini.SHARED);
         String subscription = durable || shared ? subscriptionEndpoint(linkName, source.getCapabilities()) : "";
         return new ConsumerRequest(

@@ -59,7 +59,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
                 .setSenderSettleMode(presettled ? SenderSettleMode.SETTLED : proton.getRemoteSenderSettleMode())
                 .setReceiverSettleMode(proton.getRemoteReceiverSettleMode())
                 .setDeliveryTagGenerator(ProtonDeliveryTagGenerator.BUILTIN.SEQUENTIAL.createGenerator())
-                .creditStateUpdateHandler(updated -> resume())
+                .creditStateUpdateHandler(updated -> onFlow())
                 .open();
     }
 

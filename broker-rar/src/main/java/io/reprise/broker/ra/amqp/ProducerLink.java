@@ -34,7 +34,7 @@ final class ProducerLink extends IncomingLink {
     void bind() {
         if (target.isDynamic()) {
             Address node = createDynamicNode(target.getCapabilities());
-            target.setAddress(node.text());
+            target.setAddress(node.text()).setDynamicNodeProperties(Termini.DYNAMIC_NODE);
             topic = node.topic();
         } else if (target.getAddress() != null && !target.getAddress().isEmpty()) {
             topic = connection

@@ -74,8 +74,11 @@ record SaslLogin(WireConnection wire, FrameReader reader, Consumer<WireClient> l
                 refusal -> refuse(sasl, reasonFor(refusal), String.valueOf(refusal.getMessage())));
     }
 
+    /** An unavailable broker only closes the socket. Proton takes every SASL failure, even {@code sys-temp}, as final. */
     private void refuse(SaslServerContext sasl, CloseReason reason, String detail) {
-        sasl.sendOutcome(reason == CloseReason.UNAVAILABLE ? SaslOutcome.SASL_TEMP : SaslOutcome.SASL_AUTH, null);
+        if (reason != CloseReason.UNAVAILABLE) {
+            sasl.sendOutcome(SaslOutcome.SASL_AUTH, null);
+        }
         wire.disconnect(reason, detail);
     }
 }

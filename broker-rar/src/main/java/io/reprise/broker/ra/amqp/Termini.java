@@ -10,9 +10,14 @@ import java.util.Map;
 import org.apache.qpid.protonj2.types.DescribedType;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.UnknownDescribedType;
+import org.apache.qpid.protonj2.types.UnsignedInteger;
 import org.apache.qpid.protonj2.types.UnsignedLong;
+import org.apache.qpid.protonj2.types.messaging.DeleteOnClose;
+import org.apache.qpid.protonj2.types.messaging.Rejected;
 import org.apache.qpid.protonj2.types.messaging.Released;
 import org.apache.qpid.protonj2.types.messaging.Source;
+import org.apache.qpid.protonj2.types.messaging.TerminusDurability;
+import org.apache.qpid.protonj2.types.messaging.TerminusExpiryPolicy;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the capabilities and filters of sources and targets. */
@@ -21,8 +26,14 @@ final class Termini {
     static final Symbol GLOBAL = Symbol.valueOf("global");
     static final Symbol TOPIC = Symbol.valueOf("topic");
 
+    static final Symbol COPY = Symbol.valueOf("copy");
+
+    /** The properties of every dynamic node, whatever the client asked for [AMQP 1.0 §3.5.9]. */
+    static final Map<Symbol, Object> DYNAMIC_NODE =
+            Map.of(Symbol.valueOf("lifetime-policy"), DeleteOnClose.getInstance());
+
     private static final Symbol TEMPORARY_TOPIC = Symbol.valueOf("temporary-topic");
-    private static final Symbol COPY = Symbol.valueOf("copy");
+    private static final Symbol MOVE = Symbol.valueOf("move");
     private static final List<Object> SELECTOR =
             List.of(Symbol.valueOf("apache.org:selector-filter:string"), UnsignedLong.valueOf(0x0000468C_00000004L));
     private static final List<Object> NO_LOCAL =
@@ -52,15 +63,38 @@ final class Termini {
                 && address(source).queue();
     }
 
-    /** The source for the broker's attach, which lists only the filters in effect [AMQP 1.0 §3.5.3]. */
-    static Source withSupportedFilters(Source requested) {
-        Source source = requested.copy().setDefaultOutcome(Released.getInstance());
+    /** The source for the broker's attach, which states what is in effect instead of what was asked for [AMQP 1.0 §3.5.3]. */
+    static Source inEffect(Source requested) {
+        boolean queue = address(requested).queue();
+        Source source =
+                requested.copy().setDefaultOutcome(Released.getInstance()).setDistributionMode(queue ? MOVE : COPY);
         if (requested.getFilter() != null) {
             Map<Symbol, Object> filters = new LinkedHashMap<>(requested.getFilter());
-            filters.values().removeIf(filter -> !isFilter(filter, SELECTOR) && !isFilter(filter, NO_LOCAL));
+            filters.values().removeIf(filter -> !isFilter(filter, SELECTOR) && (queue || !isFilter(filter, NO_LOCAL)));
             source.setFilter(filters);
         }
-        return source;
+        return queue
+                ? source
+                : source.setExpiryPolicy(subscriptionExpiry(requested)).setTimeout(UnsignedInteger.ZERO);
+    }
+
+    /** A durable subscription outlives its link unless the client asks otherwise; {@code session-end} is merely the default. */
+    private static TerminusExpiryPolicy subscriptionExpiry(Source requested) {
+        boolean atDetach = requested.getExpiryPolicy() == TerminusExpiryPolicy.LINK_DETACH
+                && (requested.getTimeout() == null || requested.getTimeout().longValue() == 0);
+        return atDetach || !isDurable(requested) ? TerminusExpiryPolicy.LINK_DETACH : TerminusExpiryPolicy.NEVER;
+    }
+
+    static boolean isDurable(Source source) {
+        return source.getDurable() != null && source.getDurable() != TerminusDurability.NONE;
+    }
+
+    /** A source that lists no outcomes gets {@code rejected} too, because stock clients list none and expect it. */
+    static boolean supportsRejection(@Nullable Source source) {
+        return source == null
+                || source.getOutcomes() == null
+                || source.getOutcomes().length == 0
+                || has(source.getOutcomes(), Rejected.DESCRIPTOR_SYMBOL);
     }
 
     /** Returns the source's selector; empty if it has none. */

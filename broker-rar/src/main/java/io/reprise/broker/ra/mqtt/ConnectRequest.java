@@ -19,7 +19,7 @@ record ConnectRequest(
         String clientId,
         boolean assignedId,
         boolean cleanStart,
- boolean bridge,
+        boolean bridge,
         long expirySeconds,
         int keepAliveSeconds,
         int receiveMaximum,
@@ -50,7 +50,9 @@ record ConnectRequest(
         String clientId = given.isEmpty() ? "auto-" + UUID.randomUUID() : given;
         return new ConnectRequest(
                 clientId,
-                given.isEmpty(), clean, bridge,
+                given.isEmpty(),
+                clean,
+                bridge,
                 properties.number(SESSION_EXPIRY_INTERVAL, version5 || clean ? 0 : Long.MAX_VALUE),
                 connect.variableHeader().keepAliveTimeSeconds(),
                 (int) properties.number(RECEIVE_MAXIMUM, DEFAULT_RECEIVE_MAXIMUM),

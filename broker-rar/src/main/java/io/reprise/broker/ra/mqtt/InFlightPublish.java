@@ -60,7 +60,7 @@ final class InFlightPublish {
         flight.state = in.readByte() == 1 ? State.RELEASED : State.INTERRUPTED;
         flight.sequence = in.readVarLong();
         flight.stored = true;
- flight.holdsExpiry = flight.qos == 2 && flight.state == State.INTERRUPTED && !flight.message.isRetained();
+        flight.holdsExpiry = flight.qos == 2 && flight.state == State.INTERRUPTED && !flight.message.isRetained();
         return flight;
     }
 }

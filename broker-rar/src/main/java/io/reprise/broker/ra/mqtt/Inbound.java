@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Publishes a client's messages, and acknowledges them in order once they are stored. Used only on its session's executor. */
 final class Inbound {
-    
 
     private final SessionContext context;
     private final Client client;
@@ -33,8 +32,6 @@ final class Inbound {
 
     /** The QoS 2 packet ids that the client has not released. */
     private final Map<Integer, Receipt> receipts = new HashMap<>();
-
-    
 
     private enum Receipt {
         UNDECIDED,
@@ -84,14 +81,15 @@ final class Inbound {
                             ""));
             return;
         }
-        
+
         if (qos == 2) {
             receipts.put(id, Receipt.UNDECIDED);
         }
         try {
-            PendingOutcome outcome = topic.startsWith(ReplayCommand.RESERVED) && !topic.startsWith(ResponseTopics.PREFIX)
-                    ? replay(topic, qos, (byte[]) packet.payload())
-                    : submit(topic, packet, header);
+            PendingOutcome outcome =
+                    topic.startsWith(ReplayCommand.RESERVED) && !topic.startsWith(ResponseTopics.PREFIX)
+                            ? replay(topic, qos, (byte[]) packet.payload())
+                            : submit(topic, packet, header);
             whenSettled(outcome, packetBytes, refusal -> confirm(qos, id, refusal));
         } catch (BrokerException e) {
             if (e.code() == ErrorCode.OUTCOME_UNKNOWN) {
@@ -131,7 +129,9 @@ final class Inbound {
         if (qos == 2 && context.isPersistent()) {
             // The message and its packet id are stored in one commit. After a crash, a retransmission is therefore
             // recognised if and only if the message was stored.
-            context.store().fenced(unit).change(context.store().set(SessionStore.INBOUND + header.packetId(), SessionStore.PRESENT));
+            context.store()
+                    .fenced(unit)
+                    .change(context.store().set(SessionStore.INBOUND + header.packetId(), SessionStore.PRESENT));
         }
         return publisher.submit(unit);
     }
@@ -140,7 +140,8 @@ final class Inbound {
         MqttException.require(
                 topic.equals(ReplayCommand.TOPIC),
                 Reason.INVALID_TOPIC,
-                "Topics under " + ReplayCommand.RESERVED + " are reserved, except " + ReplayCommand.TOPIC + " and Response Topics");
+                "Topics under " + ReplayCommand.RESERVED + " are reserved, except " + ReplayCommand.TOPIC
+                        + " and Response Topics");
         MqttException.require(qos > 0, Reason.IMPLEMENTATION_SPECIFIC, "A replay must be requested at QoS 1 or 2");
         MqttException.require(
                 context.isPersistent(), Reason.IMPLEMENTATION_SPECIFIC, "A replay requires a persistent session");
@@ -153,8 +154,8 @@ final class Inbound {
         if (qos == 2 && refusal == null) {
             receipts.put(id, Receipt.STORED);
         } else if (qos == 2) {
- receipts.remove(id);
- }
+            receipts.remove(id);
+        }
         MqttMessageType type = qos == 1 ? MqttMessageType.PUBACK : MqttMessageType.PUBREC;
         if (refusal != null && (qos == 0 || !client.packets().version5())) {
             close.accept(refusal);
@@ -168,7 +169,7 @@ final class Inbound {
     /** Handles a PUBREL. The client may reuse the id after PUBCOMP, so its record is deleted first. */
     void release(int id, int packetBytes) {
         Receipt receipt = receipts.remove(id);
-        
+
         Runnable complete = () ->
                 reply(MqttMessageType.PUBCOMP, id, receipt == null ? Reason.PACKET_ID_NOT_FOUND : Reason.SUCCESS, "");
         if (receipt == null || !context.isPersistent()) {

@@ -111,7 +111,7 @@ final class MessageMapping {
             out.add(new StringProperty(CONTENT_TYPE, message.contentType()));
         }
         if (message.replyTo() != null) {
- out.add(new StringProperty(RESPONSE_TOPIC, ResponseTopics.encode(message.replyTo())));
+            out.add(new StringProperty(RESPONSE_TOPIC, ResponseTopics.encode(message.replyTo())));
         }
         byte[] correlation = CorrelationId.toBytes(message.correlationId());
         if (correlation != null && correlation.length <= MAX_FIELD_BYTES) {

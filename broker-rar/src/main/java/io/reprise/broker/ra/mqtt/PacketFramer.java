@@ -32,10 +32,10 @@ final class PacketFramer extends ByteToMessageDecoder {
     }
 
     boolean isBridge() {
- return syntax.isBridge();
- }
+        return syntax.isBridge();
+    }
 
- void stop() {
+    void stop() {
         stopped = true;
     }
 

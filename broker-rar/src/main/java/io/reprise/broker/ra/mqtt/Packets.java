@@ -53,8 +53,6 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
                 properties.number(REQUEST_PROBLEM_INFORMATION, 1) == 1);
     }
 
-    
-
     /** Returns the effective keep-alive time. Only version 5 lets the broker shorten it [MQTT-3.2.2-21]. */
     int keepAliveSeconds(ConnectRequest request, WireSettings settings) {
         int wanted = request.keepAliveSeconds();

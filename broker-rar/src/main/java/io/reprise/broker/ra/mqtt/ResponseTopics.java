@@ -22,10 +22,14 @@ final class ResponseTopics {
         if (!name.startsWith(PREFIX)) {
             return TopicName.of(name);
         }
-        TopicName topic = TopicName.of(
-                name.substring(PREFIX.length()).replace("%2B", "+").replace("%23", "#").replace("%25", "%"));
+        TopicName topic = TopicName.of(name.substring(PREFIX.length())
+                .replace("%2B", "+")
+                .replace("%23", "#")
+                .replace("%25", "%"));
         MqttException.require(
-                encode(topic).equals(name), Reason.INVALID_TOPIC, "A topic under " + PREFIX + " must be the Response Topic of a request");
+                encode(topic).equals(name),
+                Reason.INVALID_TOPIC,
+                "A topic under " + PREFIX + " must be the Response Topic of a request");
         return topic;
     }
 }

@@ -79,7 +79,8 @@ final class Session implements Executor {
                         session.receive(packet, packetBytes);
                     } catch (MqttException illegal) {
                         // The earlier publishes are acknowledged first, or the client would send them again.
-                        commands.addFirst(new Command(ConnectedSession::isPublishing, false, () -> session.close(illegal)));
+                        commands.addFirst(
+                                new Command(ConnectedSession::isPublishing, false, () -> session.close(illegal)));
                     }
                 })));
         wake();

@@ -141,7 +141,8 @@ final class Subscriptions {
         };
         boolean bridge = client.request().bridge();
         boolean noLocal = options.isNoLocal() || (bridge && !filter.isShared());
-        return new Granted(new Subscription(filter, qos, noLocal, options.isRetainAsPublished() || bridge, identifier),
+        return new Granted(
+                new Subscription(filter, qos, noLocal, options.isRetainAsPublished() || bridge, identifier),
                 wantsRetained && !filter.isShared());
     }
 

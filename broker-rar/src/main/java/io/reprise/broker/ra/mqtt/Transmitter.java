@@ -220,7 +220,7 @@ final class Transmitter {
     }
 
     private void finish(InFlightPublish flight) {
- endExpiryHold(flight);
+        endExpiryHold(flight);
         inFlight.remove(flight.packetId);
         if (flight.stored) {
             unit.change(context.store().remove(flight.key()));

@@ -97,7 +97,8 @@ final class Listener {
     }
 
     private ListenerView onPort(int port) {
-        return new ListenerView(configured.protocol(), configured.tls(), configured.webSocket(), configured.address(), port);
+        return new ListenerView(
+                configured.protocol(), configured.tls(), configured.webSocket(), configured.address(), port);
     }
 
     void close() {

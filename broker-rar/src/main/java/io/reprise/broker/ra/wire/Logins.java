@@ -49,7 +49,8 @@ final class Logins {
     private ClientIdentity authenticate(String user, @Nullable String password, String address) {
         if (!user.isEmpty()) {
             Credentials credentials = broker.shared(Credentials.class, Credentials::new);
-            ClientIdentity known = throttle.check(user, password == null ? "" : password, address, () -> credentials.login(user, password));
+            ClientIdentity known = throttle.check(
+                    user, password == null ? "" : password, address, () -> credentials.login(user, password));
             return new ClientIdentity(known.username(), address, known.administrator());
         }
         if (anonymousUsername.isEmpty()) {

@@ -60,8 +60,10 @@ final class WebSocketStream extends ChannelDuplexHandler {
         try {
             if (frame instanceof TextWebSocketFrame) {
                 throw new DecoderException("WebSocket frames must be binary, not text");
-            } else if (frame instanceof PingWebSocketFrame ping && context.channel().isWritable()) {
-                // Only the latest ping needs an answer [RFC 6455 §5.5.3], so none is queued for a client that does not read.
+            } else if (frame instanceof PingWebSocketFrame ping
+                    && context.channel().isWritable()) {
+                // Only the latest ping needs an answer [RFC 6455 §5.5.3], so none is queued for a client that does not
+                // read.
                 context.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
             } else if (frame instanceof CloseWebSocketFrame) {
                 closeReceived = true;
@@ -87,7 +89,8 @@ final class WebSocketStream extends ChannelDuplexHandler {
 
     @Override
     public void write(ChannelHandlerContext context, Object data, ChannelPromise promise) {
-        context.write(data instanceof ByteBuf bytes && bytes.isReadable() ? new BinaryWebSocketFrame(bytes) : data, promise);
+        context.write(
+                data instanceof ByteBuf bytes && bytes.isReadable() ? new BinaryWebSocketFrame(bytes) : data, promise);
     }
 
     @Override

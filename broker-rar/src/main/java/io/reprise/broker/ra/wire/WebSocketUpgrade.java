@@ -42,11 +42,12 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
 
     static void install(WireConnection wire, ListenerView listener) {
         // Browsers send all cookies of the host, whatever its port.
-        HttpDecoderConfig limits =
-                new HttpDecoderConfig().setMaxHeaderSize(wire.context().settings().maxLoginBytes());
+        HttpDecoderConfig limits = new HttpDecoderConfig()
+                .setMaxHeaderSize(wire.context().settings().maxLoginBytes());
         wire.channel()
                 .pipeline()
-                .addLast(new HttpServerCodec(limits), new HttpObjectAggregator(0), new WebSocketUpgrade(wire, listener));
+                .addLast(
+                        new HttpServerCodec(limits), new HttpObjectAggregator(0), new WebSocketUpgrade(wire, listener));
     }
 
     @Override
@@ -57,7 +58,8 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
         if (!wire.isOpen()) {
             return;
         }
-        if (request.decoderResult().isFailure() || !VERSION.equals(headers.get(HttpHeaderNames.SEC_WEBSOCKET_VERSION))) {
+        if (request.decoderResult().isFailure()
+                || !VERSION.equals(headers.get(HttpHeaderNames.SEC_WEBSOCKET_VERSION))) {
             refuse(HttpResponseStatus.UPGRADE_REQUIRED, "This port requires a WebSocket of version " + VERSION);
         } else if (origin != null && !isAllowed(origin, headers)) {
             refuse(HttpResponseStatus.FORBIDDEN, AllowedOrigins.refusal(origin));
@@ -76,12 +78,14 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
     }
 
     private void upgrade(ChannelHandlerContext context, FullHttpRequest request, String subprotocol) {
-        WebSocketServerHandshaker handshaker = new WebSocketServerHandshaker13(null, subprotocol, WebSocketDecoderConfig.newBuilder().build()) {
-            @Override
-            protected WebSocketFrameDecoder newWebsocketDecoder() {
-                return WebSocketStream.newDecoder(wire);
-            }
-        };
+        WebSocketServerHandshaker handshaker =
+                new WebSocketServerHandshaker13(
+                        null, subprotocol, WebSocketDecoderConfig.newBuilder().build()) {
+                    @Override
+                    protected WebSocketFrameDecoder newWebsocketDecoder() {
+                        return WebSocketStream.newDecoder(wire);
+                    }
+                };
         try {
             handshaker.handshake(context.channel(), request);
             context.pipeline().replace(this, null, new WebSocketStream());
@@ -102,6 +106,7 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
                 .set(HttpHeaderNames.SEC_WEBSOCKET_VERSION, VERSION);
         wire.channel().write(response);
         wire.disconnect(
-                status.equals(HttpResponseStatus.FORBIDDEN) ? CloseReason.LOGIN_REFUSED : CloseReason.PROTOCOL_ERROR, text);
+                status.equals(HttpResponseStatus.FORBIDDEN) ? CloseReason.LOGIN_REFUSED : CloseReason.PROTOCOL_ERROR,
+                text);
     }
 }

@@ -17,8 +17,8 @@ final class WireKeys {
             port(Protocol.AMQP, true, 5671),
             port(Protocol.MQTT, false, 1883),
             port(Protocol.MQTT, true, 8883),
- port(Protocol.MQTT, false, true, 8083),
- port(Protocol.MQTT, true, true, 8084));
+            port(Protocol.MQTT, false, true, 8083),
+            port(Protocol.MQTT, true, true, 8084));
     static final Attribute<String> ADDRESS = text("address", "127.0.0.1", "Address to listen on; `0.0.0.0` for all.");
     static final Attribute<Boolean> ALLOW_PLAIN_TEXT =
             flag("allowPlainText", "Allows listeners without TLS on an address other than loopback.");
@@ -30,7 +30,12 @@ final class WireKeys {
             number("maxConnections", 1, 1_000_000, "", 10_000, "Open sockets on all listeners together.");
     static final Attribute<Long> LOGIN_TIMEOUT = number(
             "loginTimeout", 10, 600_000, "ms", 10_000, "Time from connecting to the end of the protocol's handshake.");
-    static final Attribute<Long> LOGIN_BLOCK_TIME = number("loginBlockTime", 0, 86_400, "s", 1_860,
+    static final Attribute<Long> LOGIN_BLOCK_TIME = number(
+            "loginBlockTime",
+            0,
+            86_400,
+            "s",
+            1_860,
             "How long failed logins are remembered, and a client that repeats them is refused. 0 turns this off.");
     static final Attribute<Long> MAX_LOGIN_SIZE =
             number("maxLoginSize", 1, 65_536, "KiB", 64, "Data that a client may send before it has logged in.");
@@ -85,7 +90,8 @@ final class WireKeys {
             604_800,
             "Longest time for which an offline MQTT session is kept.");
 
-    record Port(Protocol protocol, boolean tls, boolean webSocket, Attribute<Boolean> enabled, Attribute<Long> number) {}
+    record Port(
+            Protocol protocol, boolean tls, boolean webSocket, Attribute<Boolean> enabled, Attribute<Long> number) {}
 
     private WireKeys() {}
 
@@ -95,10 +101,14 @@ final class WireKeys {
 
     private static Port port(Protocol protocol, boolean tls, boolean webSocket, int defaultValue) {
         String scheme = new ListenerView(protocol, tls, webSocket, "", defaultValue).scheme();
-        return new Port(protocol, tls, webSocket,
+        return new Port(
+                protocol,
+                tls,
+                webSocket,
                 flag(
                         scheme + ".enabled",
-                        "Opens the " + protocol + (webSocket ? " over WebSocket" : "") + " listener " + (tls ? "with" : "without") + " TLS."),
+                        "Opens the " + protocol + (webSocket ? " over WebSocket" : "") + " listener "
+                                + (tls ? "with" : "without") + " TLS."),
                 number(
                         scheme + ".port",
                         0,

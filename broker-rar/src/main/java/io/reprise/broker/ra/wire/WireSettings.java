@@ -18,13 +18,14 @@ public final class WireSettings {
     private final AllowedOrigins allowedOrigins;
 
     private WireSettings(AttributeValues values, AllowedOrigins allowedOrigins) {
- this.values = values;
- this.allowedOrigins = allowedOrigins;
+        this.values = values;
+        this.allowedOrigins = allowedOrigins;
     }
 
     /** Reads {@code reprise.wire.*} and the allowed origins. Throws {@code INVALID_PARAMETER}, naming each unknown name and bad value. */
     public static WireSettings read(Map<?, ?> properties) {
-        WireSettings settings = new WireSettings(WireKeys.ALL.readProperties(WireKeys.PREFIX, properties), AllowedOrigins.read(properties));
+        WireSettings settings = new WireSettings(
+                WireKeys.ALL.readProperties(WireKeys.PREFIX, properties), AllowedOrigins.read(properties));
         settings.listeners().forEach(settings::requireSecure);
         return settings;
     }
@@ -58,7 +59,11 @@ public final class WireSettings {
         return WireKeys.PORTS.stream()
                 .filter(port -> values.get(port.enabled()))
                 .map(port -> new ListenerView(
-                        port.protocol(), port.tls(), port.webSocket(), address().getHostAddress(), number(port.number())))
+                        port.protocol(),
+                        port.tls(),
+                        port.webSocket(),
+                        address().getHostAddress(),
+                        number(port.number())))
                 .toList();
     }
 

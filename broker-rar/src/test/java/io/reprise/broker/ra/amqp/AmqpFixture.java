@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.JmsQueue;
 import org.apache.qpid.protonj2.types.transport.Open;
@@ -46,6 +47,7 @@ abstract class AmqpFixture {
     final InMemoryBroker broker = InMemoryBroker.start();
     final WireRegistry registry = broker.broker().shared(WireRegistry.class, WireRegistry::new);
     final AtomicBoolean suspended = new AtomicBoolean();
+    final AtomicInteger realmFailures = new AtomicInteger();
     final JmsQueue orders = createQueue("orders", Map.of());
     private final Map<String, Object> settings =
             new HashMap<>(Map.of("reprise.wire.amqp.enabled", true, "reprise.wire.amqp.port", 0));
@@ -74,10 +76,13 @@ abstract class AmqpFixture {
 
     WireServer server() {
         if (server == null) {
-            broker.broker()
-                    .shared(Credentials.class, Credentials::new)
-                    .setCheck((user, password) ->
-                            password.equals("secret") ? Optional.of(ClientIdentity.inServer(user)) : Optional.empty());
+            broker.broker().shared(Credentials.class, Credentials::new).setCheck((user, password) -> {
+                if (password.equals("secret")) {
+                    return Optional.of(ClientIdentity.inServer(user));
+                }
+                realmFailures.incrementAndGet();
+                return Optional.empty();
+            });
             WireHost host = new WireHost(
                     Thread::new,
                     portOffset,

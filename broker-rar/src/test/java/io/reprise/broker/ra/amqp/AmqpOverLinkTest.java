@@ -16,4 +16,7 @@ class AmqpOverLinkTest {
 
     @Nested
     class LinkProtocolSuite extends LinkProtocolTest {}
+
+    @Nested
+    class ConformanceSuite extends ConformanceTest {}
 }

@@ -47,7 +47,7 @@ class LinkProtocolTest extends AmqpFixture {
                 Arguments.of(Released.getInstance(), 1),
                 Arguments.of(new Modified(), 1),
                 Arguments.of(new Modified(true, false), 2),
-                Arguments.of(new Modified(true, true), 1));
+                Arguments.of(new Modified(false, true), 1));
     }
 
     @ParameterizedTest

@@ -22,10 +22,12 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityRuntimeException;
 import jakarta.jms.Topic;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import org.apache.qpid.protonj2.types.security.SaslCode;
+import org.apache.qpid.protonj2.types.transport.AMQPHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,9 +101,11 @@ final class ListenerAccessTest extends AmqpFixture {
     }
 
     @Test
-    void aSuspendedServerIsUnavailableEvenToAWrongPassword() throws IOException {
+    void aSuspendedServerClosesTheSocketWithoutASaslOutcome() throws IOException {
         suspended.set(true);
-        assertThat(socket().login("alice", "wrong")).isEqualTo(SaslCode.SYS_TEMP);
+        assertThatThrownBy(() -> socket().login("alice", "wrong")).isInstanceOf(EOFException.class);
+        assertThat(socket().write(AMQPHeader.getAMQPHeader().toArray()).header())
+                .isEmpty();
 
         suspended.set(false);
         assertThat(socket().login("alice", "secret")).isEqualTo(SaslCode.OK);
@@ -131,5 +135,27 @@ final class ListenerAccessTest extends AmqpFixture {
         until(() -> server().listener(Protocol.AMQP).isPresent());
 
         assertThat(alarms.isActive(AlarmCode.LISTENER_DOWN, "default", "amqp")).isFalse();
+    }
+
+    @Test
+    void aDeviceThatRepeatsAWrongPasswordLocksNobodyOut() throws IOException {
+        for (int attempt = 0; attempt < 11; attempt++) {
+            assertThat(socket().login("alice", "stale")).isEqualTo(SaslCode.AUTH);
+        }
+
+        assertThat(realmFailures).hasValueLessThan(10);
+        assertThat(socket().login("alice", "secret")).isEqualTo(SaslCode.OK);
+    }
+
+    @Test
+    void anAddressThatGuessesPasswordsIsBlockedBeforeTheRealmLocksTheUserOut() throws IOException {
+        for (int attempt = 0; attempt < 11; attempt++) {
+            assertThat(socket().login("vpn:v" + attempt + ":alice", "guess" + attempt))
+                    .isEqualTo(SaslCode.AUTH);
+        }
+
+        assertThat(realmFailures).hasValueLessThan(10);
+        assertThat(socket().login("alice", "secret")).isEqualTo(SaslCode.AUTH);
+        assertThat(socket().login("bob", "secret")).isEqualTo(SaslCode.OK);
     }
 }

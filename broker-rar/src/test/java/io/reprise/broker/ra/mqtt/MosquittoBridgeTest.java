@@ -31,7 +31,10 @@ class MosquittoBridgeTest extends MqttFixture {
         int edgePort = freePort();
         Process mosquitto = startMosquitto(edgePort, option);
         try {
-            eventually(() -> sessions().find(VPN, "edge").filter(bridge -> !bridge.subscriptions().isEmpty()).isPresent());
+            eventually(() -> sessions()
+                    .find(VPN, "edge")
+                    .filter(bridge -> !bridge.subscriptions().isEmpty())
+                    .isPresent());
             try (MqttPeer edge = new MqttPeer(edgePort, 5)) {
                 edge.connect("device", "any", "any", CLEAN, "", "");
                 exchange(edge, clean("central"));
@@ -52,7 +55,9 @@ class MosquittoBridgeTest extends MqttFixture {
         for (int id = 1; id <= BURST; id++) {
             assertThat(edge.reply()).hasToString("PUBACK");
         }
-        List<String> burst = IntStream.rangeClosed(1, BURST).mapToObj(id -> "x/up q1 retain " + id).toList();
+        List<String> burst = IntStream.rangeClosed(1, BURST)
+                .mapToObj(id -> "x/up q1 retain " + id)
+                .toList();
         assertThat(central.receive(BURST)).isEqualTo(burst);
         assertThat(edge.receive(BURST)).isEqualTo(burst);
 
@@ -70,7 +75,8 @@ class MosquittoBridgeTest extends MqttFixture {
     }
 
     private Process startMosquitto(int edgePort, String option) throws IOException {
-        Path configuration = Files.writeString(folder.resolve("mosquitto.conf"), """
+        Path configuration = Files.writeString(
+                folder.resolve("mosquitto.conf"), """
                 listener %d 127.0.0.1
                 allow_anonymous true
                 max_queued_messages 10000

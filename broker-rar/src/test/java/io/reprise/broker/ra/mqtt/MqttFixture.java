@@ -45,14 +45,19 @@ abstract class MqttFixture {
     /** Moves the engine's clock ahead. */
     final AtomicLong skippedMillis = new AtomicLong();
 
-    InMemoryBroker engine = InMemoryBroker.start(() -> Instant.now().plusMillis(skippedMillis.get()), UnaryOperator.identity());
+    InMemoryBroker engine =
+            InMemoryBroker.start(() -> Instant.now().plusMillis(skippedMillis.get()), UnaryOperator.identity());
     private WireServer server = listen(engine.broker());
 
     private static WireServer listen(BrokerSpi broker) {
         broker.shared(Credentials.class, Credentials::new)
                 .setCheck((user, password) ->
                         Optional.of(ClientIdentity.inServer(user)).filter(known -> password.equals("secret")));
-        Map<String, String> settings = Map.of("reprise.wire.amqp.enabled", "true", "reprise.wire.amqp.port", "0",
+        Map<String, String> settings = Map.of(
+                "reprise.wire.amqp.enabled",
+                "true",
+                "reprise.wire.amqp.port",
+                "0",
                 "reprise.wire.mqtt.enabled",
                 "true",
                 "reprise.wire.mqtt.port",

@@ -40,7 +40,9 @@ class StockClientTest extends MqttFixture {
         publisher.startPublish("burst", 1, 0, 1_001, "", "1001");
         publisher.flush();
         assertThat(subscriber.receive(1_001))
-                .isEqualTo(IntStream.rangeClosed(1, 1_001).mapToObj(id -> "burst q1 " + id).toList());
+                .isEqualTo(IntStream.rangeClosed(1, 1_001)
+                        .mapToObj(id -> "burst q1 " + id)
+                        .toList());
     }
 
     @Test
@@ -113,7 +115,7 @@ class StockClientTest extends MqttFixture {
             subscriber.disconnect();
         }
         skippedMillis.set(601_000);
- eventually(() -> queueOf("a").spooledMsgCount() < 2);
+        eventually(() -> queueOf("a").spooledMsgCount() < 2);
 
         MqttPeer resumed = persistent("a");
         Packet again = resumed.receive();

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the throttle against a model of WildFly's lock-out: ten failures without a success or a pause of 30 minutes. */
 class LoginThrottleTest {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private LoginThrottle throttle = new LoginThrottle(WireSettings.read(Map.of()).loginBlockTime(), () -> now);
+    private LoginThrottle throttle =
+            new LoginThrottle(WireSettings.read(Map.of()).loginBlockTime(), () -> now);
     private String validPassword = "secret";
     private Instant lastFailure = Instant.EPOCH;
     private int failures;
@@ -46,7 +47,8 @@ class LoginThrottleTest {
     @CsvSource({"1, 1, 5", "1, 50, 5", "4, 1, 5", "9999, 1, 5", "9999, 1, 1700", "1, 1, 1700"})
     void aStalePasswordOrOneAddressNeverReachesTheLockOut(int passwords, int addresses, int pauseSeconds) {
         for (int attempt = 0; attempt < 2_000; attempt++) {
-            assertThat(login("wrong" + attempt % passwords, "10.0.0." + attempt % addresses)).isFalse();
+            assertThat(login("wrong" + attempt % passwords, "10.0.0." + attempt % addresses))
+                    .isFalse();
             now = now.plusSeconds(pauseSeconds);
         }
 

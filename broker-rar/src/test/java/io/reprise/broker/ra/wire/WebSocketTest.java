@@ -34,14 +34,19 @@ class WebSocketTest {
     private final WireServer server = WireProtocols.start(
             engine.broker(),
             WireSettings.read(Map.of(
-                    "reprise.wire.ws.enabled", true,
-                    "reprise.wire.ws.port", 0,
-                    "reprise.wire.anonymousUsername", "guest",
-                    "reprise.wire.bufferSize", 1,
-                    "reprise.web.allowedOrigins", "https://shop.example")),
+                    "reprise.wire.ws.enabled",
+                    true,
+                    "reprise.wire.ws.port",
+                    0,
+                    "reprise.wire.anonymousUsername",
+                    "guest",
+                    "reprise.wire.bufferSize",
+                    1,
+                    "reprise.web.allowedOrigins",
+                    "https://shop.example")),
             WireHost.plain(Thread::new));
-    private final Socket socket =
-            new Socket(InetAddress.getLoopbackAddress(), registry.listeners().get(0).port());
+    private final Socket socket = new Socket(
+            InetAddress.getLoopbackAddress(), registry.listeners().get(0).port());
     private final DataInputStream in = new DataInputStream(socket.getInputStream());
 
     WebSocketTest() throws IOException {
@@ -120,8 +125,11 @@ class WebSocketTest {
         // SUBSCRIBE to "t" in two fragments around a ping, then PUBLISH in the second fragment and a further frame.
         send(frame(0x02, "8206 0001") + frame(0x89, "07") + frame(0x80, "000174 00 3004") + frame(BINARY, "000174 78"));
 
-        assertThat(List.of(receive(), receive(), receive())).containsExactly("8a 07", "82 9003000100", "82 300400017478");
-        assertThat(registry.connections()).singleElement().matches(each -> each.listener().scheme().equals("ws"));
+        assertThat(List.of(receive(), receive(), receive()))
+                .containsExactly("8a 07", "82 9003000100", "82 300400017478");
+        assertThat(registry.connections())
+                .singleElement()
+                .matches(each -> each.listener().scheme().equals("ws"));
     }
 
     @ParameterizedTest

@@ -35,8 +35,12 @@ public record WebSettings(
 
     private static final Attribute<String> ALLOWED_TARGETS =
             ALL.declare(AllowedTargets.NAME, ANY_TEXT, "", "", "Hosts and address ranges that webhooks may post to.");
-    private static final Attribute<String> ALLOWED_ORIGINS =
-            ALL.declare(AllowedOrigins.NAME, ANY_TEXT, "", "", "Other origins whose pages may call the API, or use MQTT over WebSocket.");
+    private static final Attribute<String> ALLOWED_ORIGINS = ALL.declare(
+            AllowedOrigins.NAME,
+            ANY_TEXT,
+            "",
+            "",
+            "Other origins whose pages may call the API, or use MQTT over WebSocket.");
 
     private static final Attribute<Boolean> SEMP_AT_ROOT = ALL.declare(
             "reprise.web.sempAtRoot", new AttributeType.Flag(), "", true, "Also serves `/SEMP/v2` at the root.");

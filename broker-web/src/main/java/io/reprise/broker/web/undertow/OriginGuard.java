@@ -19,7 +19,9 @@ record OriginGuard(AllowedOrigins allowed, HttpHandler next) implements HttpHand
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
         String origin = exchange.getRequestHeaders().getFirst(Headers.ORIGIN);
-        boolean foreign = origin != null && !new BrowserRequest(exchange.getRequestHeaders()::getFirst, exchange.isSecure()).isSameOrigin(origin);
+        boolean foreign = origin != null
+                && !new BrowserRequest(exchange.getRequestHeaders()::getFirst, exchange.isSecure())
+                        .isSameOrigin(origin);
         if (foreign) {
             // A page on another port or subdomain is same-site, so the browser sends the console's session cookie.
             exchange.getRequestHeaders().remove(Headers.COOKIE);
@@ -29,10 +31,7 @@ record OriginGuard(AllowedOrigins allowed, HttpHandler next) implements HttpHand
         } else if (!foreign) {
             next.handleRequest(exchange);
         } else {
-            HandlerErrors.send(
-                    exchange,
-                    ErrorCode.ACCESS_DENIED,
-                    AllowedOrigins.refusal(origin));
+            HandlerErrors.send(exchange, ErrorCode.ACCESS_DENIED, AllowedOrigins.refusal(origin));
         }
     }
 

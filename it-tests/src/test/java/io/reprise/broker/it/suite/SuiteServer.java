@@ -22,8 +22,8 @@ public final class SuiteServer {
                 .withDatabase(schema.jdbcUrl() + "?" + ServerSettings.JDBC_OPTIONS, schema.user(), schema.password())
                 .withJavaOptions(JavaProcess.serverOptions())
                 .withProperties(Listeners.onFreePort("mqtt"))
-.withProperties(Listeners.onFreePort("ws"))
-.withProperty("reprise.web.allowedOrigins", "http://dashboard.localhost")
+                .withProperties(Listeners.onFreePort("ws"))
+                .withProperty("reprise.web.allowedOrigins", "http://dashboard.localhost")
                 .withProperty("reprise.web.push.allowedTargets", "127.0.0.1")
                 // Recovery otherwise waits 20 seconds before it rolls back a branch that has no commit record.
                 .withProperty("JTAEnvironmentBean.orphanSafetyInterval", "3000")

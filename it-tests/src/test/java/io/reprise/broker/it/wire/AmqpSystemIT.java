@@ -122,7 +122,9 @@ class AmqpSystemIT extends AmqpSuite {
             SharedBroker.management().call(Operations.createOperation("suspend"));
 
             assertThat(failure.get()).contains("suspended", "amqp:connection:forced");
-            assertThatThrownBy(factory::createConnection).isInstanceOf(JMSException.class).isNotInstanceOf(JMSSecurityException.class);
+            assertThatThrownBy(factory::createConnection)
+                    .isInstanceOf(JMSException.class)
+                    .isNotInstanceOf(JMSSecurityException.class);
         } finally {
             SharedBroker.management().call(Operations.createOperation("resume"));
         }
@@ -133,7 +135,7 @@ class AmqpSystemIT extends AmqpSuite {
     void theTlsListenersOpenOnceTheirElytronContextExists() throws Exception {
         Map<String, String> properties = new HashMap<>(Listeners.onFreePort("amqps"));
         properties.putAll(Listeners.onFreePort("mqtts"));
- properties.putAll(Listeners.onFreePort("wss"));
+        properties.putAll(Listeners.onFreePort("wss"));
         properties.put("reprise.wire.sslContext", "amqp");
         properties.forEach((name, value) -> add(Map.of("value", value), "system-property", name));
         try (JMSContext before = factory("amqp", "").createContext()) {
@@ -161,8 +163,8 @@ class AmqpSystemIT extends AmqpSuite {
             SharedBroker.client().subscribe("amqp.tls", "secure/topic");
             publishOverMqtts(store, "secure/topic", "hello");
             assertThat(text(consumer)).isEqualTo("hello");
- publishOverWss(store, "secure/topic", "from a page");
- assertThat(text(consumer)).isEqualTo("from a page");
+            publishOverWss(store, "secure/topic", "from a page");
+            assertThat(text(consumer)).isEqualTo("from a page");
         }
         JmsConnectionFactory plainText =
                 new JmsConnectionFactory("amqp://" + Listeners.uri("amqps").getAuthority());
@@ -211,7 +213,10 @@ class AmqpSystemIT extends AmqpSuite {
                 .get();
         String credentials = MqttPeer.text(USER) + MqttPeer.text(SuiteUsers.password(USER));
         String packets = packet("10", MqttPeer.text("MQTT") + "05c2000000" + MqttPeer.text("page") + credentials)
-                + packet("32", MqttPeer.text(topic) + "0001020101" + MqttPeer.text(text).substring(4))
+                + packet(
+                        "32",
+                        MqttPeer.text(topic) + "0001020101"
+                                + MqttPeer.text(text).substring(4))
                 + packet("e0", "");
         socket.sendBinary(ByteBuffer.wrap(HexFormat.of().parseHex(packets)), true);
         assertThat(closed.get(1, TimeUnit.MINUTES)).isEqualTo(WebSocket.NORMAL_CLOSURE);

@@ -33,7 +33,8 @@ enum Command {
     LOCK,
     UNLOCK,
     TERM,
-    CHANGE_QUEUE;
+    CHANGE_QUEUE,
+    ANNOTATE;
 
     private static final Command[] ALL = values();
 

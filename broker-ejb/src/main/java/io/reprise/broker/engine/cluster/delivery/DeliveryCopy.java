@@ -8,14 +8,16 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 
 /** A delivery at the consumer's node. The VPN's owner identifies it by its handle, and this JVM by its token. Immutable. */
-final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
+final class DeliveryCopy extends MessageCopy implements LinkedDelivery, AnnotatedDelivery {
     private final LinkedSession session;
     private final long token;
     private final long handle;
     private final int replay;
     private final boolean doubted;
+    private final byte[] annotations;
 
     DeliveryCopy(LinkedSession session, long token, WireReader in) {
         super(in);
@@ -24,6 +26,7 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
         handle = in.readVarLong();
         replay = in.readVarInt();
         doubted = Codecs.FLAG.read(in);
+        annotations = in.readBytes();
     }
 
     private DeliveryCopy(DeliveryCopy original) {
@@ -33,11 +36,14 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
         handle = original.handle;
         replay = original.replay;
         doubted = original.doubted;
+        annotations = original.annotations;
     }
 
     static WireWriter writeDelivery(WireWriter out, Delivery delivery) {
         write(out, delivery).writeVarLong(delivery.token()).writeVarInt(delivery.replay());
-        return Codecs.FLAG.write(out, delivery.doubted());
+        return Codecs.FLAG
+                .write(out, delivery.doubted())
+                .writeBytes(delivery instanceof AnnotatedDelivery annotated ? annotated.annotations() : new byte[0]);
     }
 
     @Override
@@ -68,6 +74,16 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
     @Override
     public DeliveryCopy withoutContent() {
         return new DeliveryCopy(this);
+    }
+
+    @Override
+    public byte[] annotations() {
+        return annotations;
+    }
+
+    @Override
+    public void annotate(byte[] replacement) {
+        session.owner.send(Command.ANNOTATE.to(handle).writeBytes(replacement));
     }
 
     @Override

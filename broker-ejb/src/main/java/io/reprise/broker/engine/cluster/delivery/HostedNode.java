@@ -19,6 +19,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Map;
@@ -65,6 +66,10 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
                 sessionOf(id)
                         .map(session -> session.find(id))
                         .ifPresent(delivery -> delivery.recordFailure(Codecs.FAILURE.read(frame)));
+            case ANNOTATE ->
+                sessionOf(id)
+                        .map(session -> session.find(id) instanceof AnnotatedDelivery delivery ? delivery : null)
+                        .ifPresent(delivery -> delivery.annotate(frame.readBytes()));
             case OPEN_SESSION -> openSession(flows.require(id), frame.readVarLong());
             case ATTACH -> flows.find(id).ifPresent(flow -> attach(flow, frame.readVarLong(), frame.readVarLong()));
             case END_CONNECTION ->

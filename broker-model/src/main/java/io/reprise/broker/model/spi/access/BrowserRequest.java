@@ -30,10 +30,7 @@ public record BrowserRequest(Function<String, @Nullable String> headers, boolean
         String scheme = normalized.startsWith("https:") || isHttps() ? "https://" : "http://";
         String port = first("X-Forwarded-Port");
         Matcher forwarded = FORWARDED_HOST.matcher(first("Forwarded"));
-        return Stream.of(
-                        first("Host"),
-                        first("X-Forwarded-Host"),
-                        forwarded.find() ? forwarded.group(1) : "")
+        return Stream.of(first("Host"), first("X-Forwarded-Host"), forwarded.find() ? forwarded.group(1) : "")
                 .filter(host -> !host.isEmpty())
                 .flatMap(host -> Stream.of(scheme + host, scheme + host + ":" + port))
                 .map(AllowedOrigins::normalize)

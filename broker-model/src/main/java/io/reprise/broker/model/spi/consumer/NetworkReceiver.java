@@ -87,11 +87,16 @@ public final class NetworkReceiver extends CreditReceiver {
      * @return the delivery without its content; null if it needs no settlement
      */
     public @Nullable Delivery apply(long token, DeliveryAction action) {
-        Delivery delivery = remote == null ? null : remote.find(token);
+        Delivery delivery = find(token);
         if (delivery != null) {
             session.apply(delivery, action);
         }
         return delivery;
+    }
+
+    /** Returns an unsettled delivery without its content, or null. */
+    public @Nullable Delivery find(long token) {
+        return remote == null ? null : remote.find(token);
     }
 
     @Override

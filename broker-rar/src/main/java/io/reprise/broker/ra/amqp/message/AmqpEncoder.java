@@ -39,12 +39,14 @@ public final class AmqpEncoder {
 
     private final StoredMessage stored;
     private final Message message;
+    private final Modifications modifications;
     private final ProtonBuffer out;
     private final EncoderState state = ENCODER.newEncoderState();
 
     private AmqpEncoder(StoredMessage stored) {
         this.stored = stored;
         message = stored.message();
+        modifications = Modifications.of(stored);
         out = new ProtonByteArrayBuffer(message.sizeBytes() + 512);
     }
 
@@ -56,7 +58,8 @@ public final class AmqpEncoder {
         if (envelope == null) {
             encoder.writeConverted();
         } else {
-            encoder.writeOriginal(envelope);
+            encoder.writeOriginal(envelope.withoutAnnotations(
+                    encoder.modifications.annotations().keySet()));
         }
         return encoder.out;
     }
@@ -66,7 +69,7 @@ public final class AmqpEncoder {
         Header header = new Header()
                 .setDurable(message.deliveryMode() == DeliveryMode.PERSISTENT)
                 .setPriority((byte) priority)
-                .setDeliveryCount(stored.deliveryCount() - (doubted ? 0L : 1L));
+                .setDeliveryCount(stored.deliveryCount() - (doubted ? 0L : 1L) + modifications.uncountedFailures());
         long ttlMillis = stored.expirationMillis() > 0 ? Math.max(1, stored.expirationMillis() - nowMillis) : 0;
         if (ttlMillis > 0 && ttlMillis < MAX_UINT) {
             header.setTimeToLive(ttlMillis);
@@ -77,6 +80,7 @@ public final class AmqpEncoder {
     /** The publisher's annotations are copied as bytes, because decoding loses types such as timestamp. */
     private void writeOriginal(AmqpEnvelope envelope) {
         Map<Symbol, Object> annotations = BrokerAnnotations.of(stored);
+        annotations.putAll(modifications.annotations());
         out.writeByte(EncodingCodes.DESCRIBED_TYPE_INDICATOR);
         write(MessageAnnotations.DESCRIPTOR_CODE);
         int sizeOffset = out.writeByte(EncodingCodes.MAP32).getWriteOffset();
@@ -97,6 +101,7 @@ public final class AmqpEncoder {
         if (message.deliveryTimeMillis() > 0) {
             annotations.put(JmsMapping.DELIVERY_TIME, message.deliveryTimeMillis());
         }
+        annotations.putAll(modifications.annotations());
         write(new MessageAnnotations(annotations));
         Properties fields = fields();
         Map<String, Object> properties = new LinkedHashMap<>(message.properties());

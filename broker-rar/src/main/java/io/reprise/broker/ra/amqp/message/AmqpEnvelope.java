@@ -12,7 +12,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.qpid.protonj2.buffer.ProtonBuffer;
+import org.apache.qpid.protonj2.buffer.ProtonBufferAllocator;
+import org.apache.qpid.protonj2.codec.CodecFactory;
+import org.apache.qpid.protonj2.codec.Decoder;
+import org.apache.qpid.protonj2.codec.DecoderState;
+import org.apache.qpid.protonj2.types.Symbol;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +105,27 @@ record AmqpEnvelope(int priority, int annotationCount, byte[] annotations, List<
             pieces.add(new Piece(in.readBytes(), in.readVarInt(), in.readVarInt()));
         }
         return pieces;
+    }
+
+    AmqpEnvelope withoutAnnotations(Set<Symbol> keys) {
+        if (keys.isEmpty()) {
+            return this;
+        }
+        Decoder decoder = CodecFactory.getDefaultDecoder();
+        DecoderState state = decoder.newDecoderState();
+        ProtonBuffer in = ProtonBufferAllocator.defaultAllocator().copy(annotations);
+        WireWriter kept = new WireWriter(annotations.length);
+        int count = 0;
+        while (in.isReadable()) {
+            int start = in.getReadOffset();
+            Object key = decoder.readObject(in, state);
+            decoder.readNextTypeDecoder(in, state).skipValue(in, state);
+            if (!keys.contains(Symbol.valueOf(key.toString()))) {
+                kept.writeRaw(annotations, start, in.getReadOffset() - start);
+                count++;
+            }
+        }
+        return new AmqpEnvelope(priority, count, kept.toByteArray(), template);
     }
 
     void writeBareMessage(ProtonBuffer out, byte[] body) {

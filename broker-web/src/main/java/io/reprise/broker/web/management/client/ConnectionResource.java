@@ -39,7 +39,7 @@ public final class ConnectionResource extends EngineResource {
     private static final AttributeTable<ListenerView> LISTENER_ATTRIBUTES = new AttributeTable<ListenerView>()
             .text("protocol", listener -> listener.protocol().slug())
             .flag("tlsEnabled", ListenerView::tls)
-.flag("webSocketEnabled", ListenerView::webSocket)
+            .flag("webSocketEnabled", ListenerView::webSocket)
             .text("address", ListenerView::address)
             .number("port", ListenerView::port);
 
@@ -48,7 +48,7 @@ public final class ConnectionResource extends EngineResource {
             .number("connectionId", ConnectionView::id)
             .text("protocol", connection -> connection.listener().protocol().slug())
             .flag("tlsEnabled", connection -> connection.listener().tls())
-.flag("webSocketEnabled", connection -> connection.listener().webSocket())
+            .flag("webSocketEnabled", connection -> connection.listener().webSocket())
             .text(ClientResource.CLIENT_NAME, ConnectionView::clientName)
             .text(
                     ClientResource.CLIENT_USERNAME,

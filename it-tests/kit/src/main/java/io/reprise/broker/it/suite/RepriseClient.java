@@ -270,7 +270,7 @@ public final class RepriseClient {
                 .map(row -> new ListenerView(
                                 Protocol.valueOf(row.get("protocol").asString().toUpperCase(Locale.ROOT)),
                                 row.get("tlsEnabled").asBoolean(),
-row.get("webSocketEnabled").asBoolean(false),
+                                row.get("webSocketEnabled").asBoolean(false),
                                 row.get("address").asString(),
                                 row.get("port").asInt())
                         .uri());
