@@ -22,6 +22,7 @@
     <class>io.reprise.broker.model.store.DeliveryNote</class>
     <class>io.reprise.broker.model.store.PublisherSequence</class>
     <class>io.reprise.broker.model.store.ClientSessionRow</class>
+    <class>io.reprise.broker.model.store.KeyBlock</class>
     <class>io.reprise.broker.model.store.PreparedBranch</class>
     <class>io.reprise.broker.model.store.EntryBlock</class>
     <exclude-unlisted-classes>true</exclude-unlisted-classes>

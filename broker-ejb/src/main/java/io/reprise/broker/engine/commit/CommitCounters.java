@@ -53,7 +53,8 @@ public final class CommitCounters {
         long loggedInEntry = 0;
         long loggedBytesInEntry = 0;
         for (MessageSlot slot : head.messages()) {
-            if (slot.placements().size() == (slot.isPlacedOn(VpnState.SNAPSHOTS) ? 1 : 0)) {
+            if (slot.placements().size() == (slot.isPlacedOn(VpnState.SNAPSHOTS) ? 1 : 0)
+                    && !slot.keys().cancels()) {
                 unroutedInEntry++;
             }
             if (slot.logged()) {

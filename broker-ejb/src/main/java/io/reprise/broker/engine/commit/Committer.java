@@ -84,7 +84,7 @@ final class Committer implements Runnable {
         this.logQuota = logQuota;
         this.parked = parked;
         this.heads = dependencies.heads();
-        this.currentDraft = new Draft(state, heads, 0);
+        this.currentDraft = new Draft(state, heads, dispatch, 0);
         this.summary = VpnSummary.of(state);
     }
 
@@ -180,7 +180,7 @@ final class Committer implements Runnable {
     }
 
     private Draft newDraft() {
-        Draft draft = new Draft(state, heads, clock.millis());
+        Draft draft = new Draft(state, heads, dispatch, clock.millis());
         currentDraft = draft;
         return draft;
     }
@@ -192,6 +192,7 @@ final class Committer implements Runnable {
     private void settle(Draft draft) {
         if (draft.isFailed()) {
             marks.requeue(draft);
+            draft.keys().restoreReserved();
         }
         int lost = draft.lostMessages();
         if (lost > 0) {
@@ -365,8 +366,10 @@ final class Committer implements Runnable {
     }
 
     private void forwardDuplicates(Draft draft) {
-        for (EncodedMessage duplicate : draft.duplicates()) {
-            live.retransmitted(duplicate.message());
+        for (RoutingDecision.Duplicate duplicate : draft.duplicates()) {
+            if (duplicate.isRetransmission()) {
+                live.retransmitted(duplicate.message().message());
+            }
         }
     }
 

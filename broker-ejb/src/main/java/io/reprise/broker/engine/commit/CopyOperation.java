@@ -5,7 +5,9 @@ import io.reprise.broker.engine.deliver.StoredContent;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.Alias;
+import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.KeyHash;
+import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointState;
@@ -16,6 +18,7 @@ import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Copies a message from the replay log or an endpoint under a new id, restarting its time to live [LOG.md L13]. */
@@ -29,6 +32,7 @@ public final class CopyOperation extends Operation {
     private final long endpointId;
     private final long ttlMillis;
     private final @Nullable Integer keyHash;
+    private final @Nullable KeyDigest lastValue;
 
     /**
      * Reads the message, and so may block on the database.
@@ -45,6 +49,10 @@ public final class CopyOperation extends Operation {
         Message message = stored == null ? null : MessageCodec.decode(stored.content());
         this.ttlMillis = message == null ? original.ttlMillis() : message.ttlMillis();
         this.keyHash = message == null ? null : KeyHash.of(message);
+        EndpointConfig target = core.directory().byId(endpointId);
+        this.lastValue = message == null || target == null
+                ? null
+                : MessageKeys.lastValue(message, target.settings().lastValueKey());
     }
 
     @Override
@@ -109,9 +117,11 @@ public final class CopyOperation extends Operation {
                 original.priority(),
                 expirationMillis,
                 draft.nowMillis());
-        return original.movedTo(
-                placement,
-                expirationMillis,
-                new Alias(original.rootMsgId(), false, endpoint.id(), endpoint.name(), null));
+        MessageKeys keys = original.keys().withLastValues(lastValue == null ? Map.of() : Map.of(endpointId, lastValue));
+        return original.withKeys(keys)
+                .movedTo(
+                        placement,
+                        expirationMillis,
+                        new Alias(original.rootMsgId(), false, endpoint.id(), endpoint.name(), null));
     }
 }

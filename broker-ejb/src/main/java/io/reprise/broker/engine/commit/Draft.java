@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
@@ -11,6 +12,7 @@ import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.Lanes;
+import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointState;
@@ -42,6 +44,9 @@ public final class Draft {
     /** The size of a message's metadata in an entry, without its topic and endpoint name. */
     private static final int SLOT_BYTES = 160;
 
+    /** The maximum size of a message's keys on one destination, with their effects and the removal that they cause. */
+    private static final int KEY_BYTES = 160;
+
     private final VpnState state;
     private final long nowMillis;
     private final long timeMillis;
@@ -50,6 +55,8 @@ public final class Draft {
     private final DraftRemovals removals = new DraftRemovals();
     private final DraftHorizons horizons;
     private final DraftSubjects subjects;
+    private final DraftKeys keys;
+    private final DraftDuplicateIds duplicateIds;
     private final Set<AckRef> prepared = new HashSet<>();
     private final Map<Long, EndpointDelta> added = new HashMap<>();
     private final Set<PublisherAccepted> publishers = new HashSet<>();
@@ -59,7 +66,7 @@ public final class Draft {
     private final Set<Long> replays = new HashSet<>(0);
     private final Set<Long> overflowing = new HashSet<>(0);
     private final Set<String> directTopics = new HashSet<>(0);
-    private final List<EncodedMessage> duplicates = new ArrayList<>(0);
+    private final List<RoutingDecision.Duplicate> duplicates = new ArrayList<>(0);
     private final List<Included> included = new ArrayList<>();
     private final List<EngineDelivery> markedDeliveries = new ArrayList<>();
     private final List<byte[]> contents = new ArrayList<>();
@@ -93,13 +100,15 @@ public final class Draft {
      * @param nowMillis the wall-clock time, from which deadlines are computed. The spooled time is the later of this
      *     and the previous entry's time, so that it never goes backwards [LOG.md L20].
      */
-    Draft(VpnState state, SubjectHeads heads, long nowMillis) {
+    Draft(VpnState state, SubjectHeads heads, VpnDispatch dispatch, long nowMillis) {
         this.state = state;
         this.subjects = new DraftSubjects(heads, state);
         this.nowMillis = nowMillis;
         this.timeMillis = Math.max(nowMillis, state.lastTimeMillis());
         this.nextMsgId = state.lastMsgId() + 1;
         this.horizons = new DraftHorizons(state);
+        this.keys = new DraftKeys(this, dispatch);
+        this.duplicateIds = new DraftDuplicateIds(state, timeMillis);
     }
 
     public VpnState state() {
@@ -141,11 +150,18 @@ public final class Draft {
         return placements * PLACEMENT_BYTES;
     }
 
+    /** Returns the maximum number of bytes that a message's keys add to an entry, given its number of destinations. */
+    public static int keyBytes(MessageKeys keys, int placements) {
+        return keys.isEmpty() ? 0 : (placements + 1) * KEY_BYTES;
+    }
+
     /** Returns the maximum number of bytes that moving or copying these messages adds to an entry. */
     public static int moveBytes(List<MessageSlot> messages) {
         int bytes = 0;
         for (MessageSlot slot : messages) {
-            bytes += SLOT_BYTES + 3 * slot.topic().length();
+            bytes += SLOT_BYTES
+                    + 3 * slot.topic().length()
+                    + keyBytes(slot.keys(), slot.keys().lastValues().size());
         }
         return bytes;
     }
@@ -277,6 +293,7 @@ public final class Draft {
         }
         add(template.placements(), 1, template.sizeBytes());
         entryBytes += (int) placementBytes(template.placements().size());
+        entryBytes += keyBytes(template.keys(), template.placements().size());
         return slot;
     }
 
@@ -360,11 +377,15 @@ public final class Draft {
         addBytes(ref.endpointId(), -ref.sizeBytes());
     }
 
-    /** Reserves quota for a message of an XA branch being prepared. It gets its id and position only at commit. */
+    /** Reserves quota and the duplicate id for a message of an XA branch being prepared. It gets its id and position only at commit. */
     public void reserve(RoutingDecision.Accepted accepted) {
         reservedLogBytes += accepted.logged() ? accepted.message().sizeBytes() : 0;
         add(accepted.placements(), 1, accepted.message().sizeBytes());
         entryBytes += (int) placementBytes(accepted.placements().size());
+        entryBytes += keyBytes(accepted.keys(), accepted.placements().size());
+        if (accepted.keys().duplicateId() != null) {
+            duplicateIds.prepare(accepted.keys().duplicateId());
+        }
     }
 
     /** Releases the quota reserved for a message whose branch is being committed or rolled back. */
@@ -410,12 +431,12 @@ public final class Draft {
         return preparedPublishers.contains(sequence);
     }
 
-    /** Records a duplicate message. It is acknowledged and not stored, but is still passed to subscribers without a queue. */
-    public void addDuplicate(EncodedMessage message) {
-        duplicates.add(message);
+    /** Records a duplicate message, which is acknowledged and not stored. */
+    public void addDuplicate(RoutingDecision.Duplicate duplicate) {
+        duplicates.add(duplicate);
     }
 
-    List<EncodedMessage> duplicates() {
+    List<RoutingDecision.Duplicate> duplicates() {
         return duplicates;
     }
 
@@ -454,6 +475,14 @@ public final class Draft {
         return subjects;
     }
 
+    public DraftKeys keys() {
+        return keys;
+    }
+
+    public DraftDuplicateIds duplicateIds() {
+        return duplicateIds;
+    }
+
     public boolean touchesBranch(BranchId branch) {
         return branches.contains(branch);
     }
@@ -467,6 +496,7 @@ public final class Draft {
         removals.forEach(all::add);
         all.addAll(effects);
         horizons.forEach(all::add);
+        duplicateIds.forEach(all::add);
         all.addAll(ReplayLogTrim.effects(state.log(), trimmed));
         return new EntryHead(
                 nextMsgId - 1,

@@ -10,7 +10,7 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 
 /**
- * Adds messages to a {@link Draft}, with their delivery delays. On a last-value queue, the new message replaces the
+ * Adds messages to a {@link Draft}, with their delivery delays and keys. On a last-value queue, the new message replaces the
  * previous one. Used only by the committer thread.
  */
 public final class MessagePlacer {
@@ -24,6 +24,9 @@ public final class MessagePlacer {
             if (endpoint != null && endpoint.settings().isLastValueQueue()) {
                 replace(endpoint.id(), slot, state, draft);
             }
+        }
+        if (!slot.keys().isEmpty()) {
+            draft.keys().placed(slot, directory);
         }
         return slot;
     }

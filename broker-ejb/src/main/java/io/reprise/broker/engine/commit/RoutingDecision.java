@@ -2,6 +2,7 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.commit.ReplayLogQuota.Verdict;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
+import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import java.util.List;
@@ -22,11 +23,17 @@ public sealed interface RoutingDecision {
             List<Placement> placements,
             long senderExpirationMillis,
             @Nullable PublisherAccepted publisher,
-            boolean logged)
+            boolean logged,
+            MessageKeys keys)
             implements RoutingDecision {}
 
-    /** The message was accepted before. It is acknowledged and dropped. */
-    record Duplicate(EncodedMessage message) implements RoutingDecision {}
+    /**
+     * The message was accepted before. It is acknowledged and dropped.
+     *
+     * @param isRetransmission whether its publisher sequence identified it, in which case subscribers without a queue
+     *     receive it again
+     */
+    record Duplicate(EncodedMessage message, boolean isRetransmission) implements RoutingDecision {}
 
     /** The replay log has no space for the message's work unit, which must wait. */
     record ReplayLogFull(Verdict verdict, long unitBytes) implements RoutingDecision {}

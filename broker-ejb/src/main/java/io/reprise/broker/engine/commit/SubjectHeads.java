@@ -66,9 +66,12 @@ public final class SubjectHeads {
         return !topic.startsWith(TopicName.QUEUE_PREFIX);
     }
 
-    /** Returns false if the message was sent to a queue, moved or copied, or is still delayed. */
+    /** Returns false if the message was sent to a queue, moved or copied, is still delayed, or only cancels another. */
     public static boolean isOnSubject(MessageSlot slot) {
-        return slot.alias() == null && isSubject(slot.topic()) && !DelayedSlots.isDelayed(slot);
+        return slot.alias() == null
+                && isSubject(slot.topic())
+                && !DelayedSlots.isDelayed(slot)
+                && !slot.keys().cancels();
     }
 
     /** Returns whether a message is stored as its subject's snapshot. */

@@ -84,6 +84,12 @@ final class Claims {
         return claim != null && claim.delivery != delivery;
     }
 
+    /** Returns whether the session belongs to the client that will settle the message. */
+    boolean isContinuedBy(long msgId, EngineSession session) {
+        Claim claim = inFlight.get(msgId);
+        return claim != null && claim.isContinuedBy(session);
+    }
+
     boolean isClaimedAndNotFailed(long msgId) {
         Claim claim = inFlight.get(msgId);
         return claim != null && claim.returnState != DeliveryState.FAILED;

@@ -3,8 +3,10 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.IdRanges;
+import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.model.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,23 +27,28 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
      * @param inDoubtAcks the messages that prepared XA branches acknowledge
      * @param lastMsgId the last message id assigned so far
      */
-    void load(EndpointState state, Set<AckRef> inDoubtAcks, long lastMsgId) {
+    void load(EndpointState state, StoredKeys keys, Set<AckRef> inDoubtAcks, long lastMsgId) {
         synchronized (monitor) {
             monitor.horizon().load(state, lastMsgId);
             monitor.backlogs(state);
-            fill(state, inDoubtAcks);
+            fill(state, keys, inDoubtAcks);
         }
         timer.schedule();
     }
 
-    /** Adds a new message. If {@code isDelayed}, it is withheld until {@link #delayed} sets its time. */
-    void placed(int lane, long msgId, boolean isDelayed) {
+    /**
+     * Adds a new message. If {@code isDelayed}, it is withheld until {@link #delayed} sets its time.
+     *
+     * @param group the group within which it is ordered, or 0
+     */
+    void placed(int lane, long msgId, long group, boolean isDelayed) {
         if (monitor.backlogs().holdsBack()) {
             countHeldBack();
             return;
         }
         monitor.change(() -> {
             monitor.counters().accepted++;
+            monitor.messages().groups().add(msgId, group);
             monitor.messages().placed(lane, msgId, isDelayed);
         });
     }
@@ -144,13 +151,13 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
      * Rebuilds the dispatch state from the endpoint's state, after a replay has started, failed or been cancelled.
      * Sessions stay open, but their unacknowledged deliveries can no longer be settled normally.
      */
-    void restart(EndpointState state, Set<AckRef> inDoubtAcks) {
+    void restart(EndpointState state, StoredKeys keys, Set<AckRef> inDoubtAcks) {
         monitor.changeAndWakeAll(() -> {
             monitor.voided().add(monitor.messages().claims().presented());
             monitor.messages().claims().voidAll();
             monitor.resetMessages();
             monitor.backlogs(state);
-            fill(state, inDoubtAcks);
+            fill(state, keys, inDoubtAcks);
             monitor.voided().restore(state, monitor.messages()::raiseAttempts);
         });
         timer.schedule();
@@ -159,25 +166,28 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     /**
      * Adds the copies that a replay has put on the endpoint.
      *
-     * @param expirationMillis the expiry time of each copy, in epoch milliseconds; 0 for never
      * @param isDelayed whether a copy is withheld until {@link #delayed} has set its delivery time
      */
-    void replayBatchAdded(int[] lanes, long[] msgIds, long[] expirationMillis, LongPredicate isDelayed) {
+    void replayBatchAdded(ReplayFed fed, StoredKeys keys, LongPredicate isDelayed) {
+        long[] msgIds = fed.msgIds();
         monitor.changeAndWakeAll(() -> {
             for (int i = 0; i < msgIds.length; i++) {
-                monitor.messages().copied(lanes[i], msgIds[i], expirationMillis[i], isDelayed.test(msgIds[i]));
+                monitor.messages().groups().add(msgIds[i], keys.group(fed.endpointId(), fed.generation(), msgIds[i]));
+                monitor.messages()
+                        .copied(fed.lanes()[i], msgIds[i], fed.expirationMillis()[i], isDelayed.test(msgIds[i]));
             }
         });
     }
 
     /** Offers the messages published during a replay, behind the replayed ones, once its whole range is added. */
-    void replayJoined(EndpointState state, Set<AckRef> inDoubtAcks) {
+    void replayJoined(EndpointState state, StoredKeys keys, Set<AckRef> inDoubtAcks) {
         BacklogGenerations before = monitor.backlogs();
         monitor.changeAndWakeAll(() -> {
             monitor.backlogs(state);
             long nowMillis = monitor.context().clock().millis();
             for (int generation : monitor.backlogs().ranges().values()) {
                 if (!before.isLive(generation)) {
+                    loadGroups(keys, generation);
                     state.forEach(generation, (lane, msgId) -> load(state, lane, msgId, inDoubtAcks, nowMillis));
                 }
             }
@@ -192,7 +202,13 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         }
     }
 
-    private void fill(EndpointState state, Set<AckRef> inDoubtAcks) {
+    private void loadGroups(StoredKeys keys, int generation) {
+        keys.forEachGrouped(
+                monitor.config().id(), generation, monitor.messages().groups()::add);
+    }
+
+    private void fill(EndpointState state, StoredKeys keys, Set<AckRef> inDoubtAcks) {
+        Set.copyOf(state.liveRanges().values()).forEach(generation -> loadGroups(keys, generation));
         long nowMillis = monitor.context().clock().millis();
         IdRanges free = new IdRanges(monitor.messages()::loadFree);
         state.forEach((lane, msgId) -> {

@@ -208,6 +208,10 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
         return !request.clientSession().isEmpty() && request.clientSession().equals(other.request.clientSession());
     }
 
+    boolean isConcurrent() {
+        return request.concurrent();
+    }
+
     int inFlight() {
         return inFlight;
     }

@@ -77,7 +77,10 @@ final class EngineSession implements ConsumerSession {
     @Override
     public @Nullable Delivery take(Duration timeout) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        BooleanSupplier timedOut = timeout.isZero() || (flow.scan() == null && !isPartitioned())
+        BooleanSupplier timedOut = timeout.isZero()
+                        || (flow.scan() == null
+                                && !isPartitioned()
+                                && !dispatch.config().ordersGroups())
                 ? NO_TIME_OUT
                 : () -> System.nanoTime() - deadlineNanos >= 0
                         || Thread.currentThread().isInterrupted();
@@ -128,6 +131,12 @@ final class EngineSession implements ConsumerSession {
             if (msgId == NOTHING) {
                 dispatch.wakeReplay();
                 return null;
+            }
+            if (msgId == MessageStateTable.SEARCHING) {
+                if (skipped >= SelectiveClaim.MIN_MESSAGES && timedOut.getAsBoolean()) {
+                    return null;
+                }
+                continue;
             }
             EngineDelivery delivery = take(msgId);
             if (delivery != null) {

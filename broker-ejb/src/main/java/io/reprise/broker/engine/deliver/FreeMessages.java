@@ -29,7 +29,7 @@ final class FreeMessages {
 
     private final SelectorRouter router = new SelectorRouter(this);
 
-    /** Free messages that no session may take yet; see {@link BlockedKeys}. Their lanes are in {@link #lanes}. */
+    /** Free messages that no session may take yet; see {@link BlockedKeys} and {@link GroupOrder}. Their lanes are in {@link #lanes}. */
     private final PackedMap parked = new PackedMap();
 
     private final Partitions owners;
@@ -278,7 +278,7 @@ final class FreeMessages {
         if (owners.areUsed()) {
             return earlier(bounds.first(), parked.firstKey().orElse(NONE));
         }
-        long oldest = NONE;
+        long oldest = parked.firstKey().orElse(NONE);
         for (Roaring64Bitmap ids : partitions.get(0)) {
             if (!ids.isEmpty() && (oldest == NONE || ids.first() < oldest)) {
                 oldest = ids.first();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the {@link DeliveryState} of each message on an endpoint. A message is in exactly one collection: free (ready
@@ -20,6 +21,12 @@ import java.util.stream.LongStream;
  * message's priority and partition. Guarded by the {@link DispatchMonitor}.
  */
 final class MessageStateTable {
+    /** Returned instead of an id if only messages that wait for their group were found so far. */
+    static final long SEARCHING = -2;
+
+    /** Limits how long one claim holds the monitor. */
+    private static final int MAX_PARKED_PER_CLAIM = 64;
+
     private final Partitions partitions;
     private final FreeMessages free;
     private final PrefetchBuffers buffers;
@@ -34,6 +41,7 @@ final class MessageStateTable {
     private final PackedMap expirations = new PackedMap();
 
     private final BlockedKeys blockedKeys;
+    private final GroupOrder groups;
     private final TransitionChecker transitions;
 
     MessageStateTable(Partitions partitions, String endpoint) {
@@ -41,6 +49,7 @@ final class MessageStateTable {
         this.free = new FreeMessages(partitions);
         this.buffers = new PrefetchBuffers(free);
         this.blockedKeys = new BlockedKeys(partitions, free);
+        this.groups = new GroupOrder(free, claims);
         this.transitions = new TransitionChecker(endpoint);
     }
 
@@ -88,12 +97,12 @@ final class MessageStateTable {
         if (inDoubt) {
             free.addTaken(effectiveLane(lane), msgId);
             undeliverable.markInDoubt(msgId);
-            blockedKeys.block(msgId);
+            block(msgId);
         } else if (untilMillis > nowMillis) {
             free.addTaken(effectiveLane(lane), msgId);
             delays.add(msgId, untilMillis);
             if (countedAttempts > 0) {
-                blockedKeys.block(msgId);
+                block(msgId);
             }
         } else {
             free.add(effectiveLane(lane), msgId);
@@ -112,6 +121,7 @@ final class MessageStateTable {
         }
         boolean taken = dropClaim(msgId) || undeliverable.forget(msgId) || buffers.take(msgId) || delays.remove(msgId);
         blockedKeys.remove(msgId);
+        groups.forget(msgId);
         free.forget(msgId, taken);
         if (attempts.remove(msgId)) {
             oftenFailed.remove(msgId);
@@ -134,7 +144,7 @@ final class MessageStateTable {
             }
             raiseAttempts(msgId, newAttempts);
             if (notBeforeMillis > nowMillis) {
-                blockedKeys.block(msgId);
+                block(msgId);
             }
             offer(msgId, notBeforeMillis, nowMillis);
         } else if (free.contains(msgId) || buffers.contains(msgId)) {
@@ -192,7 +202,7 @@ final class MessageStateTable {
             takeUnpresented(msgId);
         }
         undeliverable.markInDoubt(msgId);
-        blockedKeys.block(msgId);
+        block(msgId);
         assert transitions.check(msgId, deliveryState(msgId));
     }
 
@@ -202,6 +212,7 @@ final class MessageStateTable {
     void sessionClosed(EngineSession session) {
         buffers.release(session);
         remoteHistory.forget(session);
+        groups.passOver(session);
         claims.preparedBy(session).forEach(this::dropClaim);
     }
 
@@ -214,6 +225,9 @@ final class MessageStateTable {
 
     /** Claims the next message. Partitioned queues do not prefetch, because that would tie partitions to the session. */
     long claimNext(EngineSession session, int prefetch, int idleSessions) {
+        if (groups.isUsed()) {
+            return claimNextInGroupOrder(session);
+        }
         long msgId = partitions.areUsed() ? free.takeNext(session) : buffers.next(session, prefetch, idleSessions);
         if (msgId != FreeMessages.NONE) {
             claim(session, msgId);
@@ -221,9 +235,39 @@ final class MessageStateTable {
         return msgId;
     }
 
-    /** Claims the given message, and returns whether it was free. */
+    /** Nothing is prefetched, because a message could then overtake an earlier one in another session's buffer. */
+    private long claimNextInGroupOrder(EngineSession session) {
+        for (int parked = 0; parked < MAX_PARKED_PER_CLAIM; parked++) {
+            long own = groups.nextFor(session);
+            long msgId = own != FreeMessages.NONE && !free.hasBefore(own) && free.take(own)
+                    ? own
+                    : buffers.next(session, 0, 0);
+            if (msgId == FreeMessages.NONE) {
+                return msgId;
+            }
+            if (groups.admit(session, msgId)) {
+                claim(session, msgId);
+                return msgId;
+            }
+        }
+        return SEARCHING;
+    }
+
+    /** Returns the next message that a session's selector must examine, or null. The message stays free. */
+    SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan) {
+        long own = groups.nextFor(session);
+        SelectorScan.Step step = own == FreeMessages.NONE
+                ? scan.next(free)
+                : new SelectorScan.Step(SelectorScan.Action.TEST, Lanes.priority(free.lane(own)), own);
+        if (step != null && step.action() != SelectorScan.Action.ROUTE) {
+            groups.examine(session, step.msgId());
+        }
+        return step;
+    }
+
+    /** Claims the given message, and returns whether it was free and need not wait for its group. */
     boolean claimFree(EngineSession session, long msgId) {
-        boolean taken = free.take(msgId);
+        boolean taken = free.take(msgId) && groups.admit(session, msgId);
         if (taken) {
             claim(session, msgId);
         }
@@ -242,11 +286,12 @@ final class MessageStateTable {
             return free.hasAnyFor(session);
         }
         SelectorScan scan = session.flow().scan();
-        return scan == null ? hasAny() : scan.hasNext(free);
+        return (scan == null ? buffers.hasAvailable() : scan.hasNext(free))
+                || groups.nextFor(session) != FreeMessages.NONE;
     }
 
     boolean hasAny() {
-        return buffers.hasAvailable();
+        return buffers.hasAvailable() || groups.hasNextForAny();
     }
 
     void attachDelivery(EngineDelivery delivery) {
@@ -278,7 +323,7 @@ final class MessageStateTable {
     boolean hold(EngineSession session, long msgId) {
         boolean held = claims.isClaimedBy(session, msgId) && dropClaim(msgId) && undeliverable.hold(msgId);
         if (held) {
-            blockedKeys.remove(msgId);
+            unblock(msgId);
         }
         assert transitions.check(msgId, deliveryState(msgId));
         return held;
@@ -348,7 +393,7 @@ final class MessageStateTable {
     void holdCorrupt(long msgId) {
         if (undeliverable.restore(msgId) != null) {
             undeliverable.hold(msgId);
-            blockedKeys.remove(msgId);
+            unblock(msgId);
         }
         assert transitions.check(msgId, deliveryState(msgId));
     }
@@ -358,7 +403,7 @@ final class MessageStateTable {
         Long dueMillis = undeliverable.restore(msgId);
         if (dueMillis != null) {
             undeliverable.dead(reason).add(slot, attempts(msgId), dueMillis);
-            blockedKeys.remove(msgId);
+            unblock(msgId);
         }
         assert transitions.check(msgId, deliveryState(msgId));
     }
@@ -427,6 +472,10 @@ final class MessageStateTable {
         return blockedKeys;
     }
 
+    GroupOrder groups() {
+        return groups;
+    }
+
     RemoteDeliveryHistory remoteHistory() {
         return remoteHistory;
     }
@@ -467,6 +516,17 @@ final class MessageStateTable {
         }
     }
 
+    /** Makes the later messages of its group or partition key wait for a message. */
+    private void block(long msgId) {
+        blockedKeys.block(msgId);
+        groups.block(msgId);
+    }
+
+    private void unblock(long msgId) {
+        blockedKeys.remove(msgId);
+        groups.unblock(msgId);
+    }
+
     private boolean takeUnpresented(long msgId) {
         return delays.remove(msgId) || free.take(msgId) || buffers.take(msgId);
     }
@@ -475,6 +535,7 @@ final class MessageStateTable {
         boolean dropped = claims.drop(msgId);
         if (dropped || claims.dropPrepared(msgId)) {
             partitions.claimEnded(free.partitionOf(msgId));
+            groups.block(msgId);
         }
         return dropped;
     }

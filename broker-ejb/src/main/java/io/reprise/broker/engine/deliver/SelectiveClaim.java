@@ -39,6 +39,8 @@ record SelectiveClaim(EndpointDispatch dispatch, EngineSession session, Selector
                 readCount--; // claiming the match does not count as another read
             } else if (matches && dispatch.sessionDispatcher().claimMatching(session, scan, step.msgId())) {
                 return step.msgId();
+            } else if (!matches && step.action() != Action.ROUTE) {
+                dispatch.sessionDispatcher().passOver(session);
             } else if (step.action() == Action.TEST) {
                 dispatch.sessionDispatcher().forwardSignal();
             }

@@ -22,7 +22,8 @@ final class SessionDispatcher {
     // ---- Claiming and waiting ----
 
     /**
-     * Claims a session's next message and prefetches more. Returns {@link FreeMessages#NONE} if none is available.
+     * Claims a session's next message and prefetches more. Returns {@link FreeMessages#NONE} if none is available,
+     * or {@link MessageStateTable#SEARCHING}.
      * Other sessions can steal prefetched messages, so waiting ones are signalled.
      */
     long claim(EngineSession session) {
@@ -37,7 +38,9 @@ final class SessionDispatcher {
                                     prefetch(session),
                                     monitor.waiting().idleCount())
                     : FreeMessages.NONE;
-            toWake = monitor.messages().buffers().isEmpty(session) ? List.of() : monitor.sessionsToWake();
+            boolean affectsOthers = !monitor.messages().buffers().isEmpty(session)
+                    || monitor.messages().groups().isUsed();
+            toWake = affectsOthers ? monitor.sessionsToWake() : List.of();
         }
         toWake.forEach(EngineSession::signal);
         return msgId;
@@ -52,7 +55,7 @@ final class SessionDispatcher {
     SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan) {
         synchronized (monitor) {
             monitor.waiting().clearSignal(session);
-            return monitor.mayTake(session) ? scan.next(monitor.messages().free()) : null;
+            return monitor.mayTake(session) ? monitor.messages().peek(session, scan) : null;
         }
     }
 
@@ -94,9 +97,17 @@ final class SessionDispatcher {
                 scan.rescan(monitor.messages().free(), msgId);
                 return false;
             }
-            return !monitor.messages().remoteHistory().isWithheld(session, msgId)
-                    && monitor.messages().claimFree(session, msgId);
+            if (monitor.messages().remoteHistory().isWithheld(session, msgId)) {
+                monitor.messages().groups().passOver(session);
+                return false;
+            }
+            return monitor.messages().claimFree(session, msgId);
         });
+    }
+
+    /** Records that a peeked message does not match a session's selector, and signals a session that it may match. */
+    void passOver(EngineSession session) {
+        monitor.change(() -> monitor.messages().groups().passOver(session));
     }
 
     /** Adds a peeked message to the {@link IdIndex}. */

@@ -95,7 +95,7 @@ public final class VpnDispatch {
         EndpointDispatch dispatch = added(config);
         if (state != null) {
             dispatch.storedSummary(EndpointSummary.of(state));
-            dispatch.feed().load(state, inDoubtAcks(config.id(), vpn), vpn.lastMsgId());
+            dispatch.feed().load(state, vpn.keys(), inDoubtAcks(config.id(), vpn), vpn.lastMsgId());
         }
     }
 
@@ -280,13 +280,27 @@ public final class VpnDispatch {
                     dispatch.traffic().raise(Statistic.LAST_SPOOLED_MSG_ID, slot.msgId());
                     boolean isDelayed = !delays.isEmpty()
                             && delays.contains(new InitialDelay(placement.endpointId(), slot.msgId()));
-                    dispatch.feed().placed(placement.lane(), slot.msgId(), isDelayed);
+                    if (slot.keys().isEmpty()) {
+                        dispatch.feed().placed(placement.lane(), slot.msgId(), 0, isDelayed);
+                    } else {
+                        placedWithKeys(dispatch, placement, slot.msgId(), isDelayed, state);
+                    }
                 }
             }
         }
         for (Effect effect : head.effects()) {
-            committed(effect);
+            committed(effect, state);
             applyReplayEffect(effect, state, delays);
+        }
+    }
+
+    /** A message that a later one in the same entry has replaced is withheld until its removal is applied. */
+    private static void placedWithKeys(
+            EndpointDispatch dispatch, Placement placement, long msgId, boolean isDelayed, VpnState state) {
+        EndpointState endpoint = state.endpoint(placement.endpointId());
+        if (endpoint != null) {
+            long group = state.keys().group(endpoint.id(), endpoint.generationOf(msgId), msgId);
+            dispatch.feed().placed(placement.lane(), msgId, group, isDelayed || !endpoint.holds(msgId));
         }
     }
 
@@ -299,17 +313,14 @@ public final class VpnDispatch {
             if (dispatch != null) {
                 dispatch.feed()
                         .replayBatchAdded(
-                                fed.lanes(),
-                                fed.msgIds(),
-                                fed.expirationMillis(),
-                                msgId -> delays.contains(new InitialDelay(fed.endpointId(), msgId)));
+                                fed, state.keys(), msgId -> delays.contains(new InitialDelay(fed.endpointId(), msgId)));
                 context.replays().wake(fed.endpointId());
             }
         } else if (effect instanceof ReplayJoined joined) {
             EndpointDispatch dispatch = endpoints.get(joined.endpointId());
             EndpointState endpoint = state.endpoint(joined.endpointId());
             if (dispatch != null && endpoint != null) {
-                dispatch.feed().replayJoined(endpoint, inDoubtAcks(joined.endpointId(), state));
+                dispatch.feed().replayJoined(endpoint, state.keys(), inDoubtAcks(joined.endpointId(), state));
                 context.replays().wake(joined.endpointId());
             }
         } else if (effect instanceof ReplayEnded ended && ended.failure() == ReplayFailure.NONE) {
@@ -327,7 +338,7 @@ public final class VpnDispatch {
         EndpointDispatch dispatch = endpoints.get(endpointId);
         EndpointState endpoint = state.endpoint(endpointId);
         if (dispatch != null && endpoint != null) {
-            dispatch.feed().restart(endpoint, inDoubtAcks(endpointId, state));
+            dispatch.feed().restart(endpoint, state.keys(), inDoubtAcks(endpointId, state));
             context.replays().wake(endpointId);
         }
     }
@@ -345,7 +356,7 @@ public final class VpnDispatch {
         return delays;
     }
 
-    private void committed(Effect effect) {
+    private void committed(Effect effect, VpnState state) {
         if (effect instanceof Removed removed) {
             removed(removed);
         } else if (effect instanceof AttemptsCounted counted) {
@@ -370,15 +381,17 @@ public final class VpnDispatch {
                 dispatch.feed().horizonStored(horizon.priority(), horizon.msgId());
             }
         } else if (effect instanceof BranchPrepared prepared) {
-            prepared(prepared.work().acknowledgements());
+            prepared(prepared.work().acknowledgements(), state);
         }
     }
 
-    private void prepared(List<AckRef> acknowledgements) {
+    private void prepared(List<AckRef> acknowledgements, VpnState state) {
         Map<EndpointDispatch, List<Long>> byEndpoint = new IdentityHashMap<>(2);
         for (AckRef ack : acknowledgements) {
             EndpointDispatch dispatch = endpointIfCurrent(ack.endpointId(), ack.generation());
-            if (dispatch != null) {
+            EndpointState endpoint = state.endpoint(ack.endpointId());
+            // A newer value may have replaced the message in the same entry.
+            if (dispatch != null && endpoint != null && endpoint.contains(ack.generation(), ack.msgId())) {
                 byEndpoint
                         .computeIfAbsent(dispatch, unused -> new ArrayList<>(1))
                         .add(ack.msgId());

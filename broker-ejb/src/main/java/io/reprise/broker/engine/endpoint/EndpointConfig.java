@@ -49,6 +49,11 @@ public record EndpointConfig(
         return !EndpointName.isMqtt(name) || name.startsWith(EndpointName.MQTT_SHARE_PREFIX);
     }
 
+    /** Returns whether it orders the groups of new messages one by one. Partitions keep that order by themselves. */
+    public boolean ordersGroups() {
+        return settings.groupOrderEnabled() && settings.partitionCount() == 0;
+    }
+
     /** Returns the filters that route messages here: the subscriptions and, for a queue, its own queue topic. */
     public List<TopicFilter> routingFilters() {
         if (kind != EndpointKind.QUEUE) {

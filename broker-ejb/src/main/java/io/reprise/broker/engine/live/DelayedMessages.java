@@ -1,6 +1,9 @@
 package io.reprise.broker.engine.live;
 
+import io.reprise.broker.engine.collection.PackedMap;
 import io.reprise.broker.engine.collection.PackedTable;
+import io.reprise.broker.engine.log.DelayedSlots;
+import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.memory.MessageMemory;
@@ -32,6 +35,9 @@ final class DelayedMessages {
 
     /** Rows of delivery time and id. */
     private final PackedTable stored = new PackedTable(2);
+
+    /** The delivery times of the stored messages that their sender can withdraw, by id. */
+    private final PackedMap withdrawable = new PackedMap();
 
     private final PriorityQueue<Direct> direct =
             new PriorityQueue<>(Comparator.comparingLong(Direct::dueMillis).thenComparingLong(Direct::order));
@@ -66,6 +72,25 @@ final class DelayedMessages {
     /** Adds a stored message. The caller follows up with {@link #releaseDue}. */
     synchronized void add(MessageSlot slot) {
         stored.put(slot.deliveryTimeMillis(), slot.msgId());
+        if (slot.keys().schedule() != null) {
+            withdrawable.put(slot.msgId(), slot.deliveryTimeMillis());
+        }
+    }
+
+    /** Forgets the stored messages that a commit has withdrawn. */
+    void removeDropped(List<Effect> effects) {
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.Removed removed && DelayedSlots.removesDelayed(removed)) {
+                withdraw(removed.msgIds());
+            }
+        }
+    }
+
+    private synchronized void withdraw(long[] msgIds) {
+        for (long msgId : msgIds) {
+            stored.remove(withdrawable.getOrDefault(msgId, 0), msgId);
+            withdrawable.remove(msgId);
+        }
     }
 
     /** Adds a direct message, or returns false if there is no room. The caller follows up with {@link #releaseDue}. */
@@ -94,6 +119,7 @@ final class DelayedMessages {
     synchronized void end() {
         ended = true;
         stored.clear();
+        withdrawable.clear();
         direct.clear();
     }
 

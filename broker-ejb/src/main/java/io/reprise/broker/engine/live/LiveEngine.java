@@ -21,6 +21,7 @@ import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -135,6 +136,7 @@ public final class LiveEngine implements LiveFeed {
                 anyDelayed = true;
             }
         }
+        delayed.removeDropped(head.effects());
         if (anyDelayed) {
             delayed.releaseDue();
         }
@@ -227,6 +229,7 @@ public final class LiveEngine implements LiveFeed {
                     direct.sizeBytes() + " B",
                     "at most " + MAX_MESSAGE_BYTES + " B");
         }
+        KeyProperties.check(direct);
         if (direct.retained()) {
             // Reject an unencodable message now, because the publisher cannot be notified when it is stored.
             MessageCodec.encode(direct);

@@ -55,21 +55,6 @@ public final class DelayedSlots {
         List<Placement> placements = new ArrayList<>(slot.placements());
         placements.removeIf(placement -> placement.endpointId() == SNAPSHOTS);
         placements.add(DELAYED);
-        return new MessageSlot(
-                slot.msgId(),
-                slot.topic(),
-                slot.sizeBytes(),
-                slot.priority(),
-                slot.persistent(),
-                slot.logged(),
-                slot.spooledTimeMillis(),
-                slot.senderExpirationMillis(),
-                slot.subject(),
-                placements,
-                slot.body(),
-                slot.dmqEligible(),
-                slot.deliveryTimeMillis(),
-                slot.direct(),
-                slot.alias());
+        return slot.withPlacements(placements);
     }
 }

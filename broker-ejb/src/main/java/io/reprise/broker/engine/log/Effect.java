@@ -168,13 +168,33 @@ public sealed interface Effect {
      */
     record ReplayEnded(long endpointId, int generation, ReplayFailure failure, long timeMillis) implements Effect {}
 
+    /** A change to the VPN's message keys [LOG.md L31]. */
+    sealed interface KeyChange extends Effect {}
+
+    /** A message is delivered in order with the others of its {@linkplain MessageKeys#group group} on its endpoint. */
+    record Grouped(long endpointId, int generation, long msgId, long group) implements KeyChange {}
+
+    /**
+     * A later message with the same last-value or schedule key removes this one.
+     *
+     * @param untilMillis the delivery time at which a schedule key ends; 0 for a last-value key
+     * @param logged whether its removal must be recorded as {@link Withdrawn}
+     */
+    record Replaceable(AckRef ref, KeyDigest key, long untilMillis, boolean logged) implements KeyChange {}
+
+    /** A message in the replay log was replaced or cancelled before its delivery time, so replays skip it. */
+    record Withdrawn(long msgId) implements KeyChange {}
+
+    /** The duplicate ids of the messages up to this one are discarded, so each of them would be accepted again. */
+    record DuplicateIdsForgotten(long throughMsgId) implements KeyChange {}
+
     /** The reason for removing messages from a backlog. The ordinals are stored, so do not reorder the constants. */
     enum Removal {
         /** A consumer acknowledged it. */
         ACKNOWLEDGED,
         /** Its time to live ended. */
         EXPIRED,
-        /** A newer message replaced it on a last-value queue. */
+        /** A newer message replaced it as a last value, or replaced or cancelled it by its schedule key. */
         REPLACED,
         /** An administrator deleted it. */
         PURGED,

@@ -68,6 +68,10 @@ public final class EntryCodec {
     private static final int BYTES_CORRECTED = 23;
     private static final int REPLAY_SKIPPED = 24;
     private static final int PUBLISHER_FORGOTTEN = 50;
+    private static final int GROUPED = 60;
+    private static final int REPLACEABLE = 61;
+    private static final int WITHDRAWN = 62;
+    private static final int DUPLICATE_IDS_FORGOTTEN = 63;
 
     /** Precedes the work of a prepared batch. It cannot be a count of acknowledgements, with which other work begins. */
     private static final int BATCH_MARKER = Integer.MAX_VALUE;
@@ -200,6 +204,14 @@ public final class EntryCodec {
             ReplayCodec.write(out.writeByte(REPLAY_JOINED), joined);
         } else if (effect instanceof ReplayEnded ended) {
             ReplayCodec.write(out.writeByte(REPLAY_ENDED), ended);
+        } else if (effect instanceof Effect.Grouped grouped) {
+            KeyCodec.write(out.writeByte(GROUPED), grouped);
+        } else if (effect instanceof Effect.Replaceable replaceable) {
+            KeyCodec.write(out.writeByte(REPLACEABLE), replaceable);
+        } else if (effect instanceof Effect.Withdrawn withdrawn) {
+            out.writeByte(WITHDRAWN).writeVarLong(withdrawn.msgId());
+        } else if (effect instanceof Effect.DuplicateIdsForgotten forgotten) {
+            out.writeByte(DUPLICATE_IDS_FORGOTTEN).writeVarLong(forgotten.throughMsgId());
         } else if (effect instanceof EpochOpened opened) {
             out.writeByte(EPOCH_OPENED).writeVarLong(opened.epoch());
         } else {
@@ -237,6 +249,10 @@ public final class EntryCodec {
             case REPLAY_SKIPPED -> ReplayCodec.readSkipped(in);
             case REPLAY_JOINED -> ReplayCodec.readJoined(in);
             case REPLAY_ENDED -> ReplayCodec.readEnded(in);
+            case GROUPED -> KeyCodec.readGrouped(in);
+            case REPLACEABLE -> KeyCodec.readReplaceable(in);
+            case WITHDRAWN -> new Effect.Withdrawn(in.readVarLong());
+            case DUPLICATE_IDS_FORGOTTEN -> new Effect.DuplicateIdsForgotten(in.readVarLong());
             default -> throw new MalformedWireException("effect " + tag + " is unknown: written by a newer broker");
         };
     }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param deliveryTimeMillis the earliest delivery time set by the publisher, in epoch milliseconds; 0 means immediately
  * @param direct whether it is a direct message that was stored for an endpoint or as a retained message
  * @param alias the link to the original, whose body it shares, if the message was moved or copied [LOG.md L13]
+ * @param keys its group, duplicate id, schedule key and last-value keys
  */
 public record MessageSlot(
         long msgId,
@@ -40,27 +41,72 @@ public record MessageSlot(
         boolean dmqEligible,
         long deliveryTimeMillis,
         boolean direct,
-        @Nullable Alias alias) {
+        @Nullable Alias alias,
+        MessageKeys keys) {
+
+    /** A message without keys. */
+    public MessageSlot(
+            long msgId,
+            String topic,
+            int sizeBytes,
+            int priority,
+            boolean persistent,
+            boolean logged,
+            long spooledTimeMillis,
+            long senderExpirationMillis,
+            SubjectPosition subject,
+            List<Placement> placements,
+            BodyLocation body,
+            boolean dmqEligible,
+            long deliveryTimeMillis,
+            boolean direct,
+            @Nullable Alias alias) {
+        this(
+                msgId,
+                topic,
+                sizeBytes,
+                priority,
+                persistent,
+                logged,
+                spooledTimeMillis,
+                senderExpirationMillis,
+                subject,
+                placements,
+                body,
+                dmqEligible,
+                deliveryTimeMillis,
+                direct,
+                alias,
+                MessageKeys.NONE);
+    }
 
     /** Returns a copy with a new body location, for compaction [LOG.md L16]. */
     public MessageSlot withBody(BodyLocation moved) {
-        return with(msgId, subject, placements, moved);
+        return with(msgId, subject, placements, moved, keys);
     }
 
     public MessageSlot withPlacements(List<Placement> remaining) {
-        return with(msgId, subject, remaining, body);
+        return with(msgId, subject, remaining, body, keys);
     }
 
     public MessageSlot withMsgId(long id) {
-        return with(id, subject, placements, body);
+        return with(id, subject, placements, body, keys);
     }
 
     public MessageSlot withPosition(SubjectPosition position) {
-        return with(msgId, position, placements, body);
+        return with(msgId, position, placements, body, keys);
+    }
+
+    public MessageSlot withKeys(MessageKeys otherKeys) {
+        return with(msgId, subject, placements, body, otherKeys);
     }
 
     private MessageSlot with(
-            long otherId, SubjectPosition otherPosition, List<Placement> otherPlacements, BodyLocation otherBody) {
+            long otherId,
+            SubjectPosition otherPosition,
+            List<Placement> otherPlacements,
+            BodyLocation otherBody,
+            MessageKeys otherKeys) {
         return new MessageSlot(
                 otherId,
                 topic,
@@ -76,7 +122,8 @@ public record MessageSlot(
                 dmqEligible,
                 deliveryTimeMillis,
                 direct,
-                alias);
+                alias,
+                otherKeys);
     }
 
     /**
@@ -100,7 +147,8 @@ public record MessageSlot(
                 dmqEligible,
                 deliveryTimeMillis,
                 direct,
-                newAlias);
+                newAlias,
+                keys.moved());
     }
 
     /** Returns the time to live set by the publisher, in milliseconds; 0 means unlimited. */

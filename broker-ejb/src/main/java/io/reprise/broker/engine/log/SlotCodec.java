@@ -33,6 +33,9 @@ final class SlotCodec {
     /** Added to the kind if the ids of earlier endpoints follow. */
     private static final int HAS_EARLIER_SOURCES = 1 << 2;
 
+    /** Added to the priority if keys follow, because the byte of flags is full. */
+    private static final int HAS_KEYS = 1 << 7;
+
     private SlotCodec() {}
 
     static void writeAll(WireWriter out, List<MessageSlot> slots) {
@@ -71,7 +74,9 @@ final class SlotCodec {
                 | (slot.deliveryTimeMillis() != 0 ? DELIVERY_TIME : 0)
                 | (slot.subject().epoch() != 0 ? EPOCH : 0)
                 | (slot.direct() ? DIRECT : 0));
-        out.writeString(slot.topic()).writeVarInt(slot.sizeBytes()).writeByte(slot.priority());
+        out.writeString(slot.topic())
+                .writeVarInt(slot.sizeBytes())
+                .writeByte(slot.priority() | (slot.keys().isEmpty() ? 0 : HAS_KEYS));
         writeTime(out, slot.senderExpirationMillis(), slot.spooledTimeMillis());
         out.writeVarLong(slot.subject().seq());
         if (slot.subject().epoch() != 0) {
@@ -88,6 +93,9 @@ final class SlotCodec {
         }
         if (alias != null) {
             write(out, alias);
+        }
+        if (!slot.keys().isEmpty()) {
+            KeyCodec.write(out, slot.keys());
         }
     }
 
@@ -111,7 +119,7 @@ final class SlotCodec {
                 msgId,
                 topic,
                 sizeBytes,
-                priority,
+                priority & ~HAS_KEYS,
                 (flags & PERSISTENT) != 0,
                 (flags & LOGGED) != 0,
                 spooledTimeMillis,
@@ -122,7 +130,8 @@ final class SlotCodec {
                 (flags & NOT_ELIGIBLE) == 0,
                 (flags & DELIVERY_TIME) != 0 ? readTime(in, spooledTimeMillis) : 0,
                 (flags & DIRECT) != 0,
-                (flags & ALIAS) != 0 ? readAlias(in) : null);
+                (flags & ALIAS) != 0 ? readAlias(in) : null,
+                (priority & HAS_KEYS) != 0 ? KeyCodec.readKeys(in) : MessageKeys.NONE);
     }
 
     private static SubjectPosition subject(long epoch, long seq) {

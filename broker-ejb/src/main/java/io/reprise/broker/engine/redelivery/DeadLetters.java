@@ -16,6 +16,7 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.DeadLetterEvent;
 import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.traffic.Traffic;
@@ -127,7 +128,7 @@ final class DeadLetters {
         if (refusal != null) {
             return new RetryBlocker(RetryObstacle.NO_ROOM, refusal);
         }
-        if (hasNewerValue(destination, draft)) {
+        if (hasNewerValue(destination, slot, draft)) {
             return new RetryBlocker(
                     RetryObstacle.REPLACED, destination.label() + " is a last-value queue with a newer message");
         }
@@ -224,8 +225,12 @@ final class DeadLetters {
         return null;
     }
 
-    /** Returns whether a last-value queue holds a message, which is newer than any of its dead letters. */
-    private boolean hasNewerValue(EndpointConfig destination, Draft draft) {
+    /** Returns whether a last-value queue holds a message that would have replaced this dead letter. */
+    private boolean hasNewerValue(EndpointConfig destination, MessageSlot slot, Draft draft) {
+        KeyDigest key = slot.keys().lastValues().get(destination.id());
+        if (key != null && !draft.keys().replaceable(key, destination.id()).isEmpty()) {
+            return true;
+        }
         EndpointState endpointState = draft.state().endpoint(destination.id());
         return destination.settings().isLastValueQueue()
                 && endpointState != null

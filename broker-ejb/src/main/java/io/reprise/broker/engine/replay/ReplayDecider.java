@@ -125,12 +125,16 @@ final class ReplayDecider {
         return null;
     }
 
-    /** Submits the next batch of copies. The outcome has the number that were added. */
+    /** Submits the next batch of copies. The outcome has the number that were added or skipped as withdrawn. */
     PendingOutcome feed(ReplayBatch feed) {
         long delayed = feed.messages().stream()
                 .filter(message -> message.deliveryTimeMillis() != 0)
                 .count();
-        int entryBytes = COPY_BYTES * feed.messages().size() + (int) Draft.delayBytes(delayed);
+        int entryBytes = COPY_BYTES * feed.messages().size()
+                + (int) Draft.delayBytes(delayed)
+                + feed.messages().stream()
+                        .mapToInt(message -> Draft.keyBytes(message.keys(), 0))
+                        .sum();
         return core.decide(entryBytes, (operation, draft) -> feed(feed, operation, draft));
     }
 
@@ -182,7 +186,7 @@ final class ReplayDecider {
                             entry.messages())));
             addCopies(endpointState, cursorMsgId, copies, draft);
         }
-        draft.include(operation, new Stored(0, copies.count()));
+        draft.include(operation, new Stored(0, copies.count() + copies.withdrawn));
         return true;
     }
 
@@ -196,6 +200,7 @@ final class ReplayDecider {
         if (cursorMsgId > replay.cursorMsgId() || copies.count() > 0 || isDone) {
             draft.addReplayBatch(copies.toEffect(endpointState.id(), replay.generation(), cursorMsgId));
             copies.delay(replay.generation());
+            copies.recordKeys(replay.generation());
             draft.markReplayTouched(endpointState.id());
         }
         if (isDone) {
@@ -252,7 +257,11 @@ final class ReplayDecider {
     }
 
     /** A logged message that is added to the endpoint again. */
-    private record Copy(long msgId, Placement placement, int sizeBytes, long deliveryTimeMillis) {}
+    private record Copy(MessageSlot logged, Placement placement) {
+        long msgId() {
+            return logged.msgId();
+        }
+    }
 
     /** The messages of a batch that fit on the endpoint. */
     private static final class Copies {
@@ -267,6 +276,9 @@ final class ReplayDecider {
         /** Whether a message can never fit. */
         boolean rejected;
 
+        /** The number of scheduled messages that were skipped, because their sender has replaced or cancelled them. */
+        int withdrawn;
+
         Copies(EndpointConfig endpoint, EndpointState endpointState, Draft draft) {
             this.endpoint = endpoint;
             this.settings = endpoint.settings();
@@ -276,14 +288,17 @@ final class ReplayDecider {
 
         /** Adds a copy. Returns false if it does not fit now. */
         boolean add(MessageSlot message) {
+            if (draft.keys().isWithdrawn(message)) {
+                withdrawn++;
+                return true;
+            }
             long quota = settings.isLastValueQueue() ? Long.MAX_VALUE : settings.maxSpoolBytes();
             rejected = message.sizeBytes() > settings.maxMsgSizeBytes() || message.sizeBytes() > quota;
             complete = !rejected
                     && endpointState.sizeBytes() + draft.added(endpointState.id()).bytes + bytes + message.sizeBytes()
                             <= quota;
             if (complete) {
-                copies.add(new Copy(
-                        message.msgId(), placement(message), message.sizeBytes(), message.deliveryTimeMillis()));
+                copies.add(new Copy(message, placement(message)));
                 bytes += message.sizeBytes();
             }
             return complete;
@@ -310,15 +325,26 @@ final class ReplayDecider {
 
         void keepLast(int count) {
             copies.subList(0, Math.max(0, copies.size() - count)).clear();
-            bytes = copies.stream().mapToLong(Copy::sizeBytes).sum();
+            bytes = copies.stream().mapToLong(copy -> copy.logged().sizeBytes()).sum();
         }
 
         /** Delays the copies whose delivery time is still in the future. */
         void delay(int generation) {
             for (Copy copy : copies) {
-                if (copy.deliveryTimeMillis() > draft.nowMillis()) {
-                    draft.addEffect(
-                            new Delayed(endpointState.id(), generation, copy.msgId(), copy.deliveryTimeMillis()));
+                if (copy.logged().deliveryTimeMillis() > draft.nowMillis()) {
+                    draft.addEffect(new Delayed(
+                            endpointState.id(),
+                            generation,
+                            copy.msgId(),
+                            copy.logged().deliveryTimeMillis()));
+                }
+            }
+        }
+
+        void recordKeys(int generation) {
+            for (Copy copy : copies) {
+                if (!copy.logged().keys().isEmpty()) {
+                    draft.keys().replayed(copy.logged(), endpoint, generation);
                 }
             }
         }

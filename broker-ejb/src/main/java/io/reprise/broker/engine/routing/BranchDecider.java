@@ -70,7 +70,7 @@ record BranchDecider(
                     publishers.add(accepted.publisher());
                 }
             } else if (next instanceof RoutingDecision.Duplicate duplicate) {
-                draft.addDuplicate(duplicate.message());
+                draft.addDuplicate(duplicate);
             }
         }
         acks.forEach(draft::addPreparedAck);
@@ -163,7 +163,7 @@ record BranchDecider(
         placements.removeIf(placement -> state.endpoint(placement.endpointId()) == null);
         boolean logged = prepared.logged() && log.fitsReserved(prepared.sizeBytes(), draft);
         BodyLocation location = BodyLocation.NOT_STORED;
-        if (logged || !placements.isEmpty() || SubjectHeads.isSubject(prepared.topic())) {
+        if (logged || !placements.isEmpty() || SubjectHeads.isOnSubject(prepared)) {
             location = body.uploaded().upload() != null
                     ? body.uploaded()
                     : draft.appendContent(body.content(), prepared.body().crc32c());
@@ -183,7 +183,8 @@ record BranchDecider(
                 prepared.dmqEligible(),
                 prepared.deliveryTimeMillis(),
                 prepared.direct(),
-                null);
+                null,
+                prepared.keys());
     }
 
     private CommitOutcome rollBackBranch(BranchId id, BranchState branch, Draft draft) {

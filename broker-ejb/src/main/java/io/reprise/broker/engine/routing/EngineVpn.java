@@ -18,6 +18,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.management.TransactionView;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -105,6 +106,7 @@ public final class EngineVpn implements VpnSpi {
         try {
             epoch = scope.epoch();
             right = authorize(unit, epoch.core().directory());
+            unit.publishes().forEach(KeyProperties::check);
             encoding = MessageEncoding.of(unit.publishes(), epoch.core().store());
         } catch (BrokerException e) {
             return rejectUnit(unit, e.code(), String.valueOf(e.getMessage()));

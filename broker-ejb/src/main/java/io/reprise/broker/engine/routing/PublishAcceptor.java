@@ -172,13 +172,16 @@ final class PublishAcceptor {
     private long entryBytes(List<RoutingDecision> planned, Operation operation, Draft draft) {
         long placements = 0;
         long delays = 0;
+        long keyBytes = 0;
         for (RoutingDecision next : planned) {
             if (next instanceof RoutingDecision.Accepted accepted) {
                 placements += accepted.placements().size();
                 delays += countDelays(accepted, draft);
+                keyBytes +=
+                        Draft.keyBytes(accepted.keys(), accepted.placements().size());
             }
         }
-        return operation.entryBytes() + Draft.placementBytes(placements) + Draft.delayBytes(delays);
+        return operation.entryBytes() + Draft.placementBytes(placements) + Draft.delayBytes(delays) + keyBytes;
     }
 
     /** Counts the endpoints on which the message's first delivery is delayed. */
@@ -211,16 +214,19 @@ final class PublishAcceptor {
                 accepted.senderExpirationMillis(),
                 SubjectPosition.NONE,
                 placements,
-                needsBody(message, placements, accepted.logged()) ? storeBody(encoded, draft) : BodyLocation.NOT_STORED,
+                needsBody(accepted, placements) ? storeBody(encoded, draft) : BodyLocation.NOT_STORED,
                 message.dmqEligible(),
                 message.deliveryTimeMillis(),
                 message.deliveryMode() == DeliveryMode.DIRECT,
-                null);
+                null,
+                accepted.keys());
     }
 
     /** A topic message always needs its body for subscribers without a queue, even if no endpoint matches. */
-    private static boolean needsBody(Message message, List<Placement> placements, boolean logged) {
-        return logged || !placements.isEmpty() || !message.topic().isQueueTopic();
+    private static boolean needsBody(RoutingDecision.Accepted accepted, List<Placement> placements) {
+        boolean isOnSubject = !accepted.message().message().topic().isQueueTopic()
+                && !accepted.keys().cancels();
+        return accepted.logged() || !placements.isEmpty() || isOnSubject;
     }
 
     static BodyLocation storeBody(EncodedMessage encoded, Draft draft) {

@@ -15,11 +15,14 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
+import io.reprise.broker.engine.log.KeyDigest;
+import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.log.PublisherName;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.PublisherWindow;
+import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
@@ -75,7 +78,7 @@ final class PublishPlanner {
             return List.of();
         }
         List<RoutingDecision> planned = new ArrayList<>(messages.size());
-        UnitTotals totals = new UnitTotals(username);
+        UnitTotals totals = new UnitTotals(username, new UnitKeys(draft, acknowledged));
         acknowledged.forEach(ack -> totals.add(ack.endpointId(), -1, -ack.sizeBytes()));
         for (EncodedMessage message : messages) {
             RoutingDecision next = plan(message, draft, totals);
@@ -83,6 +86,10 @@ final class PublishPlanner {
                 return List.of(next);
             }
             planned.add(next);
+        }
+        RoutingDecision repeated = totals.keys.checkRepeatedTransaction(planned);
+        if (repeated != null) {
+            return List.of(repeated);
         }
         Verdict room = log.check(totals.loggedBytes, draft);
         if (room != Verdict.FITS) {
@@ -95,6 +102,7 @@ final class PublishPlanner {
     /** The work unit's own additions so far, before it is known whether the unit will be stored. */
     private static final class UnitTotals {
         final String username;
+        final UnitKeys keys;
         final Map<Long, long[]> messagesAndBytes = new HashMap<>(2);
         final Set<PublisherAccepted> publishers = new HashSet<>(2);
         final Map<String, Long> highestSequences = new HashMap<>(2);
@@ -105,8 +113,14 @@ final class PublishPlanner {
         /** Actions that count silent discards by endpoints. They run only if the whole work unit is accepted. */
         final List<Runnable> skipped = new ArrayList<>(0);
 
-        UnitTotals(String username) {
+        UnitTotals(String username, UnitKeys keys) {
             this.username = username;
+            this.keys = keys;
+        }
+
+        /** Makes the quota of the messages that a key replaces available to the unit. */
+        void replace(KeyDigest key, long endpointId) {
+            keys.takeFreed(key, endpointId).forEach(ref -> add(ref.endpointId(), -1, -ref.sizeBytes()));
         }
 
         void accept(PublisherAccepted publisher) {
@@ -144,11 +158,35 @@ final class PublishPlanner {
                 return duplicate;
             }
         }
+        MessageKeys keys = MessageKeys.of(message);
+        RoutingDecision duplicate = keys.duplicateId() == null
+                ? null
+                : totals.keys.checkDuplicate(
+                        keys.duplicateId(), encoded, directory.vpn().settings());
+        return duplicate == null ? route(encoded, publisher, keys, draft, totals) : duplicate;
+    }
+
+    private RoutingDecision route(
+            EncodedMessage encoded,
+            @Nullable PublisherAccepted publisher,
+            MessageKeys keys,
+            Draft draft,
+            UnitTotals totals) {
+        Message message = encoded.message();
         long[] targets = targets(message);
         if (targets == null) {
             String queue = message.topic().queueName();
             return new RoutingDecision.Refused(
                     new Rejected(ErrorCode.NO_SUCH_QUEUE, "queue '" + queue + "' does not exist"));
+        }
+        if (publisher != null) {
+            totals.accept(publisher);
+        }
+        if (keys.schedule() != null) {
+            totals.replace(keys.schedule(), StoredKeys.ANYWHERE);
+        }
+        if (keys.cancels()) {
+            return new RoutingDecision.Accepted(encoded, List.of(), 0, publisher, false, keys);
         }
         boolean isGuaranteed = message.deliveryMode().isGuaranteed();
         if (targets.length == 0 && isGuaranteed && directory.vpn().settings().rejectsUnmatched()) {
@@ -158,26 +196,31 @@ final class PublishPlanner {
         }
         long expirationMillis = AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis());
         List<Placement> placements = new ArrayList<>(targets.length);
+        Map<Long, KeyDigest> lastValues = new HashMap<>(0);
         for (long target : targets) {
-            RoutingDecision refused = place(target, encoded, expirationMillis, draft, totals, placements);
+            RoutingDecision refused = place(target, encoded, expirationMillis, draft, totals, placements, lastValues);
             if (refused != null) {
                 return refused;
             }
         }
         placements.forEach(placement -> totals.add(placement.endpointId(), 1, encoded.sizeBytes()));
-        if (publisher != null) {
-            totals.accept(publisher);
-        }
+
         // A direct message enters the replay log only if an endpoint stores it.
         boolean logged = (isGuaranteed || !placements.isEmpty()) && log.accepts(message.topic());
         totals.loggedBytes += logged ? encoded.sizeBytes() : 0;
-        return new RoutingDecision.Accepted(encoded, placements, expirationMillis, publisher, logged);
+        return new RoutingDecision.Accepted(
+                encoded,
+                placements,
+                expirationMillis,
+                publisher,
+                logged,
+                lastValues.isEmpty() ? keys : keys.withLastValues(lastValues));
     }
 
     private @Nullable RoutingDecision checkDuplicate(
             PublisherAccepted publisher, PublisherStamp stamp, EncodedMessage encoded, Draft draft, UnitTotals totals) {
         if (draft.hasPublisher(publisher) || totals.publishers.contains(publisher)) {
-            return new RoutingDecision.Duplicate(encoded);
+            return new RoutingDecision.Duplicate(encoded, true);
         }
         if (state.isPrepared(publisher) || draft.isPrepared(publisher)) {
             return new RoutingDecision.Refused(new Rejected(
@@ -196,7 +239,7 @@ final class PublishPlanner {
         }
         return switch (status) {
             case NEW -> null;
-            case ACCEPTED -> new RoutingDecision.Duplicate(encoded);
+            case ACCEPTED -> new RoutingDecision.Duplicate(encoded, true);
             case BELOW_WINDOW ->
                 new RoutingDecision.Refused(new Rejected(
                         ErrorCode.PUBLISHER_SEQUENCE_BELOW_WINDOW,
@@ -219,7 +262,8 @@ final class PublishPlanner {
             long expirationMillis,
             Draft draft,
             UnitTotals totals,
-            List<Placement> placements) {
+            List<Placement> placements,
+            Map<Long, KeyDigest> lastValues) {
         EndpointConfig endpoint = directory.byId(target);
         EndpointState endpointState = state.endpoint(target);
         if (endpoint == null || endpointState == null || !directory.matchesSelector(endpoint, encoded.message())) {
@@ -227,6 +271,11 @@ final class PublishPlanner {
         }
         if (!encoded.message().deliveryMode().isGuaranteed() && !endpoint.acceptsDirect()) {
             return null;
+        }
+        KeyDigest lastValue =
+                MessageKeys.lastValue(encoded.message(), endpoint.settings().lastValueKey());
+        if (lastValue != null && encoded.message().deliveryTimeMillis() <= draft.nowMillis()) {
+            totals.replace(lastValue, target);
         }
         Draft.EndpointDelta added = draft.added(target);
         long placedBytes = (long) placements.size() * encoded.sizeBytes();
@@ -244,6 +293,9 @@ final class PublishPlanner {
             return recordRejection(target, isDirect ? refusal.silent() : refusal, totals);
         }
         overflow.admitted(endpoint, endpointState, addedBytes + encoded.sizeBytes(), draft);
+        if (lastValue != null) {
+            lastValues.put(target, lastValue);
+        }
         int partition = partition(endpoint, encoded.message());
         placements.add(AdmissionCheck.placement(
                 endpoint, partition, encoded.message().priority(), expirationMillis, draft.nowMillis()));

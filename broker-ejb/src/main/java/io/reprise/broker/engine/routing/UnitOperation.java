@@ -144,7 +144,7 @@ final class UnitOperation extends Operation {
                     draft.acceptSequence(accepted.publisher());
                 }
             } else if (next instanceof RoutingDecision.Duplicate duplicate) {
-                draft.addDuplicate(duplicate.message());
+                draft.addDuplicate(duplicate);
             }
         }
         acks.forEach(ack -> acknowledge(ack, draft));

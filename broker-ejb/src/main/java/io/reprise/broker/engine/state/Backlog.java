@@ -19,7 +19,7 @@ final class Backlog {
     private static final int MAX_LANES_FOR_LINEAR_SEARCH = 8;
 
     final int number;
-    private final long endpointId;
+    final long endpointId;
     private final TreeMap<Integer, Lane> lanes = new TreeMap<>();
     private final Notes notes;
     private final Consumer<CheckpointKey> markDirty;

@@ -20,6 +20,7 @@ import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
 import java.util.ArrayList;
@@ -74,6 +75,9 @@ public record CheckpointCopier(String vpn, VpnState state) {
             } else if (key instanceof CheckpointKey.SessionKey session) {
                 byte[] content = state.sessions().serialize(session.sessionId());
                 (content.length == 0 ? deletes : upserts).add(new ClientSessionRow(vpn, session.sessionId(), content));
+            } else if (key instanceof CheckpointKey.KeyBlockKey keys) {
+                KeyBlock block = state.keys().copy(vpn, keys);
+                (block.content().length == 0 ? deletes : upserts).add(block);
             } else if (key instanceof PublisherKey publisher) {
                 copyPublisher(publisher, upserts, deletes);
             } else if (key instanceof BranchKey branch) {

@@ -14,6 +14,9 @@ sealed interface CheckpointKey {
     /** All rows of a dropped backlog. */
     record DroppedBacklogKey(long endpointId, int generation) implements CheckpointKey {}
 
+    /** A block of {@link StoredKeys}, by its first message id. */
+    record KeyBlockKey(KeyTable table, long base) implements CheckpointKey {}
+
     record PublisherKey(String publisherId) implements CheckpointKey {}
 
     record SessionKey(String sessionId) implements CheckpointKey {}

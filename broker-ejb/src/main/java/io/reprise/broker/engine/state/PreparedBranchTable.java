@@ -2,6 +2,7 @@ package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
+import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.publish.BranchId;
@@ -14,13 +15,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The prepared XA branches and their reservations: quota on endpoints and in the replay log, publisher sequences, and
+ * The prepared XA branches and their reservations: quota on endpoints and in the replay log, publisher sequences, duplicate ids and
  * in-doubt acknowledgements [LOG.md L26]. Used only by the committer thread.
  */
 final class PreparedBranchTable {
     private final Map<Long, EndpointState> endpoints;
     private final Map<BranchId, BranchState> branches = new LinkedHashMap<>();
     private final Set<PublisherAccepted> publishers = new HashSet<>();
+    private final Set<KeyDigest> duplicateIds = new HashSet<>();
     private final Set<AckRef> inDoubt = new HashSet<>();
     private long reservedLogBytes;
 
@@ -61,6 +63,10 @@ final class PreparedBranchTable {
         return publishers.contains(sequence);
     }
 
+    boolean holds(KeyDigest duplicateId) {
+        return duplicateIds.contains(duplicateId);
+    }
+
     boolean isInDoubt(AckRef ack) {
         return inDoubt.contains(ack);
     }
@@ -72,6 +78,12 @@ final class PreparedBranchTable {
 
     private void reserve(BranchState branch, int sign) {
         for (MessageSlot slot : branch.work().messages()) {
+            KeyDigest duplicateId = slot.keys().duplicateId();
+            if (duplicateId != null && sign > 0) {
+                duplicateIds.add(duplicateId);
+            } else if (duplicateId != null) {
+                duplicateIds.remove(duplicateId);
+            }
             reservedLogBytes += slot.logged() ? (long) sign * slot.sizeBytes() : 0;
             for (Placement placement : slot.placements()) {
                 EndpointState endpoint = endpoints.get(placement.endpointId());

@@ -16,6 +16,7 @@ import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
@@ -182,6 +183,8 @@ public final class Recovery {
                                     note.expiration(),
                                     note.doubt(),
                                     note.asOf()));
+        } else if (row instanceof KeyBlock keys) {
+            state.keys().load(keys);
         } else if (row instanceof ClientSessionRow session) {
             state.sessions().load(session.sessionId(), session.content());
         } else if (row instanceof PublisherSequence publisher) {

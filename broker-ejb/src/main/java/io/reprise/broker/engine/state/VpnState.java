@@ -15,6 +15,7 @@ import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.CheckpointKey.BranchKey;
@@ -60,6 +61,7 @@ public final class VpnState {
     private final EntryReferences references = new EntryReferences();
     private final DroppedBacklogs dropped = new DroppedBacklogs(references);
     private final DirtyRows dirty = new DirtyRows();
+    private final StoredKeys keys = new StoredKeys(endpoints, key -> dirty.mark(key, lastCommitNo()));
     /** Has its own totals, so that retained messages count against no quota. */
     private final EndpointState snapshots =
             new EndpointState(SNAPSHOTS, new SpoolTotals(), key -> dirty.mark(key, lastCommitNo()));
@@ -90,6 +92,7 @@ public final class VpnState {
             dirty.markFull(IndexBlock.firstCommitOfBlockWith(commitNo));
         }
         for (MessageSlot slot : head.messages()) {
+            keys.published(slot);
             for (Placement placement : slot.placements()) {
                 EndpointState endpoint = endpoints.get(placement.endpointId());
                 if (endpoint != null && endpoint.place(placement.lane(), slot.msgId(), slot.sizeBytes(), commitNo)) {
@@ -120,6 +123,9 @@ public final class VpnState {
     private void apply(Effect effect, long commitNo) {
         if (effect instanceof Removed removed) {
             remove(removed, commitNo);
+            keys.removed(removed);
+        } else if (effect instanceof Effect.KeyChange change) {
+            keys.apply(change);
         } else if (effect instanceof Effect.SessionChanged changed) {
             sessions.apply(changed.change());
             dirty.mark(new CheckpointKey.SessionKey(changed.change().sessionId()), commitNo);
@@ -165,6 +171,7 @@ public final class VpnState {
     }
 
     private void trim(Trimmed trimmed) {
+        keys.trimmed(trimmed.throughMsgId());
         long countBefore = log.trimmedCount();
         long bytesBefore = log.trimmedBytes();
         if (log.apply(trimmed) && countsReferences) {
@@ -196,6 +203,7 @@ public final class VpnState {
     }
 
     private void onBacklogDropped(Backlog backlog) {
+        keys.dropped(backlog);
         if (countsReferences) {
             dropped.add(backlog);
         }
@@ -270,6 +278,7 @@ public final class VpnState {
             references.retainEntry(branch.prepareCommitNo());
             branches.hold(branch);
         }
+        keys.dropUnknown();
         references.endRecount();
         totals.recount(endpoints());
     }
@@ -320,6 +329,15 @@ public final class VpnState {
     /** Returns whether a prepared branch holds this publisher sequence, so that its acceptance is still undecided. */
     public boolean isPrepared(PublisherAccepted sequence) {
         return branches.holds(sequence);
+    }
+
+    /** Returns whether a prepared branch holds this duplicate id, so that its acceptance is still undecided. */
+    public boolean isPrepared(KeyDigest duplicateId) {
+        return branches.holds(duplicateId);
+    }
+
+    public StoredKeys keys() {
+        return keys;
     }
 
     public @Nullable BranchState branch(BranchId branch) {

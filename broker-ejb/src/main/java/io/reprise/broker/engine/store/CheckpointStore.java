@@ -7,6 +7,7 @@ import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
 import io.reprise.broker.model.store.ReplayLogEntity;
@@ -37,6 +38,7 @@ final class CheckpointStore {
             DeliveryNote.class,
             PublisherSequence.class,
             ClientSessionRow.class,
+            KeyBlock.class,
             PreparedBranch.class,
             EntryBlock.class);
     private static final List<String> ENDPOINT_TABLES = List.of("backlog", "delivery_note", "endpoint_total");

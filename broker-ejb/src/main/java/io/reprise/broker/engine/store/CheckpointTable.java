@@ -6,6 +6,7 @@ import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
 import jakarta.persistence.Column;
@@ -41,6 +42,7 @@ record CheckpointTable(String name, List<Field> fields) {
                     DeliveryNote.class,
                     PublisherSequence.class,
                     ClientSessionRow.class,
+                    KeyBlock.class,
                     PreparedBranch.class,
                     EntryBlock.class)
             .collect(Collectors.toMap(type -> type, CheckpointTable::fromMapping));

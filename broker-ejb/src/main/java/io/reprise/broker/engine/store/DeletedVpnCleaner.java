@@ -32,6 +32,7 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
             "delivery_note",
             "publisher_sequence",
             "client_session",
+            "key_block",
             "prepared_branch",
             "entry_block",
             "body_chunk");

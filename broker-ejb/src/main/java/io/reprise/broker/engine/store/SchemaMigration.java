@@ -33,7 +33,8 @@ final class SchemaMigration {
             "V10__client_sessions.sql",
             "V11__doubted_deliveries.sql",
             "V12__owner_heartbeats.sql",
-            "V13__history_floor.sql");
+            "V13__history_floor.sql",
+            "V14__message_keys.sql");
 
     private SchemaMigration() {}
 

@@ -7,7 +7,10 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.testing.Seeds;
@@ -22,12 +25,15 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Measures heap per message by adding up the objects that the VPN's state and its dispatchers keep. Unlike heap usage, this sum
@@ -50,7 +56,8 @@ class MessageFootprintTest {
         Random random = new Random(Seeds.seed());
         long empty = footprint();
 
-        publish(() -> broker.clock.millis() + 1 + random.nextInt(86_400_000));
+        publish(() -> Message.to(TopicName.of("q"))
+                .deliveryTimeMillis(broker.clock.millis() + 1 + random.nextInt(86_400_000)));
 
         assertThat(footprint() - empty).isLessThan(32L * MESSAGES);
         broker = broker.restarted();
@@ -61,7 +68,7 @@ class MessageFootprintTest {
     @Test
     void failedAndDeadMessagesCostAtMost32Bytes() {
         broker.createQueue("q", TestVpn.queue().with(EndpointAttributes.MAX_REDELIVERY, 2L), "q");
-        publish(() -> 0L);
+        publish(() -> Message.to(TopicName.of("q")));
         long plain = footprint();
 
         try (DeliverySession session = broker.consume("q")) {
@@ -74,13 +81,28 @@ class MessageFootprintTest {
         assertThat(footprint() - plain).isLessThan(32L * MESSAGES);
     }
 
-    private void publish(Supplier<Long> deliveryTimeMillis) {
+    @ParameterizedTest
+    @CsvSource({"JMSXGroupID, 16", "symbol, 32", "JMS_Reprise_DuplicateId, 32", "JMS_Reprise_ScheduleKey, 32"})
+    void aKeyHasABoundedCost(String property, long maxBytes) {
+        broker.createQueue(
+                "q", EndpointSettings.standard(EndpointKind.QUEUE).with(EndpointAttributes.LAST_VALUE_KEY, "symbol"));
+        long dueMillis = property.equals(KeyProperties.SCHEDULE_KEY) ? broker.clock.millis() + 86_400_000 : 0;
+        long empty = footprint();
+        publish(() -> Message.to(TopicName.queueTopic("q")).deliveryTimeMillis(dueMillis));
+        long withoutKeys = footprint();
+
+        publish(() -> Message.to(TopicName.queueTopic("q"))
+                .deliveryTimeMillis(dueMillis)
+                .property(property, UUID.randomUUID().toString()));
+
+        assertThat(footprint() - withoutKeys - (withoutKeys - empty)).isLessThan(maxBytes * MESSAGES);
+    }
+
+    private void publish(Supplier<MessageBuilder> messages) {
         for (int sent = 0; sent < MESSAGES; sent += 500) {
             WorkUnit unit = new WorkUnit();
             for (int i = 0; i < 500; i++) {
-                unit.publish(Message.to(TopicName.of("q"))
-                        .deliveryTimeMillis(deliveryTimeMillis.get())
-                        .build());
+                unit.publish(messages.get().build());
             }
             broker.vpn.commit(unit).orThrow();
         }

@@ -5,11 +5,15 @@ import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Prefetch;
+import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -26,10 +30,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Consumers of a partitioned queue bind, unbind and fail on many threads, with a restart in the middle. The messages of
+ * Consumers of a queue with partitions or group order bind, unbind and fail on many threads, with a restart in the middle. The messages of
  * each key must be handled in order, by one session at a time, and exactly once [ADR 0010].
  */
 class PartitionRaceTest {
@@ -43,6 +47,7 @@ class PartitionRaceTest {
     /** The number of acknowledged messages per key, which is also the number of the next one. */
     private final AtomicIntegerArray handled = new AtomicIntegerArray(KEYS);
 
+    private String selector = "";
     private final AtomicInteger done = new AtomicInteger();
     /** The consumer that currently has unsettled messages of each key. */
     private final Map<Integer, Consumer> keyHolders = new ConcurrentHashMap<>();
@@ -79,7 +84,7 @@ class PartitionRaceTest {
     private final class Consumer {
         private final Random random;
         private final int target;
-        private Flow flow = broker.bind("q");
+        private Flow flow = bind();
         private DeliverySession session = flow.openSession();
         /** The unsettled deliveries, oldest first. */
         private final List<Delivery> unsettled = new ArrayList<>();
@@ -156,9 +161,14 @@ class PartitionRaceTest {
             failAll();
             flow.close();
             session.close();
-            flow = broker.bind("q");
+            flow = bind();
             session = flow.openSession();
         }
+    }
+
+    private Flow bind() {
+        return broker.vpn.bind(
+                new BindRequest(EndpointKind.QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE));
     }
 
     private void consume(long seed, int target) throws Exception {
@@ -172,13 +182,15 @@ class PartitionRaceTest {
         }
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4})
-    void messagesOfAKeyAreHandledInOrderByOneConsumerAtATime(long seed) throws Exception {
-        int partitions = seed % 2 == 0 ? 5 : 16;
+    @ParameterizedTest(name = "seed {0}, {1} partitions, selector {2}")
+    @CsvSource({"1, 16, ''", "2, 5, ''", "3, 16, ''", "4, 5, ''", "5, 0, ''", "6, 0, JMSPriority = 4"})
+    void messagesOfAKeyAreHandledInOrderByOneConsumerAtATime(long seed, int partitions, String selector)
+            throws Exception {
+        this.selector = selector;
         broker.createQueue(
                 "q",
                 queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE)
+                        .with(EndpointAttributes.GROUP_ORDER_ENABLED, partitions == 0)
                         .with(EndpointAttributes.PARTITION_COUNT, (long) partitions),
                 "q");
         Future<Boolean> publishing = broker.inBackground(() -> publishAll(new Random(seed)));

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.management.TransactionState;
 import io.reprise.broker.model.management.TransactionView;
+import io.reprise.broker.model.message.KeyProperties;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +40,13 @@ class StoredEffectsFormat1Test {
                 Arguments.of(
                         23, List.of(new Effect.BytesCorrected(300, 2, -70_000), new Effect.BytesCorrected(1, 1, 5))),
                 Arguments.of(24, List.of(new Effect.ReplaySkipped(300, 2, 900_000, 900_199, 150))),
+                Arguments.of(60, List.of(new Effect.Grouped(300, 2, 900_000, 1L << 32))),
+                Arguments.of(
+                        61,
+                        List.of(new Effect.Replaceable(
+                                new AckRef(300, 2, 900_000, 70_000), new KeyDigest(-2, 3), TIME, true))),
+                Arguments.of(62, List.of(new Effect.Withdrawn(900_000))),
+                Arguments.of(63, List.of(new Effect.DuplicateIdsForgotten(900_000))),
                 Arguments.of(50, List.of(new Effect.PublisherForgotten("sensor-ü"))));
     }
 
@@ -45,8 +57,28 @@ class StoredEffectsFormat1Test {
     @ParameterizedTest
     @MethodSource("effects")
     void readsAndWritesTheStoredBytes(int tag, List<Effect> effects) throws IOException {
-        EntryHead head = new EntryHead(1_000_001, TIME, 1_337, 113_856, List.of(), effects);
-        try (InputStream file = getClass().getResourceAsStream("effect-" + tag + "-format-1.hex")) {
+        assertStoredAs("effect-" + tag + "-format-1.hex", List.of(), effects);
+    }
+
+    /** Also pins the hash functions, because a key must find the digests that earlier versions stored. */
+    @Test
+    void readsAndWritesTheKeysOfAMessage() throws IOException {
+        Message message = Message.to(TopicName.of("t"))
+                .property("JMSXGroupID", "gü")
+                .property(KeyProperties.DUPLICATE_ID, "d")
+                .property(KeyProperties.CANCEL_SCHEDULED, "s")
+                .property("symbol", 42)
+                .build();
+        MessageKeys keys = MessageKeys.of(message)
+                .withLastValues(Map.of(300L, Objects.requireNonNull(MessageKeys.lastValue(message, "symbol"))));
+        MessageSlot slot = TestSlots.published(7, "t", 5, 4, true, false, TIME, 0, List.of(), BodyLocation.NOT_STORED);
+
+        assertStoredAs("keys-format-1.hex", List.of(slot.withKeys(keys)), List.of());
+    }
+
+    private void assertStoredAs(String name, List<MessageSlot> messages, List<Effect> effects) throws IOException {
+        EntryHead head = new EntryHead(1_000_001, TIME, 1_337, 113_856, messages, effects);
+        try (InputStream file = getClass().getResourceAsStream(name)) {
             byte[] golden = HexFormat.of()
                     .parseHex(
                             new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.US_ASCII).strip());

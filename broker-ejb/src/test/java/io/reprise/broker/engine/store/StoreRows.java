@@ -10,6 +10,7 @@ import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
+import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
@@ -65,6 +66,8 @@ final class StoreRows {
             return new PublisherSequence.Key(publisher.vpn(), publisher.publisherId());
         } else if (row instanceof PreparedBranch branch) {
             return new PreparedBranch.Key(branch.vpn(), branch.formatId(), branch.gtrid(), branch.bqual());
+        } else if (row instanceof KeyBlock keys) {
+            return new KeyBlock.Key(keys.vpn(), keys.kind(), keys.endpointId(), keys.generation(), keys.base());
         } else if (row instanceof EntryBlock block) {
             return new EntryBlock.Key(block.vpn(), block.firstCommitNo());
         } else if (row instanceof EndpointEntity endpoint) {

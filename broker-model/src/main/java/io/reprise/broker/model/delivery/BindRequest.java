@@ -21,6 +21,8 @@ import java.util.List;
  * @param clientSession a unique id of the client's session, if that can settle messages after closing their consumer;
  *     otherwise empty. On an exclusive endpoint a flow waits for the unsettled messages of other flows, unless they
  *     have the same id
+ * @param concurrent whether a session processes several messages at once. It then receives the next message of an
+ *     ordered group only when the previous one is settled
  */
 public record BindRequest(
         EndpointKind kind,
@@ -30,7 +32,20 @@ public record BindRequest(
         Prefetch prefetch,
         RedeliveryOverride redelivery,
         List<TopicFilter> topics,
-        String clientSession) {
+        String clientSession,
+        boolean concurrent) {
+    /** Creates a request for a consumer whose sessions process their messages one after another. */
+    public BindRequest(
+            EndpointKind kind,
+            String endpointName,
+            String clientName,
+            String selector,
+            Prefetch prefetch,
+            RedeliveryOverride redelivery,
+            List<TopicFilter> topics,
+            String clientSession) {
+        this(kind, endpointName, clientName, selector, prefetch, redelivery, topics, clientSession, false);
+    }
     /** Creates a request for a consumer that shares no session with others. */
     public BindRequest(
             EndpointKind kind,
@@ -57,5 +72,11 @@ public record BindRequest(
     /** Creates a request without a selector that uses the endpoint's settings. */
     public BindRequest(EndpointKind kind, String endpointName, String clientName) {
         this(kind, endpointName, clientName, "", Prefetch.INHERIT, RedeliveryOverride.NONE);
+    }
+
+    /** Returns a copy for a {@linkplain #concurrent concurrent} consumer. */
+    public BindRequest asConcurrent() {
+        return new BindRequest(
+                kind, endpointName, clientName, selector, prefetch, redelivery, topics, clientSession, true);
     }
 }

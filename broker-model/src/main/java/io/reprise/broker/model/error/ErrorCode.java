@@ -146,6 +146,13 @@ public enum ErrorCode {
             Retry.NO,
             "The publisher sequence is more than 1,024 below the highest accepted one, so it cannot be "
                     + "checked for duplicates."),
+    DUPLICATE_ID(
+            "duplicate-id",
+            NACK,
+            SempStatus.NOT_ALLOWED,
+            409,
+            Retry.NO,
+            "A transaction repeats an _AMQ_DUPL_ID, and also has messages without a duplicate id."),
     REPLAY_LOG_QUOTA_EXCEEDED(
             "replay-log-quota-exceeded",
             NACK,

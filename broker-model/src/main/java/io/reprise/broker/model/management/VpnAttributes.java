@@ -73,5 +73,18 @@ public final class VpnAttributes {
             64_000_000L,
             "Maximum total size of the history, counting each message's size plus 64 bytes.");
 
+    public static final Attribute<Long> MAX_DUPLICATE_IDS = ALL.declare(
+            "maxDuplicateIds",
+            new AttributeType.Whole(1, 100_000_000),
+            "",
+            500_000L,
+            "How many of the latest duplicate ids are remembered, for all destinations together.");
+    public static final Attribute<Long> DUPLICATE_ID_WINDOW = ALL.declare(
+            "duplicateIdWindow",
+            new AttributeType.Whole(0, 315_360_000),
+            "s",
+            0L,
+            "How long a duplicate id is remembered; 0 means until maxDuplicateIds newer ones have arrived.");
+
     private VpnAttributes() {}
 }

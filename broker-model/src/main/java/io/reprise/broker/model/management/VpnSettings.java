@@ -81,4 +81,14 @@ public record VpnSettings(AttributeValues values) {
     public long maxCacheBytes() {
         return values.get(VpnAttributes.MAX_CACHE_BYTES);
     }
+
+    /** Returns how many of the latest duplicate ids are remembered. */
+    public long maxDuplicateIds() {
+        return values.get(VpnAttributes.MAX_DUPLICATE_IDS);
+    }
+
+    /** Returns how long a duplicate id is remembered; zero means no limit. */
+    public Duration duplicateIdWindow() {
+        return Duration.ofSeconds(values.get(VpnAttributes.DUPLICATE_ID_WINDOW));
+    }
 }

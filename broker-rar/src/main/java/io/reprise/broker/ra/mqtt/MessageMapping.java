@@ -17,6 +17,7 @@ import io.netty.handler.codec.mqtt.MqttProperties.StringProperty;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Envelope;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.WireReader;
@@ -70,7 +71,8 @@ final class MessageMapping {
     private static Map<String, Object> commonProperties(List<StringPair> pairs) {
         Map<String, Object> common = new LinkedHashMap<>();
         for (StringPair pair : pairs) {
-            if (!pair.key.isEmpty() && (!pair.key.startsWith("JMS") || pair.key.equals("JMSXGroupID"))) {
+            boolean isKey = pair.key.equals("JMSXGroupID") || KeyProperties.VENDOR_NAMES.contains(pair.key);
+            if (!pair.key.isEmpty() && (isKey || !pair.key.startsWith("JMS"))) {
                 common.putIfAbsent(pair.key, pair.value);
             }
         }

@@ -130,7 +130,7 @@ abstract class AmqpFixture {
         return socket().open(new Open()).begin(Integer.MAX_VALUE);
     }
 
-    private <T extends AutoCloseable> T closedLater(T client) {
+    <T extends AutoCloseable> T closedLater(T client) {
         clients.add(client);
         return client;
     }

@@ -19,4 +19,7 @@ class AmqpOverLinkTest {
 
     @Nested
     class ConformanceSuite extends ConformanceTest {}
+
+    @Nested
+    class ClientKeysSuite extends ClientKeysTest {}
 }

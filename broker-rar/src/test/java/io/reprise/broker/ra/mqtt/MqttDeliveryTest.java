@@ -66,6 +66,22 @@ class MqttDeliveryTest extends MqttFixture {
     }
 
     @Test
+    void dropsAPublishWhoseUserPropertyRepeatsADuplicateId() throws IOException {
+        MqttPeer subscriber = persistent("sub");
+        subscriber.subscribe("t", 1);
+        MqttPeer publisher = clean("pub");
+        String duplicateId = "26" + MqttPeer.text("JMS_Reprise_DuplicateId") + MqttPeer.text("7");
+
+        publisher.startPublish("t", 1, 0, 1, duplicateId, "first");
+        publisher.startPublish("t", 1, 0, 2, duplicateId, "again");
+        publisher.startPublish("t", 1, 0, 3, "", "last");
+        publisher.flush();
+
+        assertThat(subscriber.receive().toString()).contains("first");
+        assertThat(subscriber.receive()).hasToString("t q1 last");
+    }
+
+    @Test
     void changingTheQosLosesAndRepeatsNothing() throws IOException {
         MqttPeer subscriber = clean("sub");
         MqttPeer publisher = connect(4, "pub", CLEAN, "");

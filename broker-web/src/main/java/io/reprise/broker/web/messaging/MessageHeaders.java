@@ -2,6 +2,7 @@ package io.reprise.broker.web.messaging;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.topic.TopicName;
@@ -26,6 +27,7 @@ final class MessageHeaders {
     private final List<UserProperty> properties = new ArrayList<>();
     private DeliveryMode deliveryMode = DeliveryMode.PERSISTENT;
     private @Nullable Long ttlMillis;
+    private @Nullable Long deliveryTimeMillis;
     private @Nullable Long priority;
     private @Nullable Boolean dmqEligible;
     private @Nullable String correlationId;
@@ -57,6 +59,9 @@ final class MessageHeaders {
         builder.replyTo(replyTo);
         if (ttlMillis != null) {
             builder.ttlMillis(ttlMillis);
+        }
+        if (deliveryTimeMillis != null) {
+            builder.deliveryTimeMillis(deliveryTimeMillis);
         }
         if (priority != null) {
             builder.priority(priority.intValue());
@@ -108,6 +113,10 @@ final class MessageHeaders {
             case "solace-reply-to-destination" -> readReplyTo(name, value);
             case "reprise-publisher-id" -> readPublisherId(name, value);
             case "reprise-publisher-sequence" -> publisherSequence = parseLong(name, value, Long.MAX_VALUE);
+            case "reprise-delivery-time" -> deliveryTimeMillis = parseLong(name, value, Long.MAX_VALUE);
+            case "reprise-duplicate-id" -> properties.add(new UserProperty(KeyProperties.DUPLICATE_ID, value));
+            case "reprise-schedule-key" -> properties.add(new UserProperty(KeyProperties.SCHEDULE_KEY, value));
+            case "reprise-cancel-scheduled" -> properties.add(new UserProperty(KeyProperties.CANCEL_SCHEDULED, value));
             case "solace-eliding-eligible" -> {
                 if (Boolean.TRUE.equals(parseBoolean(name, value))) {
                     reportUnsupported(name, "false");

@@ -29,6 +29,7 @@ record UserProperty(String name, Object value) {
         String name = switch (sentName) {
             case "jmsxgroupid" -> "JMSXGroupID";
             case "jmsxgroupseq" -> "JMSXGroupSeq";
+            case "_amq_dupl_id", "_amq_lvq_name" -> sentName.toUpperCase(Locale.ROOT);
             default -> sentName;
         };
         String description = "user property '" + name + "'";

@@ -82,7 +82,7 @@ final class Binding implements ConsumerHandler {
             ConsumerFlow newFlow = broker.redelivery()
                     .bindFlow(
                             caller,
-                            new BindRequest(EndpointKind.QUEUE, view.name().name(), clientName));
+                            new BindRequest(EndpointKind.QUEUE, view.name().name(), clientName).asConcurrent());
             flow = newFlow;
             receiver = CreditReceiver.of(
                     vpn,

@@ -2,6 +2,7 @@ package io.reprise.broker.web.push;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.topic.TopicName;
@@ -106,7 +107,11 @@ final class MessageRequest {
 
     private void putProperties(boolean isEvent) {
         message.properties().forEach((name, value) -> {
-            if (!isEvent || !name.startsWith(CloudEvent.PROPERTY_PREFIX)) {
+            if (name.equals(KeyProperties.DUPLICATE_ID)) {
+                put("Reprise-Duplicate-Id", value.toString());
+            } else if (name.equals(KeyProperties.SCHEDULE_KEY)) {
+                put("Reprise-Schedule-Key", value.toString());
+            } else if (!isEvent || !name.startsWith(CloudEvent.PROPERTY_PREFIX)) {
                 put("Solace-User-Property-" + name, formatWithType(value));
             }
         });

@@ -386,6 +386,32 @@ class PublishTest {
         assertThat(answer.text()).isEqualTo("{\"duplicate\":true}");
     }
 
+    @ParameterizedTest
+    @CsvSource({"Reprise-Duplicate-Id", "Solace-User-Property-_AMQ_DUPL_ID", "solace-user-property-_amq_dupl_id"})
+    void acknowledgesARepeatedDuplicateIdWithoutStoringIt(String header) {
+        server.as("client").post(TOPIC + "a", "x", "Reprise-Duplicate-Id", "order 7");
+
+        TestResponse answer = server.as("client").post(TOPIC + "a", "x", header, "order 7");
+
+        assertThat(answer.text()).isEqualTo("{\"duplicate\":true}");
+    }
+
+    @Test
+    void schedulesReplacesAndCancelsAMessageByKey() {
+        server.engine().createEndpoint(EndpointKind.QUEUE, "q");
+        String queue = "rest/v1/default/QUEUE/q";
+        for (int i = 0; i < 2; i++) {
+            server.as("client").post(queue, "x", "Reprise-Schedule-Key", "k", "Reprise-Delivery-Time", "9000000000000");
+        }
+        assertThat(server.vpn().messages(EndpointKind.QUEUE, "q").count()).isOne();
+
+        TestResponse answer = server.as("client").post(queue, "", "Reprise-Cancel-Scheduled", "k");
+
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(server.vpn().messages(EndpointKind.QUEUE, "q").count()).isZero();
+        assertProblem(server.as("client").post(queue, "", "Reprise-Cancel-Scheduled", ""), 400, "invalid-parameter");
+    }
+
     @Test
     void refusesAMissingVpnAnEmptyTopicAndAnotherMethod() {
         TestResponse vpn = server.as("client").post("rest/v1/none/TOPIC/a", "x");

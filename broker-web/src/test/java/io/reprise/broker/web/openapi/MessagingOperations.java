@@ -160,6 +160,16 @@ final class MessagingOperations {
                         Fields.integer(0, Long.MAX_VALUE),
                         "JMSTimestamp in milliseconds. The default is the current time."),
                 header("Solace-Reply-To-Destination", text(), "/TOPIC/… or /QUEUE/…, not encoded."),
+                header(
+                        "Reprise-Delivery-Time",
+                        integer(0, Long.MAX_VALUE, 0),
+                        "The earliest delivery time in Unix milliseconds; 0 means no delay."),
+                header("Reprise-Duplicate-Id", text(), "A repeated id is confirmed but not stored again."),
+                header("Reprise-Schedule-Key", text(), "Replaces the scheduled message with this key."),
+                header(
+                        "Reprise-Cancel-Scheduled",
+                        text(),
+                        "Withdraws the scheduled message with this key. The request's own message is not delivered."),
                 header("Reprise-Publisher-Id", text(), "The publisher id. Requires Reprise-Publisher-Sequence."),
                 header(
                         "Reprise-Publisher-Sequence",

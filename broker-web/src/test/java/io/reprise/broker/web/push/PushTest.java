@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.PushStatistics;
@@ -130,6 +131,32 @@ class PushTest extends PushFixture {
 
         eventually(() -> settled().size() == 9);
         assertThat(hook.maxConcurrent()).isEqualTo(3);
+    }
+
+    @Test
+    void postsOneMessageOfAnOrderedGroupAtATime() {
+        var settings = engine.vpn()
+                .endpoint(EndpointKind.QUEUE, "orders")
+                .orElseThrow()
+                .settings();
+        engine.vpn().changeEndpoint(EndpointKind.QUEUE, "orders", settings.with(Map.of("groupOrderEnabled", true)), -1);
+        for (String text : List.of("a0", "a1", "b0")) {
+            queue.put(Message.to(TopicName.of("orders/new"))
+                    .property("JMSXGroupID", text.substring(0, 1))
+                    .property("JMS_Reprise_DuplicateId", text)
+                    .build());
+        }
+        configure(hook.port(), Map.of("outgoingConnectionCount", 2L));
+        hook.hold();
+
+        start("127.0.0.1");
+        eventually(() -> hook.maxConcurrent() == 2);
+
+        assertThat(hook.requests())
+                .map(request -> request.header("Reprise-duplicate-id"))
+                .containsOnly("a0", "b0");
+        hook.resume();
+        eventually(() -> settled().size() == 3);
     }
 
     @ParameterizedTest

@@ -83,14 +83,11 @@ class BesideArtemisIT {
     }
 
     @Test
-    void ignoresTheArtemisDuplicateIdAndWarnsOnce() throws IOException {
+    void beanOnADeclaredTopicReceivesItsMessages() {
         application.get("send?do=news");
         application.get("send?do=news");
 
         assertThat(application.awaitRecorded("Reader", 2)).hasSize(2);
-        assertThat(Files.readAllLines(server.log()))
-                .filteredOn(line -> line.contains("_AMQ_DUPL_ID"))
-                .hasSize(1);
     }
 
     @Test

@@ -57,6 +57,7 @@ class ErrorTableTest {
             Map.entry(ErrorCode.XA_DUPLICATE_BRANCH, MESSAGING),
             Map.entry(ErrorCode.DELIVERY_LOST, MESSAGING),
             Map.entry(ErrorCode.XA_PROTOCOL, MESSAGING),
+            Map.entry(ErrorCode.DUPLICATE_ID, MESSAGING),
             Map.entry(ErrorCode.XA_HEURISTIC_COMMIT, MESSAGING),
             Map.entry(ErrorCode.XA_HEURISTIC_ROLLBACK, MESSAGING),
             Map.entry(

@@ -86,7 +86,7 @@ final class MessageProperties {
     Map<String, Object> toStore() {
         shared = true;
         for (String name : values.keySet()) {
-            if (name.startsWith(VendorProperty.PREFIX)) {
+            if (VendorProperty.isReserved(name)) {
                 return withoutVendorProperties();
             }
         }
@@ -95,7 +95,7 @@ final class MessageProperties {
 
     private Map<String, Object> withoutVendorProperties() {
         Map<String, Object> result = new LinkedHashMap<>(values);
-        result.keySet().removeIf(name -> name.startsWith(VendorProperty.PREFIX));
+        result.keySet().removeIf(VendorProperty::isReserved);
         return result;
     }
 

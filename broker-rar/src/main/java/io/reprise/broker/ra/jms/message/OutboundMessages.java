@@ -47,7 +47,7 @@ public final class OutboundMessages {
     }
 
     private static void apply(MessageBuilder builder, MessageProperties properties) {
-        ArtemisProperties.warnOfDuplicateId(properties);
+
         if (DeliveryMode.DIRECT.name().equals(explicitMode(properties))) {
             builder.deliveryMode(DeliveryMode.DIRECT);
         }

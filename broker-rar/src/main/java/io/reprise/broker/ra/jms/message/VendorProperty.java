@@ -3,6 +3,7 @@ package io.reprise.broker.ra.jms.message;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
 import java.util.function.Function;
@@ -41,7 +42,7 @@ public enum VendorProperty {
     RECOVERY("JMS_Reprise_Recovery", String.class, true, message -> null);
 
     /** The prefix of all vendor properties. An unknown property with this prefix is rejected. */
-    static final String PREFIX = "JMS_Reprise_";
+    private static final String PREFIX = "JMS_Reprise_";
 
     /** A TIBCO property, stored as a user property. False makes a message ineligible for a dead message queue. */
     static final String PRESERVE_UNDELIVERED = "JMS_TIBCO_PRESERVE_UNDELIVERED";
@@ -84,9 +85,14 @@ public enum VendorProperty {
         return null;
     }
 
+    /** Returns whether the name has the vendor prefix and is not a message key, which is stored as an ordinary property. */
+    static boolean isReserved(String name) {
+        return name.startsWith(PREFIX) && !KeyProperties.VENDOR_NAMES.contains(name);
+    }
+
     /** Rejects an unknown name that has the vendor prefix, and an invalid value of a known property. */
     static void check(String name, Object value) {
-        if (!name.startsWith(PREFIX)) {
+        if (!isReserved(name)) {
             return;
         }
         VendorProperty property = find(name);

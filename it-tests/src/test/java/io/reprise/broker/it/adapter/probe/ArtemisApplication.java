@@ -28,9 +28,7 @@ public class ArtemisApplication extends CommandServlet {
     @Override
     String run(String name, HttpServletRequest request) {
         try (JMSContext context = (request.getParameter("artemis") == null ? factory : artemis).createContext()) {
-            context.createProducer()
-                    .setProperty("_AMQ_DUPL_ID", name)
-                    .send(name.equals("news") ? news : context.createQueue(name), name);
+            context.createProducer().send(name.equals("news") ? news : context.createQueue(name), name);
             return "sent";
         }
     }

@@ -1,0 +1,164 @@
+package io.reprise.broker.engine.deliver;
+
+import static io.reprise.broker.engine.deliver.FreeMessages.NONE;
+
+import io.reprise.broker.engine.collection.PackedTable;
+import io.reprise.broker.engine.log.Lanes;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers the messages of each group in order, to one session at a time [ADR 36]. Sessions take messages in the
+ * endpoint's usual order. One that may not start yet joins its group's <em>queue</em> and is parked, so that other groups
+ * continue. A message that a session returns, or acknowledges in a prepared transaction, goes to the front of that queue.
+ * Only the first message of a queue can start, and only in the session that {@linkplain GroupHolders holds} the group, if
+ * one does.
+ *
+ * <p>Has at most two packed rows per grouped message, and is rebuilt after a restart. Guarded by the {@link DispatchMonitor}.
+ */
+final class GroupOrder {
+    private static final long BEFORE_ALL = -1;
+    private static final int ID = 0;
+    private static final int GROUP = 1;
+    private static final int RANK = 2;
+    private static final int TENTATIVE = 3;
+    private static final int NOT_QUEUED = 0;
+
+    private final FreeMessages free;
+    private final GroupHolders holders;
+
+    /** Rows of id, group, rank in the queue, and whether the message is queued only while a selector examines it. */
+    private final PackedTable byId = new PackedTable(1);
+
+    /** Rows of group, rank and id, so that each queue is in delivery order. */
+    private final PackedTable queues = new PackedTable(3);
+
+    private final Map<EngineSession, Long> examined = new HashMap<>(0);
+
+    GroupOrder(FreeMessages free, Claims claims) {
+        this.free = free;
+        this.holders = new GroupHolders(free, claims);
+    }
+
+    /** Records the group of a message before it is offered. Does nothing for group 0. */
+    void add(long msgId, long group) {
+        if (group != 0) {
+            byId.put(msgId, group, NOT_QUEUED, 0);
+        }
+    }
+
+    /** Returns whether the endpoint has a grouped message. */
+    boolean isUsed() {
+        return !byId.isEmpty();
+    }
+
+    /** Returns whether a session may claim a message that it has just taken. If not, the message is parked. */
+    boolean admit(EngineSession session, long takenMsgId) {
+        long[] row = row(takenMsgId);
+        if (row == null) {
+            return true;
+        }
+        enqueue(row, false, false);
+        boolean admitted = first(row[GROUP]) == takenMsgId && holders.tryAdd(row[GROUP], session, takenMsgId);
+        if (admitted) {
+            dequeue(row);
+        } else {
+            free.park(takenMsgId);
+        }
+        advance(row[GROUP]);
+        return admitted;
+    }
+
+    /** Makes the rest of its group wait for a message that no session has, until it is delivered again or removed. */
+    void block(long msgId) {
+        long[] row = row(msgId);
+        if (row != null) {
+            holders.remove(row[GROUP], msgId);
+            enqueue(row, true, false);
+            advance(row[GROUP]);
+        }
+    }
+
+    /** Lets its group continue without a message that cannot be delivered. */
+    void unblock(long msgId) {
+        long[] row = row(msgId);
+        if (row != null) {
+            dequeue(row);
+            advance(row[GROUP]);
+        }
+    }
+
+    void forget(long msgId) {
+        if (isUsed()) {
+            unblock(msgId);
+            byId.remove(msgId);
+        }
+    }
+
+    /** Returns the oldest parked message that only this session may take, or {@link FreeMessages#NONE}. */
+    long nextFor(EngineSession session) {
+        return holders.nextFor(session);
+    }
+
+    boolean hasNextForAny() {
+        return holders.hasNextForAny();
+    }
+
+    /** Keeps later messages of its group from starting while a session tests a message against its selector. */
+    void examine(EngineSession session, long msgId) {
+        long[] row = row(msgId);
+        if (row != null) {
+            examined.put(session, msgId);
+            enqueue(row, false, row[RANK] == NOT_QUEUED || row[TENTATIVE] != 0);
+        } else if (!examined.isEmpty()) {
+            examined.remove(session);
+        }
+    }
+
+    /** Records that a session will not take the message that it has examined. */
+    void passOver(EngineSession session) {
+        Long msgId = examined.remove(session);
+        long[] row = msgId == null ? null : row(msgId);
+        if (row == null) {
+            return;
+        }
+        holders.decline(row[GROUP], session, row[ID]);
+        if (row[TENTATIVE] != 0 && !examined.containsValue(msgId)) {
+            unblock(row[ID]);
+        }
+    }
+
+    private long @Nullable [] row(long msgId) {
+        return byId.isEmpty() ? null : byId.get(msgId);
+    }
+
+    /** A message that has started ranks before all that have not, whatever their priority. */
+    private void enqueue(long[] row, boolean hasStarted, boolean isTentative) {
+        if (row[RANK] == NOT_QUEUED) {
+            row[RANK] = (hasStarted ? 1 : 2) * Lanes.PRIORITIES - Lanes.priority(free.lane(row[ID]));
+            queues.put(row[GROUP], row[RANK], row[ID]);
+        }
+        row[TENTATIVE] = isTentative ? 1 : 0;
+        byId.put(row);
+    }
+
+    private void dequeue(long[] row) {
+        queues.remove(row[GROUP], row[RANK], row[ID]);
+        byId.put(row[ID], row[GROUP], NOT_QUEUED, 0);
+    }
+
+    private long first(long group) {
+        long[] row = queues.higher(group, BEFORE_ALL, BEFORE_ALL);
+        return row != null && row[0] == group ? row[2] : NONE;
+    }
+
+    /** Offers a group's first message, if it is parked, to the session that holds the group, or else to all. */
+    private void advance(long group) {
+        long first = first(group);
+        long next = first != NONE && free.isParked(first) ? first : NONE;
+        if (!holders.offer(group, next) && next != NONE) {
+            free.unpark(next);
+        }
+    }
+}

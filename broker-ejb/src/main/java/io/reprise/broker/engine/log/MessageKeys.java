@@ -1,0 +1,67 @@
+package io.reprise.broker.engine.log;
+
+import io.reprise.broker.engine.log.KeyDigest.Use;
+import io.reprise.broker.model.message.KeyProperties;
+import io.reprise.broker.model.message.Message;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of a message, as its {@link MessageSlot} stores them. An XA commit, a replay and a move therefore need not
+ * read the body [LOG.md L31].
+ *
+ * @param group one more than the unsigned {@link KeyHash} of its group; 0 if it has none
+ * @param duplicateId its duplicate id on its destination
+ * @param schedule its schedule key on its destination
+ * @param cancels whether it only withdraws the message with that schedule key, and goes nowhere itself
+ * @param lastValues its last-value key on each endpoint that has one, by endpoint id
+ */
+public record MessageKeys(
+        long group,
+        @Nullable KeyDigest duplicateId,
+        @Nullable KeyDigest schedule,
+        boolean cancels,
+        Map<Long, KeyDigest> lastValues) {
+    public static final MessageKeys NONE = new MessageKeys(0, null, null, false, Map.of());
+
+    /** Returns the keys that do not depend on an endpoint's settings. A direct message can only have a group. */
+    public static MessageKeys of(Message message) {
+        if (message.properties().isEmpty()) {
+            return NONE;
+        }
+        Integer hash = KeyHash.of(message);
+        long group = hash == null ? 0 : Integer.toUnsignedLong(hash) + 1;
+        String id = message.deliveryMode().isGuaranteed() ? KeyProperties.duplicateId(message) : null;
+        String cancelled = KeyProperties.text(message, KeyProperties.CANCEL_SCHEDULED);
+        String schedule = cancelled == null ? KeyProperties.text(message, KeyProperties.SCHEDULE_KEY) : cancelled;
+        if (group == 0 && id == null && schedule == null) {
+            return NONE;
+        }
+        String destination = message.topic().text();
+        return new MessageKeys(
+                group,
+                id == null ? null : KeyDigest.of(Use.DUPLICATE_ID, destination, id),
+                schedule == null ? null : KeyDigest.of(Use.SCHEDULE, destination, schedule),
+                cancelled != null,
+                Map.of());
+    }
+
+    /** Returns a message's key on an endpoint whose {@code lastValueKey} is {@code property}, or null if it has none. */
+    public static @Nullable KeyDigest lastValue(Message message, String property) {
+        String value = property.isEmpty() ? null : KeyProperties.text(message, property);
+        return value == null ? null : KeyDigest.of(Use.LAST_VALUE, property, value);
+    }
+
+    public boolean isEmpty() {
+        return group == 0 && duplicateId == null && schedule == null && lastValues.isEmpty();
+    }
+
+    public MessageKeys withLastValues(Map<Long, KeyDigest> byEndpoint) {
+        return new MessageKeys(group, duplicateId, schedule, cancels, byEndpoint);
+    }
+
+    /** Returns the keys of a moved or copied message. It is not a new send, so it has no duplicate id or schedule key. */
+    MessageKeys moved() {
+        return isEmpty() ? NONE : new MessageKeys(group, null, null, false, lastValues);
+    }
+}

@@ -1,0 +1,175 @@
+package io.reprise.broker.engine.state;
+
+import io.reprise.broker.engine.collection.PackedTable;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.Effect.Replaceable;
+import io.reprise.broker.engine.log.KeyDigest;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.CheckpointKey.KeyBlockKey;
+import io.reprise.broker.engine.state.KeyTable.Kind;
+import io.reprise.broker.model.store.KeyBlock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The durable message keys of a VPN [LOG.md L31]. A group or a replaceable key lasts as long as its message is in its
+ * backlog, a duplicate id until an effect forgets it, and the id of a withdrawn message until the replay log is trimmed
+ * past it. Changed only by {@link VpnState#apply}, and used only by the committer thread.
+ */
+public final class StoredKeys {
+    /** In place of an endpoint id: all endpoints. */
+    public static final long ANYWHERE = KeyIndex.ANYWHERE;
+
+    private static final List<Kind> BACKLOG_KINDS = List.of(Kind.GROUP, Kind.REPLACEABLE);
+
+    private final Map<Long, EndpointState> endpoints;
+    private final KeyIndex index;
+
+    /** The message that brought a duplicate id, and when it arrived. */
+    public record DuplicateId(long msgId, long timeMillis) {}
+
+    StoredKeys(Map<Long, EndpointState> endpoints, Consumer<CheckpointKey> markDirty) {
+        this.endpoints = endpoints;
+        this.index = new KeyIndex(markDirty);
+    }
+
+    /** Returns the group of a message in a backlog, or 0 if it is not ordered there. */
+    public long group(long endpointId, int generation, long msgId) {
+        long[] row = index.isEmpty()
+                ? null
+                : index.rows(new KeyTable(Kind.GROUP, endpointId, generation)).get(msgId);
+        return row == null ? 0 : row[1];
+    }
+
+    /** Visits the id and group of each ordered message in a backlog. */
+    public void forEachGrouped(long endpointId, int generation, BiConsumer<Long, Long> visitor) {
+        index.rows(new KeyTable(Kind.GROUP, endpointId, generation)).forEach(row -> visitor.accept(row[0], row[1]));
+    }
+
+    /** Returns the newest message with a key in each backlog of an endpoint, or of all ({@link #ANYWHERE}). */
+    public List<Replaceable> replaceable(KeyDigest key, long endpointId) {
+        List<Replaceable> found = new ArrayList<>(2);
+        index.forNewest(key, endpointId, (table, row) -> {
+            AckRef ref = new AckRef(table.endpointId(), table.generation(), row[0], (int) row[3]);
+            found.add(new Replaceable(ref, key, row[4], row[5] != 0));
+        });
+        return found;
+    }
+
+    /** Returns whether a duplicate id is remembered, and arrived after the given time. */
+    public boolean hasDuplicateId(KeyDigest id, long afterMillis) {
+        boolean[] found = {false};
+        index.forNewest(id, KeyTable.DUPLICATE_IDS.endpointId(), (table, row) -> found[0] = row[3] > afterMillis);
+        return found[0];
+    }
+
+    public int duplicateIdCount() {
+        return index.rows(KeyTable.DUPLICATE_IDS).size();
+    }
+
+    /** Returns the oldest duplicate id that arrived after the given message, or null. */
+    public @Nullable DuplicateId duplicateIdAfter(long msgId) {
+        long[] row = index.rows(KeyTable.DUPLICATE_IDS).higher(msgId);
+        return row == null ? null : new DuplicateId(row[0], row[3]);
+    }
+
+    /** Returns whether a message in the replay log was replaced or cancelled before its delivery time. */
+    public boolean isWithdrawn(long msgId) {
+        return index.rows(KeyTable.WITHDRAWN).get(msgId) != null;
+    }
+
+    void published(MessageSlot slot) {
+        KeyDigest id = slot.keys().duplicateId();
+        if (id != null) {
+            index.put(KeyTable.DUPLICATE_IDS, slot.msgId(), id.high(), id.low(), slot.spooledTimeMillis());
+        }
+    }
+
+    void apply(Effect.KeyChange change) {
+        if (change instanceof Effect.Grouped grouped) {
+            putIfHeld(
+                    new KeyTable(Kind.GROUP, grouped.endpointId(), grouped.generation()),
+                    grouped.msgId(),
+                    grouped.group());
+        } else if (change instanceof Replaceable replaceable) {
+            AckRef ref = replaceable.ref();
+            putIfHeld(
+                    new KeyTable(Kind.REPLACEABLE, ref.endpointId(), ref.generation()),
+                    ref.msgId(),
+                    replaceable.key().high(),
+                    replaceable.key().low(),
+                    ref.sizeBytes(),
+                    replaceable.untilMillis(),
+                    replaceable.logged() ? 1 : 0);
+        } else if (change instanceof Effect.Withdrawn withdrawn) {
+            index.put(KeyTable.WITHDRAWN, withdrawn.msgId());
+        } else if (change instanceof Effect.DuplicateIdsForgotten forgotten) {
+            index.removeThrough(KeyTable.DUPLICATE_IDS, forgotten.throughMsgId());
+        }
+    }
+
+    private void putIfHeld(KeyTable table, long... row) {
+        if (holds(table, row[0])) {
+            index.put(table, row);
+        }
+    }
+
+    private boolean holds(KeyTable table, long msgId) {
+        EndpointState endpoint = endpoints.get(table.endpointId());
+        Backlog backlog = endpoint == null ? null : endpoint.existing(table.generation());
+        return backlog != null && backlog.contains(msgId);
+    }
+
+    void removed(Effect.Removed removed) {
+        if (index.isEmpty()) {
+            return;
+        }
+        for (Kind kind : BACKLOG_KINDS) {
+            KeyTable table = new KeyTable(kind, removed.endpointId(), removed.generation());
+            for (long msgId : removed.msgIds()) {
+                index.remove(table, msgId);
+            }
+        }
+    }
+
+    void dropped(Backlog backlog) {
+        for (Kind kind : BACKLOG_KINDS) {
+            index.removeThrough(new KeyTable(kind, backlog.endpointId, backlog.number), Long.MAX_VALUE);
+        }
+    }
+
+    void trimmed(long throughMsgId) {
+        index.removeThrough(KeyTable.WITHDRAWN, throughMsgId);
+    }
+
+    /** Removes the recovered keys whose backlog or message a newer checkpoint row shows to be gone. */
+    void dropUnknown() {
+        for (KeyTable table : index.tables()) {
+            PackedTable rows = index.rows(table);
+            if (BACKLOG_KINDS.contains(table.kind())) {
+                for (long[] row = rows.first(); row != null; row = rows.higher(row)) {
+                    if (!holds(table, row[0])) {
+                        index.remove(table, row[0]);
+                    }
+                }
+            }
+        }
+    }
+
+    void load(KeyBlock block) {
+        KeyTable table = new KeyTable(Kind.of(block.kind()), block.endpointId(), block.generation());
+        table.decode(block.base(), block.content(), row -> index.load(table, row));
+    }
+
+    /** Returns a checkpoint row. If its content is empty, it must be deleted. */
+    KeyBlock copy(String vpn, KeyBlockKey key) {
+        KeyTable table = key.table();
+        byte[] content = table.encode(index.rows(table), key.base());
+        return new KeyBlock(vpn, table.kind().ordinal(), table.endpointId(), table.generation(), key.base(), content);
+    }
+}

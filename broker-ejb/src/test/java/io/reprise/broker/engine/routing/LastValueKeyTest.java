@@ -1,0 +1,184 @@
+package io.reprise.broker.engine.routing;
+
+import static io.reprise.broker.engine.vpn.TestVpn.next;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.engine.fixture.KeyFixture;
+import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.RetryObstacle;
+import io.reprise.broker.model.management.RetryResult;
+import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A queue that keeps the newest message per key. A message's key is the first letter of its text. */
+class LastValueKeyTest extends KeyFixture {
+    @BeforeEach
+    void enable() {
+        broker.change("q", EndpointAttributes.LAST_VALUE_KEY, "symbol");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNewMessageReplacesTheWaitingOneWithItsKey(boolean fromCheckpoint) {
+        broker.createQueue("all", "t");
+        send(value("a0"), value("b0"), value("a1"), message("plain"), message("plain"));
+        restart(fromCheckpoint);
+
+        send(value("a2"));
+
+        assertThat(drain()).containsExactly("b0", "plain", "plain", "a2");
+        assertThat(broker.queueStatistics("q").spooledBytes()).isZero();
+        assertThat(broker.spooled("all")).isEqualTo(6);
+        assertThat(keyRows()).isEmpty();
+    }
+
+    @Test
+    void aFullQueueAcceptsAReplacementButNoNewKey() {
+        broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
+        send(value("a").bytes(new byte[600_000]));
+
+        send(value("a").bytes(new byte[900_000]));
+
+        assertRejected(unit(value("b").bytes(new byte[200_000])), ErrorCode.QUEUE_QUOTA_EXCEEDED);
+        assertThat(broker.spooled("q")).isOne();
+    }
+
+    @Test
+    void aReplacedMessageThatFailsIsNotRedelivered() {
+        send(value("a0"));
+        Delivery running = next(broker.consume("q"));
+        send(value("a1"));
+
+        fail(running);
+
+        assertThat(drain()).containsExactly("a1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2})
+    void aRunningMessageOfAGroupOrPartitionStaysAheadOfItsReplacement(long partitions) {
+        broker.change("q", EndpointAttributes.PARTITION_COUNT, partitions);
+        Flow flow = broker.bind("q");
+        send(grouped("a0"));
+        Delivery running = next(flow.openSession());
+
+        send(grouped("a1"));
+        DeliverySession other = flow.openSession();
+        assertThat(broker.drain(other)).isEmpty();
+        send(grouped("a2"));
+        fail(running);
+
+        assertThat(broker.drain(other)).containsExactly("a0", "a2");
+    }
+
+    @Test
+    void aFailedCommitReplacesNothing() {
+        send(grouped("a0"));
+        broker.rows().refuseNextAppend("full");
+
+        assertRejected(unit(grouped("a1")), ErrorCode.NOT_STORED);
+
+        assertThat(drain()).containsExactly("a0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anXaTransactionReplacesOnlyWhenItCommits(boolean commits) {
+        broker.vpn.prepare(BRANCH, unit(value("a-xa"))).orThrow();
+        send(value("a0"));
+        restart(commits);
+
+        (commits ? broker.vpn.commitPrepared(BRANCH) : broker.vpn.rollbackPrepared(BRANCH)).orThrow();
+
+        assertThat(drain()).containsExactly(commits ? "a-xa" : "a0");
+    }
+
+    @Test
+    void aMessageReplacedInTheCommitThatPreparesItIsNotInDoubt() {
+        send(value("a0"));
+        Delivery running = next(broker.consume("q"));
+        ScriptedStore.Gate gate = broker.holdCommitter();
+        var prepared = broker.inBackground(() -> broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(running)));
+        broker.awaitQueuedOperations(1);
+        PendingOutcome replaced = broker.vpn.submit(unit(value("a1")));
+        gate.open();
+        replaced.await().orThrow();
+        await().until(prepared::isDone);
+
+        broker.vpn.rollbackPrepared(BRANCH).orThrow();
+
+        assertThat(broker.queueStatistics("q").inDoubtMsgCount()).isZero();
+        assertThat(drain()).containsExactly("a1");
+    }
+
+    @Test
+    void aScheduledMessageNeitherReplacesNorIsReplaced() {
+        send(value("a0"), value("a-later").deliveryTimeMillis(broker.clock.millis() + 1_000));
+        assertThat(drain()).containsExactly("a0");
+
+        send(value("a1"));
+        broker.clock.advance(HOUR);
+
+        assertThat(drain()).containsExactly("a-later", "a1");
+    }
+
+    @Test
+    void aDeadLetterIsRetriedOnlyIfNoNewerValueWaits() {
+        send(value("a0"), value("b0"));
+        messages("q").deadLetter("");
+        send(value("a1"));
+
+        RetryResult result = messages(EndpointName.DEAD_MESSAGE_QUEUE.text()).retry("");
+        send(value("b1"));
+
+        assertThat(result.stayed()).containsOnlyKeys(RetryObstacle.REPLACED);
+        assertThat(drain()).containsExactly("a1", "b1");
+    }
+
+    @Test
+    void aCopyReplacesTheWaitingValue() {
+        broker.createQueue("all", "t");
+        send(value("a0"), value("a1"));
+
+        messages("q").copyFrom("all", next(broker.consume("all")).replicationGroupMsgId());
+
+        assertThat(drain()).containsExactly("a0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReplayDeliversEveryValueAndItsCancellationLeavesTheNewest(boolean cancelled) {
+        send(value("a0"), value("a1"), value("b0"));
+        replay();
+        send(value("a2"));
+        restart(cancelled);
+        send(value("a3"));
+
+        if (cancelled) {
+            cancelReplay();
+        }
+
+        assertThat(String.join(" ", drain())).isEqualTo(cancelled ? "b0 a3" : "a0 a1 b0 a3");
+        assertThat(broker.queueStatistics("q").spooledBytes()).isZero();
+    }
+
+    private static MessageBuilder grouped(String text) {
+        return value(text).property("JMSXGroupID", "g");
+    }
+
+    private static MessageBuilder value(String text) {
+        return message(text).property("symbol", text.substring(0, 1));
+    }
+}
