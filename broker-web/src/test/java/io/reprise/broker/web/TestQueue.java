@@ -3,6 +3,7 @@ package io.reprise.broker.web;
 import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -54,6 +55,11 @@ public final class TestQueue {
 
     public void put(Message message) {
         engine.publish(message);
+    }
+
+    /** Streams a generated body to the queue. */
+    public void putLarge(int length) {
+        LargeMessages.publish(engine.broker().vpn("default"), name, length);
     }
 
     public void change(Map<String, ?> change) {

@@ -7,5 +7,6 @@ public enum ServiceId {
     MANAGEMENT,
     LIVE,
     PEER,
-    VPN
+    VPN,
+    BODY
 }

@@ -92,16 +92,33 @@ public final class AdmissionCheck {
      */
     public static @Nullable Rejection checkMove(
             EndpointConfig endpoint, EndpointState state, long addedBytes, long limitBytes, int sizeBytes) {
+        return checkMove(
+                endpoint,
+                state,
+                addedBytes,
+                limitBytes,
+                sizeBytes,
+                endpoint.settings().maxMsgSizeBytes());
+    }
+
+    /** Like the other {@code checkMove}, with the size of the largest message that the endpoint accepts. */
+    public static @Nullable Rejection checkMove(
+            EndpointConfig endpoint,
+            EndpointState state,
+            long addedBytes,
+            long limitBytes,
+            int sizeBytes,
+            int maxBytes) {
         EndpointSettings settings = endpoint.settings();
         if (!settings.ingressEnabled()) {
             return rejection(endpoint, ErrorCode.INGRESS_DISABLED, "ingressEnabled=false", "ingressEnabled=true");
         }
-        if (sizeBytes > settings.maxMsgSizeBytes()) {
+        if (sizeBytes > maxBytes) {
             return rejection(
                     endpoint,
                     ErrorCode.MESSAGE_TOO_BIG,
                     "message of " + sizeBytes + " B",
-                    "maxMsgSize=" + settings.maxMsgSizeBytes() + " B");
+                    "maxMsgSize=" + maxBytes + " B");
         }
         long usedBytes = state.sizeBytes() + state.reservedBytes() + addedBytes;
         // The endpoint's quota does not apply while a replay keeps new messages waiting.

@@ -10,7 +10,6 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -232,7 +231,7 @@ final class EngineSession implements ConsumerSession {
 
     private @Nullable Message decode(StoredContent stored) {
         try {
-            return MessageCodec.decode(stored.content());
+            return context().reader().decode(stored);
         } catch (RuntimeException e) {
             hold(stored.slot().msgId(), String.valueOf(e.getMessage()), e);
             return null;

@@ -10,6 +10,9 @@ import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.Arrays;
@@ -44,6 +47,17 @@ public final class MessageReader {
         this.cache = new EntryCache(cacheBytes - cacheBytes / 4);
         this.uploads = new UploadBlocks(store, cacheBytes / 4);
         this.scattered = new ScatteredReader(store, index, cache);
+    }
+
+    /** Returns the source of large bodies. */
+    public LargeBody.Store bodies() {
+        return new StoredBodies(store);
+    }
+
+    /** Decodes a message for a consumer, who may then read its large body. */
+    public Message decode(StoredContent stored) {
+        Message message = MessageCodec.decode(stored.content());
+        return message.largeBody() == null ? message : message.receivedFrom(bodies());
     }
 
     ScatteredReader scattered() {

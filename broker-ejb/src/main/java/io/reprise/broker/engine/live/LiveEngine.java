@@ -22,6 +22,7 @@ import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.KeyProperties;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -42,7 +43,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LiveEngine implements LiveFeed {
     /** The largest message that any endpoint accepts. */
-    private static final int MAX_MESSAGE_BYTES = 30_000_000;
 
     /** The maximum number of attempts to read a snapshot that keeps being replaced during the read. */
     private static final int SNAPSHOT_ATTEMPTS = 10;
@@ -222,12 +222,16 @@ public final class LiveEngine implements LiveFeed {
                     direct.deliveryMode(),
                     "DIRECT");
         }
-        if (direct.sizeBytes() > MAX_MESSAGE_BYTES) {
+        if (direct.sizeBytes() > LargeBody.MAX_WHOLE_BYTES) {
             throw BrokerException.refused(
                     ErrorCode.MESSAGE_TOO_BIG,
                     "message on '" + direct.topic() + "'",
                     direct.sizeBytes() + " B",
-                    "at most " + MAX_MESSAGE_BYTES + " B");
+                    "at most " + LargeBody.MAX_WHOLE_BYTES + " B");
+        }
+        if (direct.largeBody() != null) {
+            publish(direct.withBody(direct.body()), client);
+            return;
         }
         KeyProperties.check(direct);
         if (direct.retained()) {

@@ -23,6 +23,9 @@ final class SlotCodec {
     private static final int KNOWN_FLAGS =
             PERSISTENT | LOGGED | UPLOADED | NOT_ELIGIBLE | ALIAS | DELIVERY_TIME | EPOCH | DIRECT;
 
+    /** Added to the priority if the location of a large body follows that of the content. */
+    private static final int CHUNKS = 1 << 6;
+
     /** The kinds of {@link Alias}, which links a moved message to its original. */
     private static final int RETRIED = 0;
 
@@ -76,7 +79,9 @@ final class SlotCodec {
                 | (slot.direct() ? DIRECT : 0));
         out.writeString(slot.topic())
                 .writeVarInt(slot.sizeBytes())
-                .writeByte(slot.priority() | (slot.keys().isEmpty() ? 0 : HAS_KEYS));
+                .writeByte(slot.priority()
+                        | (slot.keys().isEmpty() ? 0 : HAS_KEYS)
+                        | (slot.body().chunks() != null ? CHUNKS : 0));
         writeTime(out, slot.senderExpirationMillis(), slot.spooledTimeMillis());
         out.writeVarLong(slot.subject().seq());
         if (slot.subject().epoch() != 0) {
@@ -119,14 +124,14 @@ final class SlotCodec {
                 msgId,
                 topic,
                 sizeBytes,
-                priority & ~HAS_KEYS,
+                priority & ~(HAS_KEYS | CHUNKS),
                 (flags & PERSISTENT) != 0,
                 (flags & LOGGED) != 0,
                 spooledTimeMillis,
                 senderExpirationMillis,
                 subject,
                 placements,
-                readBody(in, (flags & UPLOADED) != 0),
+                readBody(in, (flags & UPLOADED) != 0).withChunks((priority & CHUNKS) != 0 ? readChunks(in) : null),
                 (flags & NOT_ELIGIBLE) == 0,
                 (flags & DELIVERY_TIME) != 0 ? readTime(in, spooledTimeMillis) : 0,
                 (flags & DIRECT) != 0,
@@ -195,6 +200,16 @@ final class SlotCodec {
             out.writeVarLong(upload.epoch()).writeVarLong(upload.upload());
         }
         out.writeVarInt(body.offset()).writeVarInt(body.length()).writeInt(body.crc32c());
+        BodyLocation.Chunks chunks = body.chunks();
+        if (chunks != null) {
+            out.writeVarLong(chunks.upload().epoch())
+                    .writeVarLong(chunks.upload().upload())
+                    .writeVarInt(chunks.length());
+        }
+    }
+
+    private static BodyLocation.Chunks readChunks(WireReader in) {
+        return new BodyLocation.Chunks(new UploadRef(in.readVarLong(), in.readVarLong()), in.readVarInt());
     }
 
     private static BodyLocation readBody(WireReader in, boolean uploaded) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.maintenance;
 
+import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
@@ -47,6 +48,10 @@ final class EntryMeasurement {
 
     /** The upload of a prepared XA branch is needed whole, because a commit may be reading it. */
     private void count(MessageSlot slot, boolean prepared) {
+        BodyLocation.Chunks chunks = slot.body().chunks();
+        if (chunks != null && !prepared) {
+            neededUploadBytes.put(chunks.upload(), storedBytes(chunks.upload()));
+        }
         UploadRef upload = slot.body().upload();
         if (upload == null) {
             neededBodyBytes += slot.body().length();

@@ -93,10 +93,7 @@ final class EntryRewrite {
                 continue;
             }
             if (upload == null || inline) {
-                copies.set(
-                        i,
-                        slots.get(i)
-                                .withBody(new BodyLocation(null, body.size(), location.length(), location.crc32c())));
+                copies.set(i, slots.get(i).withBody(location.movedTo(null, body.size())));
                 body.writeBytes(core.reader().content(oldBody, slots.get(i)));
                 continue;
             }
@@ -125,7 +122,7 @@ final class EntryRewrite {
         int offset = 0;
         for (int i : group) {
             BodyLocation location = slots.get(i).body();
-            slots.set(i, slots.get(i).withBody(new BodyLocation(upload, offset, location.length(), location.crc32c())));
+            slots.set(i, slots.get(i).withBody(location.movedTo(upload, offset)));
             offset += location.length();
         }
         group.clear();

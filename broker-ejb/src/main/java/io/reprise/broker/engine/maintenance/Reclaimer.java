@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.maintenance;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.EntryCodec;
@@ -58,11 +59,22 @@ public record Reclaimer(VpnCore core, AtomicLong durableTailFrom) implements Bac
         }
     }
 
+    /** Adds the uploads that an entry owns. The large bodies of a prepared branch belong to the branch [LOG.md L31]. */
     static void collect(EntryHead head, List<UploadRef> uploads) {
         collect(head.messages(), uploads);
+        collectLargeBodies(head.messages(), uploads);
         for (Effect effect : head.effects()) {
             if (effect instanceof BranchPrepared prepared) {
                 collect(prepared.work().messages(), uploads);
+            }
+        }
+    }
+
+    static void collectLargeBodies(List<MessageSlot> slots, List<UploadRef> uploads) {
+        for (MessageSlot slot : slots) {
+            BodyLocation.Chunks chunks = slot.body().chunks();
+            if (chunks != null) {
+                uploads.add(chunks.upload());
             }
         }
     }

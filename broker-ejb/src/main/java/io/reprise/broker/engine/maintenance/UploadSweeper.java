@@ -3,6 +3,7 @@ package io.reprise.broker.engine.maintenance;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.UploadRef;
+import io.reprise.broker.engine.state.BranchState;
 import io.reprise.broker.engine.state.UnusedUploads;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.ArrayList;
@@ -25,15 +26,22 @@ public final class UploadSweeper implements BackgroundTask {
     public void runOnce() {
         UnusedUploads uploads = core.uploads();
         List<UploadRef> decided = uploads.decided();
-        if (!decided.isEmpty()) {
+        List<UploadRef> decidedBodies = uploads.open().decided();
+        if (!decided.isEmpty() || !decidedBodies.isEmpty()) {
             // An empty write waits for earlier entries, and fails if one that may use the uploads has an unknown
             // outcome.
             core.write(draft -> {}).await().orThrow();
             uploads.settled(decided);
+            uploads.open().settled(decidedBodies);
         }
-        List<UploadRef> unused = uploads.unused();
-        core.store().deleteUploads(unused);
-        uploads.deleted(unused);
+        uploads.open().discardIdle(core.clock().millis());
+        List<UploadRef> unused = uploads.takeUnused();
+        try {
+            core.store().deleteUploads(unused);
+        } catch (RuntimeException e) {
+            uploads.discard(unused);
+            throw e;
+        }
 
         if (!swept) {
             sweepFormerOwners();
@@ -43,8 +51,11 @@ public final class UploadSweeper implements BackgroundTask {
     private void sweepFormerOwners() {
         List<UploadRef> referenced = new ArrayList<>();
         // After a log repair, only the checkpoint may know an XA branch's uploads.
-        core.callOnCommitter(state -> List.copyOf(state.branches()))
-                .forEach(branch -> Reclaimer.collect(branch.work().messages(), referenced));
+        // Branches come first, because a commit passes their large bodies on to a new entry.
+        for (BranchState branch : core.callOnCommitter(state -> List.copyOf(state.branches()))) {
+            Reclaimer.collect(branch.work().messages(), referenced);
+            Reclaimer.collectLargeBodies(branch.work().messages(), referenced);
+        }
         for (long commitNo : core.callOnCommitter(state -> state.entries().withUploads())) {
             for (LogEntry entry : core.store().readHeads(commitNo, commitNo)) {
                 if (!EntryCodec.isIntact(entry.head())) {

@@ -71,7 +71,7 @@ final class DeadLetters {
             draft.remove(ref, toRemoval(reason));
             return true;
         }
-        if (target == null || target.id() == source.id() || tryAdmit(target, slot, draft) != null) {
+        if (target == null || target.id() == source.id() || tryAdmit(target, slot, true, draft) != null) {
             recordDisposal(source, reason, Traffic.Disposal.MOVE_FAILED);
             return false;
         }
@@ -124,7 +124,7 @@ final class DeadLetters {
             return new RetryBlocker(
                     RetryObstacle.NO_ROOM, destination.label() + " is both its source and its current queue");
         }
-        String refusal = tryAdmit(destination, slot, draft);
+        String refusal = tryAdmit(destination, slot, !path.before(destination).isEmpty(), draft);
         if (refusal != null) {
             return new RetryBlocker(RetryObstacle.NO_ROOM, refusal);
         }
@@ -173,7 +173,7 @@ final class DeadLetters {
         boolean deletesIneligible = shouldDelete(source, target, false);
         return target == null || target.id() == source.id()
                 ? new DeadLetterCapacity(-1, 0, deletesIneligible)
-                : new DeadLetterCapacity(freeBytes(target), target.settings().maxMsgSizeBytes(), deletesIneligible);
+                : new DeadLetterCapacity(freeBytes(target), target.settings().maxDeadLetterBytes(), deletesIneligible);
     }
 
     private long freeBytes(EndpointConfig target) {
@@ -209,15 +209,18 @@ final class DeadLetters {
     }
 
     /** Admits a message, possibly evicting the oldest. Returns null, or the reason for the refusal. */
-    private @Nullable String tryAdmit(EndpointConfig target, MessageSlot slot, Draft draft) {
+    private @Nullable String tryAdmit(EndpointConfig target, MessageSlot slot, boolean dead, Draft draft) {
         EndpointState targetState = draft.state().endpoint(target.id());
         if (targetState == null) {
             return target.label() + " is being created";
         }
         long addedBytes = draft.added(target.id()).bytes;
         long limitBytes = overflow.limitBytes(target, targetState, addedBytes);
+        int maxBytes = dead
+                ? target.settings().maxDeadLetterBytes()
+                : target.settings().maxMsgSizeBytes();
         AdmissionCheck.Rejection refusal =
-                AdmissionCheck.checkMove(target, targetState, addedBytes, limitBytes, slot.sizeBytes());
+                AdmissionCheck.checkMove(target, targetState, addedBytes, limitBytes, slot.sizeBytes(), maxBytes);
         if (refusal != null) {
             return refusal.text();
         }

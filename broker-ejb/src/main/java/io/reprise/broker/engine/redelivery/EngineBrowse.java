@@ -15,7 +15,6 @@ import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -125,7 +124,7 @@ final class EngineBrowse implements Browse {
         EndpointConfig endpoint = core.directory().byId(endpointId);
         long storedMillis = item.isCopy() ? item.expirationMillis() : slot.expirationMillis(endpointId);
         return new BrowsedMessage(
-                MessageCodec.decode(stored.content()),
+                core.reader().decode(stored),
                 item.msgId(),
                 new ReplicationGroupMsgId(originBits, slot.rootMsgId()),
                 slot.spooledTimeMillis(),

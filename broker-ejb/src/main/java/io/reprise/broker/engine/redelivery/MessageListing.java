@@ -10,7 +10,6 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +55,7 @@ record MessageListing(VpnCore core, long originBits, EndpointConfig endpoint, En
 
     Optional<Message> content(long msgId) {
         return Optional.ofNullable(isPresent(msgId) ? core.reader().read(msgId) : null)
-                .map(stored -> MessageCodec.decode(stored.content()));
+                .map(core.reader()::decode);
     }
 
     /** Describes a message whose stored metadata cannot be read. Empty if the message has just left the endpoint. */

@@ -15,7 +15,6 @@ import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLogStatus;
@@ -143,7 +142,7 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
         return translatingReadFailures(() -> {
             StoredContent stored =
                     access.reader().isLogged(msgId) ? access.core().reader().read(msgId) : null;
-            return Optional.ofNullable(stored).map(found -> MessageCodec.decode(found.content()));
+            return Optional.ofNullable(stored).map(access.core().reader()::decode);
         });
     }
 

@@ -167,6 +167,7 @@ record BranchDecider(
             location = body.uploaded().upload() != null
                     ? body.uploaded()
                     : draft.appendContent(body.content(), prepared.body().crc32c());
+            location = location.withChunks(prepared.body().chunks());
         }
         return new MessageSlot(
                 0,

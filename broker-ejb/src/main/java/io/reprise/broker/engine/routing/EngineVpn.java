@@ -3,6 +3,7 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.access.PublishRight;
 import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.commit.EncodedMessage;
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EngineConnection;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
@@ -25,12 +26,15 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.BodyStoreSpi;
+import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +103,9 @@ public final class EngineVpn implements VpnSpi {
         PendingOutcome submit(Publishing publishing, EncodedUnit unit);
     }
 
-    private PendingOutcome encodeAndSubmit(WorkUnit unit, Submitter submitter) {
+    private PendingOutcome encodeAndSubmit(WorkUnit given, Submitter submitter) {
+        WorkUnit unit = given;
+        List<UploadRef> largeBodies;
         VpnEpoch epoch;
         PublishRight right;
         MessageEncoding encoding;
@@ -107,7 +113,9 @@ public final class EngineVpn implements VpnSpi {
             epoch = scope.epoch();
             right = authorize(unit, epoch.core().directory());
             unit.publishes().forEach(KeyProperties::check);
+            unit = BodyUpload.complete(this, unit);
             encoding = MessageEncoding.of(unit.publishes(), epoch.core().store());
+            largeBodies = submitLargeBodies(unit, encoding, epoch.core());
         } catch (BrokerException e) {
             return rejectUnit(unit, e.code(), String.valueOf(e.getMessage()));
         } catch (StoreUnavailableException e) {
@@ -115,7 +123,23 @@ public final class EngineVpn implements VpnSpi {
         }
         PendingOutcome outcome = beginAndSubmit(unit, encoding.messages(), right, epoch, submitter);
         deleteIfRejected(outcome, encoding.upload(), epoch);
+        if (!largeBodies.isEmpty()) {
+            outcome.whenDecided(epoch.background(), result -> {
+                if (!(result instanceof CommitOutcome.Unknown)) {
+                    epoch.core().uploads().open().decided(largeBodies);
+                }
+            });
+        }
         return outcome;
+    }
+
+    private static List<UploadRef> submitLargeBodies(WorkUnit unit, MessageEncoding encoding, VpnCore core) {
+        try {
+            return EngineBodies.submit(unit.publishes(), core);
+        } catch (BrokerException e) {
+            core.uploads().discard(Stream.ofNullable(encoding.upload()).toList());
+            throw e;
+        }
     }
 
     private PublishRight authorize(WorkUnit unit, EndpointDirectory directory) {
@@ -131,6 +155,7 @@ public final class EngineVpn implements VpnSpi {
     }
 
     private PendingOutcome rejectUnit(WorkUnit unit, ErrorCode code, String text) {
+        unit.discardUploads();
         int messages = unit.publishes().size();
         if (messages > 0) {
             scope.vpn().counters().rejected(code, messages);
@@ -243,6 +268,11 @@ public final class EngineVpn implements VpnSpi {
     @Override
     public LiveSubjects live() {
         return new CallerLiveSubjects(scope, client);
+    }
+
+    @Override
+    public BodyStoreSpi bodies() {
+        return new EngineBodies(scope, scope.core());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -23,9 +24,6 @@ record MessageEncoding(
         List<EncodedMessage> messages, @Nullable UploadRef upload) {
     /** Above this total size, the bodies are uploaded first as chunk rows [LOG.md L4]. */
     static final int UPLOAD_THRESHOLD_BYTES = 256 * 1024;
-
-    /** The largest message that any endpoint accepts. */
-    private static final int MAX_MESSAGE_BYTES = 30_000_000;
 
     /**
      * Encodes the messages.
@@ -67,12 +65,19 @@ record MessageEncoding(
                     ErrorCode.NOT_SUPPORTED,
                     "message on '" + message.topic() + "' is DIRECT; allowed here: PERSISTENT and NON_PERSISTENT");
         }
-        if (message.sizeBytes() > MAX_MESSAGE_BYTES) {
+        boolean inChunks = message.largeBody() != null;
+        if (inChunks && !message.topic().isQueueTopic()) {
+            throw new BrokerException(
+                    ErrorCode.NOT_SUPPORTED,
+                    "A body that was uploaded for a queue cannot be sent to '" + message.topic() + "'");
+        }
+        if (message.sizeBytes() - (inChunks ? message.bodyLength() : 0) > LargeBody.MAX_WHOLE_BYTES) {
             throw BrokerException.refused(
                     ErrorCode.MESSAGE_TOO_BIG,
                     "message on '" + message.topic() + "'",
                     message.sizeBytes() + " B",
-                    "at most " + MAX_MESSAGE_BYTES + " B");
+                    "at most " + LargeBody.MAX_WHOLE_BYTES
+                            + " B; only the body of a message for a queue may be larger");
         }
     }
 

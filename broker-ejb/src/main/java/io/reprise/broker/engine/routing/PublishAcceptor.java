@@ -26,6 +26,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import java.util.ArrayList;
@@ -231,9 +232,13 @@ final class PublishAcceptor {
 
     static BodyLocation storeBody(EncodedMessage encoded, Draft draft) {
         UploadRef upload = encoded.upload();
-        return upload == null
+        BodyLocation location = upload == null
                 ? draft.appendContent(encoded.content(), encoded.crc32c())
                 : new BodyLocation(upload, encoded.uploadOffset(), encoded.content().length, encoded.crc32c());
+        LargeBody largeBody = encoded.message().largeBody();
+        return largeBody == null
+                ? location
+                : location.withChunks(new BodyLocation.Chunks(UploadRef.of(largeBody.id()), largeBody.length()));
     }
 
     /** Assigns the message's id, and places it on its endpoints. */

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.collection.PackedMap;
+import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.EpochOpened;
@@ -74,15 +75,30 @@ final class EntryReferences {
 
     /** Records the separately stored bodies (uploads) of these messages, and returns the resulting flags for their entry. */
     private int uploads(List<MessageSlot> slots) {
+        boolean any = false;
         for (MessageSlot slot : slots) {
-            if (slot.body().upload() != null) {
-                if (!recovering) {
-                    uploads.referenced(slots);
-                }
-                return IndexBlock.UPLOADS | IndexBlock.UNMEASURED;
+            BodyLocation.Chunks chunks = slot.body().chunks();
+            if (chunks != null) {
+                uploads.open().adopt(chunks.upload());
+            }
+            any |= chunks != null || slot.body().upload() != null;
+        }
+        if (any && !recovering) {
+            uploads.referenced(slots);
+        }
+        return any ? IndexBlock.UPLOADS | IndexBlock.UNMEASURED : 0;
+    }
+
+    /** Frees the large bodies of a completed XA branch that the completing entry has not taken over [LOG.md L31]. */
+    void releaseLargeBodies(BranchState branch, EntryHead completing) {
+        for (MessageSlot prepared : branch.work().messages()) {
+            BodyLocation.Chunks chunks = prepared.body().chunks();
+            if (chunks != null
+                    && completing.messages().stream()
+                            .noneMatch(slot -> chunks.equals(slot.body().chunks()))) {
+                uploads.discard(List.of(chunks.upload()));
             }
         }
-        return 0;
     }
 
     private static int references(MessageSlot slot, Set<Long> endpointIds) {

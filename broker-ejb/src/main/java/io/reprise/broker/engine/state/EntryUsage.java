@@ -35,7 +35,9 @@ public record EntryUsage(
         long largest = 0;
         long placements = 0;
         for (MessageSlot slot : needed.messages()) {
-            largest = Math.max(largest, slotBytes(slot) + slot.body().length());
+            largest = Math.max(
+                    largest,
+                    slotBytes(slot) + slot.body().length() + slot.body().chunkBytes());
             placements += slot.placements().size();
         }
         boolean wide = placements > (long) MANY_PLACEMENTS * messages && placements * PLACEMENT_BYTES > neededBytes / 8;
@@ -49,7 +51,8 @@ public record EntryUsage(
         long uploaded = 0;
         for (MessageSlot slot : head.messages()) {
             directory += slotBytes(slot);
-            uploaded += slot.body().upload() == null ? 0 : slot.body().length();
+            uploaded += (slot.body().upload() == null ? 0 : slot.body().length())
+                    + slot.body().chunkBytes();
         }
         long content = bodyBytes + uploaded;
         return of(head, bodyBytes, headBytes + content, Math.min(headBytes, directory) + content);

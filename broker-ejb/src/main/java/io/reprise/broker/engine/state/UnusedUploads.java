@@ -17,6 +17,12 @@ public final class UnusedUploads {
     private final Set<UploadRef> referenced = new HashSet<>();
     private final Set<UploadRef> decided = new HashSet<>();
     private final Set<UploadRef> unused = new HashSet<>();
+    private final OpenUploads open = new OpenUploads(this);
+
+    /** Returns the large bodies that are being written or submitted. */
+    public OpenUploads open() {
+        return open;
+    }
 
     /** Notes a new entry's uploads. Those of direct messages are never {@link #decided}: their writer deletes them. */
     synchronized void referenced(List<MessageSlot> slots) {
@@ -51,11 +57,10 @@ public final class UnusedUploads {
         unused.addAll(uploads);
     }
 
-    public synchronized List<UploadRef> unused() {
-        return new ArrayList<>(unused);
-    }
-
-    public synchronized void deleted(List<UploadRef> uploads) {
-        uploads.forEach(unused::remove);
+    /** Returns and forgets the unused uploads. If deleting them fails, {@link #discard} them again. */
+    public synchronized List<UploadRef> takeUnused() {
+        List<UploadRef> taken = new ArrayList<>(unused);
+        unused.clear();
+        return taken;
     }
 }

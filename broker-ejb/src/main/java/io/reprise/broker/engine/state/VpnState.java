@@ -101,7 +101,7 @@ public final class VpnState {
             }
         }
         for (Effect effect : head.effects()) {
-            apply(effect, commitNo);
+            apply(effect, head, commitNo);
         }
     }
 
@@ -120,7 +120,7 @@ public final class VpnState {
         }
     }
 
-    private void apply(Effect effect, long commitNo) {
+    private void apply(Effect effect, EntryHead head, long commitNo) {
         if (effect instanceof Removed removed) {
             remove(removed, commitNo);
             keys.removed(removed);
@@ -146,7 +146,7 @@ public final class VpnState {
                 }
             }
         } else if (effect instanceof BranchDecided decided) {
-            completeBranch(decided.branch(), commitNo);
+            completeBranch(decided.branch(), head, commitNo);
         } else if (effect instanceof BranchResolved resolved) {
             addHeuristic(resolved.outcome());
             dirty.mark(new BranchKey(resolved.outcome().xid()), commitNo);
@@ -214,7 +214,7 @@ public final class VpnState {
         return dropped.releaseReferences(max);
     }
 
-    private void completeBranch(BranchId branch, long commitNo) {
+    private void completeBranch(BranchId branch, EntryHead head, long commitNo) {
         BranchState decided = branches.get(branch);
         if (decided == null || commitNo <= decided.asOf()) {
             return;
@@ -223,6 +223,7 @@ public final class VpnState {
         if (countsReferences) {
             branches.release(decided);
             references.releaseEntry(decided.prepareCommitNo());
+            references.releaseLargeBodies(decided, head);
         }
         dirty.markDeleted(new BranchKey(branch), commitNo);
     }

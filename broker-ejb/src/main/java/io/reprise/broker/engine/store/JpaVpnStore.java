@@ -117,6 +117,16 @@ class JpaVpnStore implements VpnStore {
     }
 
     @Override
+    public long newUpload() {
+        return uploads.newId();
+    }
+
+    @Override
+    public void appendUpload(long upload, int chunkNo, byte[] chunk) {
+        uploads.append(upload, chunkNo, chunk);
+    }
+
+    @Override
     public byte @Nullable [] readUpload(UploadRef upload, int offset, int length) {
         return uploads.read(upload, offset, length);
     }

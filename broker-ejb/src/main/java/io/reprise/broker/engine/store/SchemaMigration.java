@@ -34,7 +34,8 @@ final class SchemaMigration {
             "V11__doubted_deliveries.sql",
             "V12__owner_heartbeats.sql",
             "V13__history_floor.sql",
-            "V14__message_keys.sql");
+            "V14__message_keys.sql",
+            "V15__large_bodies.sql");
 
     private SchemaMigration() {}
 

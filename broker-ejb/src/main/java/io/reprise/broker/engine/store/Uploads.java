@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.log.UploadRef;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.store.BodyChunk;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Uploads {
     /** All chunks of an upload but the last have this length. */
-    static final int CHUNK_BYTES = 1 << 20;
+    static final int CHUNK_BYTES = LargeBody.CHUNK_BYTES;
+
+    /** Bounds the time for which a deletion locks the owner's row, and the size of a Galera write set. */
+    private static final int CHUNKS_PER_DELETE = 16;
 
     private final SessionRunner sessions;
     private final String vpn;
@@ -34,8 +38,21 @@ final class Uploads {
         this.writes = writes;
     }
 
+    long newId() {
+        return lastUpload.incrementAndGet();
+    }
+
+    /** The epoch check keeps a former owner from adding chunks after its successor has swept them. */
+    void append(long upload, int chunkNo, byte[] chunk) {
+        try {
+            writes.inTransaction(session -> session.insert(new BodyChunk(vpn, epoch, upload, chunkNo, chunk)));
+        } catch (FencedException lost) {
+            throw new StoreUnavailableException(SqlFailure.text(lost), lost);
+        }
+    }
+
     long store(byte[] content) {
-        long upload = lastUpload.incrementAndGet();
+        long upload = newId();
         try {
             store(upload, content);
         } catch (RuntimeException e) {
@@ -132,7 +149,7 @@ final class Uploads {
         List<UploadRef> all = List.copyOf(abandoned);
         for (UploadRef upload : all) {
             if (abandoned.contains(upload)) {
-                writes.inTransaction(session -> delete(session, upload));
+                delete(upload);
                 abandoned.remove(upload);
             }
         }
@@ -159,9 +176,17 @@ final class Uploads {
                 .toList());
     }
 
-    private void delete(StatelessSession session, UploadRef upload) {
-        session.createNativeMutationQuery(
-                        "DELETE FROM body_chunk WHERE vpn = :vpn AND epoch = :epoch AND upload = :upload")
+    private void delete(UploadRef upload) {
+        AtomicLong deleted = new AtomicLong();
+        do {
+            writes.inTransaction(session -> deleted.set(deleteLastChunks(session, upload)));
+        } while (deleted.get() == CHUNKS_PER_DELETE);
+    }
+
+    private int deleteLastChunks(StatelessSession session, UploadRef upload) {
+        return session.createNativeMutationQuery(
+                        "DELETE FROM body_chunk WHERE vpn = :vpn AND epoch = :epoch AND upload = :upload"
+                                + " ORDER BY chunk_no DESC LIMIT " + CHUNKS_PER_DELETE)
                 .setParameter("vpn", vpn)
                 .setParameter("epoch", upload.epoch())
                 .setParameter("upload", upload.upload())

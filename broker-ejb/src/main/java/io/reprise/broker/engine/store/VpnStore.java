@@ -102,6 +102,15 @@ public interface VpnStore extends AutoCloseable {
      */
     long upload(byte[] content);
 
+    /** Returns an id, unique in this epoch, for an upload that {@link #appendUpload} stores. Any thread; never blocks. */
+    long newUpload();
+
+    /**
+     * Stores the next chunk of an upload of this epoch, and checks the owner's epoch [LOG.md L8, L31]. Runs on the
+     * caller's thread.
+     */
+    void appendUpload(long upload, int chunkNo, byte[] chunk);
+
     /**
      * Reads {@code length} bytes of an upload from {@code offset}, or fewer if it ends earlier. Returns null if there
      * are none. Any thread.

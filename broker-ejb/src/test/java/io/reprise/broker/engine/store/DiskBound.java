@@ -100,7 +100,10 @@ public record DiskBound(long storedBytes, long neededBytes) {
     }
 
     private static long bytes(MessageSlot slot) {
-        return (long) MESSAGE_BYTES + slot.topic().length() + slot.body().length();
+        return (long) MESSAGE_BYTES
+                + slot.topic().length()
+                + slot.body().length()
+                + slot.body().chunkBytes();
     }
 
     public void check() {

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.log.UploadRef;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.store.Checkpoint;
 import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.store.LogEntry;
@@ -375,6 +376,30 @@ public final class InMemoryVpnStore implements VpnStore {
             rows.uploads.put(new UploadRef(epoch, upload), new StoreRows.Upload(content.clone()));
             return upload;
         });
+    }
+
+    @Override
+    public long newUpload() {
+        synchronized (rows) {
+            return ++rows.uploadCount;
+        }
+    }
+
+    @Override
+    public void appendUpload(long upload, int chunkNo, byte[] chunk) {
+        try {
+            writeIfOwner(
+                    Call.UPLOAD,
+                    () -> rows.uploads.compute(new UploadRef(epoch, upload), (ref, before) -> {
+                        int offset = chunkNo * LargeBody.CHUNK_BYTES;
+                        byte[] content =
+                                Arrays.copyOf(before == null ? new byte[0] : before.content(), offset + chunk.length);
+                        System.arraycopy(chunk, 0, content, offset, chunk.length);
+                        return new StoreRows.Upload(content);
+                    }));
+        } catch (FencedException lost) {
+            throw new StoreUnavailableException("fenced", lost);
+        }
     }
 
     @Override

@@ -43,6 +43,7 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -178,6 +179,10 @@ public final class TestVpn implements AutoCloseable {
 
     public LiveStore liveStore() {
         return supervisor.epoch().state(Publishing.class).liveStore(backgroundTasks);
+    }
+
+    public VpnSpi spi() {
+        return features.routing().open(Caller.management("default"));
     }
 
     public MessageVpn connect(ClientIdentity client) {

@@ -3,6 +3,7 @@ package io.reprise.broker.model.endpoint;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointAttribute.Declaration;
 import io.reprise.broker.model.endpoint.EndpointAttribute.KindVariant;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.SempDefaults;
@@ -47,8 +48,16 @@ public final class EndpointAttributes {
                     5000,
                     "Quota for bodies, properties and topics, in 10^6 bytes. 0 keeps only the newest message.")
             .onTopicEndpoints(new KindVariant<>("maxSpoolUsage", new AttributeType.Whole(0, 6_000_000), 5000L)));
-    public static final EndpointAttribute<Long> MAX_MSG_SIZE =
-            declare(wholeNumber("maxMsgSize", "bytes", 0, 30_000_000, 10_000_000, "Maximum message size."));
+
+    static final int DEFAULT_MAX_MSG_SIZE = 10_000_000;
+
+    public static final EndpointAttribute<Long> MAX_MSG_SIZE = declare(wholeNumber(
+            "maxMsgSize",
+            "bytes",
+            0,
+            LargeBody.MAX_BYTES,
+            DEFAULT_MAX_MSG_SIZE,
+            "Maximum message size. The default does not limit dead letters."));
     public static final EndpointAttribute<Long> MAX_BIND_COUNT =
             declare(wholeNumber("maxBindCount", "", 0, 10_000, 1000, "Maximum number of bound consumers.")
                     .onTopicEndpoints(new KindVariant<>("maxBindCount", new AttributeType.Whole(0, 10_000), 1L)));

@@ -1,5 +1,6 @@
 package io.reprise.broker.model.endpoint;
 
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.settings.InvalidSettingsException;
@@ -153,6 +154,11 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
 
     public int maxMsgSizeBytes() {
         return get(EndpointAttributes.MAX_MSG_SIZE).intValue();
+    }
+
+    /** Returns the size of the largest dead letter. Their sources have accepted them, so the default sets no limit. */
+    public int maxDeadLetterBytes() {
+        return maxMsgSizeBytes() == EndpointAttributes.DEFAULT_MAX_MSG_SIZE ? LargeBody.MAX_BYTES : maxMsgSizeBytes();
     }
 
     public int maxBindCount() {

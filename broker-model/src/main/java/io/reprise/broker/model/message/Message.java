@@ -1,6 +1,8 @@
 package io.reprise.broker.model.message;
 
 import io.reprise.broker.model.topic.TopicName;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *     {@link #MAX_QOS}
  * @param origin identifies the publishing client, so that its no-local subscriptions can skip the message
  * @param envelope protocol-specific data that has no field here
+ * @param largeBody the body, if it is stored in chunks; the array is then empty
  */
 public record Message(
         TopicName topic,
@@ -54,7 +57,9 @@ public record Message(
         byte[] body,
         int qos,
         @Nullable String origin,
-        @Nullable Envelope envelope) {
+        @Nullable Envelope envelope,
+        @Nullable LargeBody largeBody) {
+    private static final byte[] NO_BYTES = {};
 
     public static final int DEFAULT_PRIORITY = 4;
 
@@ -82,6 +87,54 @@ public record Message(
         if (deliveryTimeMillis < 0) {
             throw new IllegalArgumentException("deliveryTimeMillis " + deliveryTimeMillis + ", allowed 0 or more");
         }
+    }
+
+    /** A message whose body is in memory. */
+    public Message(
+            TopicName topic,
+            DeliveryMode deliveryMode,
+            int priority,
+            long ttlMillis,
+            long deliveryTimeMillis,
+            boolean dmqEligible,
+            boolean retained,
+            @Nullable String messageId,
+            long senderTimestampMillis,
+            @Nullable String correlationId,
+            @Nullable TopicName replyTo,
+            @Nullable String type,
+            @Nullable String contentType,
+            @Nullable String closure,
+            @Nullable PublisherStamp publisher,
+            Map<String, Object> properties,
+            BodyKind bodyKind,
+            byte[] body,
+            int qos,
+            @Nullable String origin,
+            @Nullable Envelope envelope) {
+        this(
+                topic,
+                deliveryMode,
+                priority,
+                ttlMillis,
+                deliveryTimeMillis,
+                dmqEligible,
+                retained,
+                messageId,
+                senderTimestampMillis,
+                correlationId,
+                replyTo,
+                type,
+                contentType,
+                closure,
+                publisher,
+                properties,
+                bodyKind,
+                body,
+                qos,
+                origin,
+                envelope,
+                null);
     }
 
     /** A message without protocol-specific fields. */
@@ -133,9 +186,50 @@ public record Message(
         return new MessageBuilder(topic);
     }
 
+    /**
+     * Returns the whole body. The first call reads a {@link #largeBody} from the database.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code MESSAGE_TOO_BIG} if a large body exceeds {@link
+     *     LargeBody#MAX_WHOLE_BYTES}; use {@link #openBody} instead
+     */
+    @Override
+    public byte[] body() {
+        return largeBody == null ? body : largeBody.load(LargeBody.MAX_WHOLE_BYTES);
+    }
+
+    /** Returns the body's length in bytes, without reading it. */
+    public int bodyLength() {
+        return largeBody == null ? body.length : largeBody.length();
+    }
+
+    /** Opens a stream over a body of any size; see {@link LargeBody#open}. */
+    public InputStream openBody() {
+        return largeBody == null ? new ByteArrayInputStream(body) : largeBody.open();
+    }
+
+    public Message withBody(byte[] bytes) {
+        return copyWith(deliveryMode, publisher, bytes, null);
+    }
+
+    public Message withBody(LargeBody chunks) {
+        return copyWith(deliveryMode, publisher, NO_BYTES, chunks);
+    }
+
+    /** Returns this decoded message with its large body, if it has one, readable from the store. */
+    public Message receivedFrom(LargeBody.Store store) {
+        return largeBody == null ? this : withBody(largeBody.receivedFrom(store));
+    }
+
+    /** Frees the uploaded body, if any, of a message that will not be sent. Does not block. */
+    public void discardUpload() {
+        if (largeBody != null) {
+            largeBody.discard();
+        }
+    }
+
     /** Returns whether this is an empty retained MQTT message, which deletes the retained one [MQTT-3.3.1-6]. */
     public boolean deletesSnapshot() {
-        return retained && body.length == 0 && envelope != null && envelope.protocol() == Envelope.Protocol.MQTT;
+        return retained && bodyLength() == 0 && envelope != null && envelope.protocol() == Envelope.Protocol.MQTT;
     }
 
     /** Returns whether it becomes its topic's retained message. Queues and temporary topics have none. */
@@ -144,17 +238,22 @@ public record Message(
     }
 
     public Message withDeliveryMode(DeliveryMode mode) {
-        return copyWith(mode, publisher);
+        return copyWith(mode, publisher, body, largeBody);
     }
 
     /** Returns a copy whose publisher id (for duplicate detection) belongs to the given user, not to the user that commits it. */
     public Message of(String username) {
         return publisher == null
                 ? this
-                : copyWith(deliveryMode, new PublisherStamp(publisher.publisherId(), publisher.sequence(), username));
+                : copyWith(
+                        deliveryMode,
+                        new PublisherStamp(publisher.publisherId(), publisher.sequence(), username),
+                        body,
+                        largeBody);
     }
 
-    private Message copyWith(DeliveryMode mode, @Nullable PublisherStamp stamp) {
+    private Message copyWith(
+            DeliveryMode mode, @Nullable PublisherStamp stamp, byte[] bytes, @Nullable LargeBody chunks) {
         return new Message(
                 topic,
                 mode,
@@ -173,10 +272,11 @@ public record Message(
                 stamp,
                 properties,
                 bodyKind,
-                body,
+                bytes,
                 qos,
                 origin,
-                envelope);
+                envelope,
+                chunks);
     }
 
     /**
@@ -184,7 +284,7 @@ public record Message(
      * Property names, string values and the origin count as one byte per character.
      */
     public int sizeBytes() {
-        int size = body.length + topic.utf8Length();
+        int size = bodyLength() + topic.utf8Length();
         size += origin == null ? 0 : origin.length();
         size += envelope == null ? 0 : envelope.bytes().length;
         for (Map.Entry<String, Object> property : properties.entrySet()) {

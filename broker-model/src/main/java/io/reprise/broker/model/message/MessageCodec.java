@@ -24,7 +24,8 @@ public final class MessageCodec {
     private static final int HAS_QOS = 1 << 10;
     private static final int HAS_ORIGIN = 1 << 11;
     private static final int HAS_ENVELOPE = 1 << 12;
-    private static final int KNOWN_FLAGS = (1 << 13) - 1;
+    private static final int HAS_LARGE_BODY = 1 << 13;
+    private static final int KNOWN_FLAGS = (1 << 14) - 1;
 
     private MessageCodec() {}
 
@@ -53,6 +54,11 @@ public final class MessageCodec {
         writeProtocolFields(out, message);
         TypedValues.writeMap(out, message.properties());
         out.writeByte(message.bodyKind().code());
+        LargeBody largeBody = message.largeBody();
+        if (largeBody != null) {
+            largeBody.encode(out);
+            return out.toByteArray();
+        }
         return out.writeVarInt(message.body().length).toByteArray(message.body());
     }
 
@@ -100,9 +106,11 @@ public final class MessageCodec {
             builder.deliveryTimeMillis(in.readVarLong());
         }
         readProtocolFields(in, flags, builder);
-        return builder.properties(requireNoNullValues(TypedValues.readMap(in)))
-                .body(BodyKind.ofCode(in.readByte()), in.readBytes())
-                .build();
+        builder.properties(requireNoNullValues(TypedValues.readMap(in)));
+        BodyKind kind = BodyKind.ofCode(in.readByte());
+        return (flags & HAS_LARGE_BODY) == 0
+                ? builder.body(kind, in.readBytes()).build()
+                : builder.body(kind, new byte[0]).build().withBody(LargeBody.decode(in));
     }
 
     private static void writeProtocolFields(WireWriter out, Message message) {
@@ -139,7 +147,8 @@ public final class MessageCodec {
                 | (message.deliveryTimeMillis() != 0 ? HAS_DELIVERY_TIME : 0)
                 | (message.qos() != Message.MAX_QOS ? HAS_QOS : 0)
                 | (message.origin() != null ? HAS_ORIGIN : 0)
-                | (message.envelope() != null ? HAS_ENVELOPE : 0);
+                | (message.envelope() != null ? HAS_ENVELOPE : 0)
+                | (message.largeBody() != null ? HAS_LARGE_BODY : 0);
     }
 
     private static void writeOptional(WireWriter out, @Nullable String value) {

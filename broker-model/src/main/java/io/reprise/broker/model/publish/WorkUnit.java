@@ -90,6 +90,22 @@ public final class WorkUnit {
         return acknowledgements;
     }
 
+    /** Returns a unit that does the same, but publishes other messages. */
+    public WorkUnit withPublishes(List<Message> messages) {
+        WorkUnit copy = new WorkUnit();
+        copy.publishes.addAll(messages);
+        copy.acknowledgements.addAll(acknowledgements);
+        copy.sessionChanges.addAll(sessionChanges);
+        copy.answeredAtAdmission = answeredAtAdmission;
+        copy.ticket = ticket;
+        return copy;
+    }
+
+    /** Frees the uploaded bodies of a unit that is rolled back. Does not block, and does not affect a submitted unit. */
+    public void discardUploads() {
+        publishes.forEach(Message::discardUpload);
+    }
+
     /** Returns whether the unit may be answered once it has passed all checks, before it is stored. */
     public boolean isAnsweredAtAdmission() {
         return answeredAtAdmission;

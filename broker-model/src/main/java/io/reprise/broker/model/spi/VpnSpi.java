@@ -44,4 +44,7 @@ public interface VpnSpi extends DeliverySettler {
     NetworkReceivers openRemoteConnection(Executor executor);
 
     LiveSubjects live();
+
+    /** Returns the store of large bodies, for a {@link BodyUpload}. May wait for the VPN to have an owner. */
+    BodyStoreSpi bodies();
 }

@@ -169,7 +169,7 @@ class EndpointSettingsTest {
                 })
                 .hasMessage("settings of a queue: maxBindCount = 10001; allowed: 0–10000"
                         + " | ingressEnabled = 'yes'; allowed: true, false"
-                        + " | maxMsgSize = null; allowed: 0–30000000 bytes"
+                        + " | maxMsgSize = null; allowed: 0–2000000000 bytes"
                         + " | colour = 'red'; allowed: only attributes of a queue");
     }
 

@@ -110,10 +110,7 @@ class MessageCodecTest {
 
     @Test
     void rejectsUnknownFlagFromANewerBroker() {
-        byte[] bytes = MessageCodec.encode(Message.to(TopicName.of("a"))
-                .publisher(new PublisherStamp("p", 1))
-                .build());
-        bytes[2] |= 1 << 6; // Sets an unassigned bit in the second byte of the flags.
+        byte[] bytes = new WireWriter(8).writeByte(1).writeVarInt(1 << 20).toByteArray();
 
         assertThatThrownBy(() -> MessageCodec.decode(bytes))
                 .isInstanceOf(MalformedWireException.class)

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.amqp;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.StoredMessage;
+import io.reprise.broker.model.error.BrokerException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +25,9 @@ final class BrowserLink extends OutgoingLink {
     private boolean drainWanted;
     private boolean fetching;
     private @Nullable Future<?> poll;
+
+    /** Ends the link once the messages before it have been sent. Used by one worker at a time. */
+    private @Nullable BrokerException unreadable;
 
     private record Batch(List<Encoded> messages, boolean atEnd) {}
 
@@ -78,11 +82,21 @@ final class BrowserLink extends OutgoingLink {
     }
 
     private Batch read(int count) {
+        if (unreadable != null) {
+            throw unreadable;
+        }
         List<Encoded> messages = new ArrayList<>();
         while (messages.size() < count && (messages.isEmpty() || !isCongested())) {
             StoredMessage message = Objects.requireNonNull(browse).next();
             if (message == null) {
                 return new Batch(messages, true);
+            }
+            try {
+                message.message().body();
+            } catch (BrokerException e) {
+                unreadable = new BrokerException(
+                        e.code(), "Message " + message.msgId() + " cannot be browsed. " + e.getMessage(), e);
+                break;
             }
             messages.add(encode(message, Delivery.NO_TOKEN));
         }

@@ -98,6 +98,12 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
 
     @Override
     public void onDelivery(Delivery delivery) {
+        BrokerException unreadable = receiver().loadBody(delivery);
+        if (unreadable != null) {
+            revoke();
+            onEnd(new FlowEnd(unreadable.code(), String.valueOf(unreadable.getMessage())));
+            return;
+        }
         try {
             Encoded message = encode(delivery, delivery.token());
             int cancelled = isCongested() ? revoke() : 0;

@@ -107,7 +107,7 @@ record Presenter(
         }
 
         private Message convert(Delivery delivery) {
-            bodyBytes += delivery.message().body().length;
+            bodyBytes += delivery.message().bodyLength();
             ClientMessageContext context = new ClientMessageContext(allowList);
             return limit.allowsBatches() && delivery.doubted()
                     ? InboundMessages.redelivered(delivery, context)

@@ -8,6 +8,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.ra.jms.message.BodilessMessage;
 import io.reprise.broker.ra.jms.message.InboundMessages;
+import io.reprise.broker.ra.jms.message.InputBody;
 import io.reprise.broker.ra.jms.message.MessageContext;
 import io.reprise.broker.ra.jms.message.MessageFactory;
 import io.reprise.broker.ra.jms.message.OutboundMessages;
@@ -179,6 +180,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
     @Override
     public void send(JmsOutboundMessageDispatch envelope, AsyncResult request) {
         SessionWork work = session(envelope.getProducerId().getParentId()).work();
+        uploadInput(envelope);
         if (!envelope.isCompletionRequired()) {
             run(request, () -> {
                 work.send(message(envelope));
@@ -194,6 +196,18 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
             run(request, () -> work.send(message(envelope)));
             if (isEncoded(envelope)) {
                 listener().onCompletedMessageSend(envelope);
+            }
+        }
+    }
+
+    /** Replaces the payload of a message whose body is a stream with the complete message, or with the failure. */
+    private void uploadInput(JmsOutboundMessageDispatch envelope) {
+        InputBody input = InputBody.of(envelope.getMessage());
+        if (input != null && isEncoded(envelope)) {
+            try {
+                envelope.setPayload(input.upload(vpn, message(envelope)));
+            } catch (BrokerException e) {
+                envelope.setPayload(e);
             }
         }
     }
@@ -214,6 +228,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
                 work.submit(message(envelope)).whenSettled(executor, outcome -> complete(envelope, outcome));
             }
         } catch (BrokerException e) {
+            message(envelope).discardUpload();
             listener().onFailedMessageSend(envelope, failure(JmsErrors.of(e)));
         }
     }

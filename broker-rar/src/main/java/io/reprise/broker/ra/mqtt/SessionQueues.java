@@ -10,6 +10,7 @@ import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
@@ -135,7 +136,7 @@ final class SessionQueues {
         return EndpointSettings.clientCreated(EndpointKind.QUEUE)
                 .with(EndpointAttributes.MAX_SPOOL_USAGE, (long)
                         context.settings().sessionQueueMegabytes())
-                .with(EndpointAttributes.MAX_MSG_SIZE, 30_000_000L)
+                .with(EndpointAttributes.MAX_MSG_SIZE, (long) LargeBody.MAX_WHOLE_BYTES)
                 .with(EndpointAttributes.REJECT_MSG_TO_SENDER, RejectToSender.NEVER);
     }
 

@@ -7,6 +7,7 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.logging.RepeatedFailures;
@@ -254,7 +255,17 @@ final class Sources {
 
         @Override
         public void onDelivery(Delivery delivery) {
+            BrokerException unreadable = receiver.loadBody(delivery);
             hasCredit = false;
+            if (unreadable != null) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "MQTT client ''{0}'': {1}",
+                        context.client().id(),
+                        unreadable.getMessage());
+                request(active);
+                return;
+            }
             hasBuffered = true;
             idle = false;
             lastDoubted = delivery.doubted();

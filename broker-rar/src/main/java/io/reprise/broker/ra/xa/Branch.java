@@ -154,6 +154,7 @@ public final class Branch {
         for (BranchParticipant participant : all) {
             notifyParticipants(participant, notification);
         }
+        unit.discardUploads();
     }
 
     /** Only logs a participant's failure, because an XAResource may report only the outcome [LOG.md L25]. */

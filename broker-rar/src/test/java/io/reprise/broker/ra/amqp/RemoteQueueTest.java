@@ -3,13 +3,16 @@ package io.reprise.broker.ra.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.ra.jms.RepriseQueue;
 import jakarta.jms.Connection;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSConsumer;
@@ -46,6 +49,25 @@ class RemoteQueueTest extends AmqpFixture {
         }
 
         awaitDepth("orders", 0);
+    }
+
+    @Test
+    void endsTheLinkAtAMessageThatCanOnlyBeStreamedAndKeepsTheMessage() throws JMSException {
+        JmsQueue files = createQueue("files", Map.of("maxMsgSize", LargeBody.MAX_BYTES));
+        LargeMessages.publish(broker.broker().vpn("default"), "files", LargeMessages.CHUNKED);
+        JMSConsumer consumer = context().createConsumer(files);
+        assertThat(consumer.receiveBody(byte[].class, WAIT_MILLIS).length).isEqualTo(LargeMessages.CHUNKED);
+        awaitDepth("files", 0);
+
+        LargeMessages.publish(broker.broker().vpn("default"), "files", LargeMessages.ONLY_STREAMED);
+
+        assertThatThrownBy(() -> consumer.receive(WAIT_MILLIS)).hasStackTraceContaining("stays on its queue");
+        assertThatThrownBy(() -> context().createBrowser(files).getEnumeration().nextElement())
+                .hasStackTraceContaining("cannot be browsed");
+        assertThat(local().createConsumer(new RepriseQueue("files"))
+                        .receive(WAIT_MILLIS)
+                        .getIntProperty("JMSXDeliveryCount"))
+                .isOne();
     }
 
     @Test

@@ -26,6 +26,9 @@ class JmsOverLinkTest {
     class DestinationOptionsSuite extends DestinationOptionsTest {}
 
     @Nested
+    class LargeMessageSuite extends LargeMessageTest {}
+
+    @Nested
     class ListenerSuite extends ListenerTest {}
 
     @Nested

@@ -132,7 +132,15 @@ final class Binding implements ConsumerHandler {
 
     @Override
     public void onDelivery(Delivery delivery) {
-        nextDelivery = delivery;
+        BrokerException unreadable = receiver().loadBody(delivery);
+        if (unreadable == null) {
+            nextDelivery = delivery;
+            return;
+        }
+        String reason = String.valueOf(unreadable.getMessage());
+        LOG.log(System.Logger.Level.WARNING, "{0}: {1}", view.name().label(), reason);
+        counters.recordSkipped(reason, services.clock().instant());
+        receiver().requestOne();
     }
 
     @Override

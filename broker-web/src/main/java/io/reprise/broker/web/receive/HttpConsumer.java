@@ -6,6 +6,7 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
@@ -173,6 +174,9 @@ final class HttpConsumer implements ConsumerHandler {
     public void onDelivery(Delivery delivery) {
         receiver.revokeCredit();
         PendingReceive receive = currentReceive();
+        if (receive != null && hasCapacity() && !loadsBody(receive, delivery)) {
+            return;
+        }
         if (receive != null && hasCapacity() && receiver.present(delivery.token())) {
             batch.add(unsettled.add(delivery));
             batchBytes += MessageMemory.bytes(delivery.message());
@@ -187,6 +191,21 @@ final class HttpConsumer implements ConsumerHandler {
         } else if (receive != null) {
             requestDelivery();
         }
+    }
+
+    /** Returns false if the body cannot be loaded. The receive then ends, with the error unless it has other messages. */
+    private boolean loadsBody(PendingReceive receive, Delivery delivery) {
+        LargeBody largeBody = delivery.message().largeBody();
+        if (largeBody != null && !batch.isEmpty()) {
+            receiver.settle(delivery.token(), Outcome.RELEASE);
+            complete(receive, null);
+            return false;
+        }
+        BrokerException unreadable = receiver.loadBody(delivery);
+        if (unreadable != null) {
+            complete(receive, unreadable);
+        }
+        return unreadable == null;
     }
 
     @Override

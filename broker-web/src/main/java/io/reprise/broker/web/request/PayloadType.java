@@ -3,6 +3,7 @@ package io.reprise.broker.web.request;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.MessageBuilder;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record PayloadType(
         @Nullable String contentType, @Nullable Charset charset) {
-    /** The largest {@code maxMsgSize} that an endpoint can have. Larger bodies are always rejected. */
-    public static final int MAX_BYTES = 30_000_000;
+    /** A request body is held in memory, so larger ones are rejected whatever the {@code maxMsgSize}. */
+    public static final int MAX_BYTES = LargeBody.MAX_WHOLE_BYTES;
 
     private static final String HEADER = "header Content-Type";
 

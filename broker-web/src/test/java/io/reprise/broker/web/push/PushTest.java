@@ -2,6 +2,7 @@ package io.reprise.broker.web.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -10,6 +11,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -55,6 +57,21 @@ class PushTest extends PushFixture {
         assertThat(statistics(CONSUMER)).isEqualTo(new PushStatistics(true, "", 0, 0, 20, 20, 0, 0, 0));
         assertThat(statistics(POINT).ackedMsgs()).isEqualTo(20);
         assertThat(statistics(BINDING).up()).isTrue();
+    }
+
+    @Test
+    void leavesAMessageThatCanOnlyBeStreamedOnTheQueueAndSaysWhy() {
+        queue.change(Map.of("maxMsgSize", LargeBody.MAX_BYTES));
+        queue.putLarge(LargeMessages.ONLY_STREAMED);
+        queue.putLarge(LargeMessages.CHUNKED);
+        configure(hook.port(), Map.of());
+
+        start("127.0.0.1");
+
+        eventually(() -> statistics(BINDING).ackedMsgs() == 1);
+        assertThat(hook.requests()).map(request -> request.body().length()).containsExactly(LargeMessages.CHUNKED);
+        assertThat(statistics(BINDING).lastFailureReason()).startsWith("Message 1 stays on its queue");
+        queue.awaitBacklog(Map.of(1L, 0));
     }
 
     @Test

@@ -7,10 +7,12 @@ import static io.reprise.broker.web.receive.ReceivingClient.put;
 import static io.reprise.broker.web.receive.ReceivingClient.singleMessage;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.PublisherStamp;
@@ -24,6 +26,7 @@ import io.reprise.broker.web.settings.AllowedTargets;
 import io.reprise.broker.web.settings.WebSettings;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringReader;
@@ -33,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +64,34 @@ class ReceiveTest {
         assertThat(messages(firstTwo)).containsExactly("1=a", "2=b");
         assertThat(messages(remaining)).containsExactly("3=c");
         assertThat(firstTwo.header("Cache-Control")).isEqualTo("no-store");
+    }
+
+    @Test
+    void reportsAMessageThatCanOnlyBeStreamedOnceAndLeavesItOnTheQueue() {
+        server.queue().change(Map.of("maxMsgSize", LargeBody.MAX_BYTES));
+        ReceivingClient client = client();
+        put(server, "a");
+        server.queue().putLarge(LargeMessages.ONLY_STREAMED);
+        put(server, "b");
+
+        assertThat(messages(client.receive("{'max':9}"))).containsExactly("1=a");
+        ReceivingClient.assertProblem(client.receive("{'max':9}"), 413, "message-too-big");
+        assertThat(messages(client.receive("{'max':9}"))).containsExactly("2=b");
+
+        client.settle("{'accept':['1','2']}");
+        client.delete();
+        server.queue().awaitBacklog(Map.of(2L, 0));
+    }
+
+    @Test
+    void returnsABodyThatWasStoredInChunks() {
+        server.queue().putLarge(LargeMessages.CHUNKED);
+
+        String body = ReceivingClient.singleMessage(client().receive("{}")).getString("body");
+
+        assertThat(LargeMessages.verify(
+                        new ByteArrayInputStream(Base64.getDecoder().decode(body))))
+                .isEqualTo(LargeMessages.CHUNKED);
     }
 
     @Test

@@ -119,7 +119,7 @@ class EndpointConfigurationIT extends ManagementSuite {
             DELETE | /%23DEAD_MSG_QUEUE |                                  | 400 89 NOT_ALLOWED        | can't be deleted
             POST   |            | {'queueName':                            | 400 27 PARSE_ERROR        | the request's body
             POST   | ?x=1       | {'queueName':'q'}                        | 400 11 INVALID_PARAMETER  | parameter x: unknown
-            POST   |            | {'queueName':'q','maxMsgSize':30000001}  | 400 11 INVALID_PARAMETER  | 0–30000000
+            POST   |            | {'queueName':'q','maxMsgSize':2000000001} | 400 11 INVALID_PARAMETER | 0–2000000000
             PATCH  | /kept      | {'maxBindCount':-1}                      | 400 11 INVALID_PARAMETER  | maxBindCount = -1
             PATCH  | /kept      | {'queueName':'other'}                    | 400 11 INVALID_PARAMETER  | as in the path
             PATCH  | /none      | {'maxBindCount':1}                       | 400 6 NOT_FOUND           | queue 'none'

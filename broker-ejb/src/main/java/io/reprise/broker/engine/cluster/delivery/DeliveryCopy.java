@@ -20,7 +20,7 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery, Annotate
     private final byte[] annotations;
 
     DeliveryCopy(LinkedSession session, long token, WireReader in) {
-        super(in);
+        super(in, session.owner.link());
         this.session = session;
         this.token = token;
         handle = in.readVarLong();

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.cluster.delivery;
 
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.body.LinkedBodies;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.message.Message;
@@ -24,7 +26,7 @@ class MessageCopy implements StoredMessage {
             int deliveryCount,
             @Nullable DeadLetter deadLetter) {}
 
-    MessageCopy(WireReader in) {
+    MessageCopy(WireReader in, Link link) {
         header = new Header(
                 in.readVarLong(),
                 new ReplicationGroupMsgId(in.readLong(), in.readVarLong()),
@@ -32,7 +34,8 @@ class MessageCopy implements StoredMessage {
                 in.readVarLong(),
                 in.readVarInt(),
                 Codecs.DEAD_LETTER.readNullable(in));
-        message = MessageCodec.decode(in.readBytes());
+        Message decoded = MessageCodec.decode(in.readBytes());
+        message = decoded.largeBody() == null ? decoded : decoded.receivedFrom(LinkedBodies.of(link));
     }
 
     /** Copies everything but the content. */

@@ -59,7 +59,7 @@ public record RoutedConsumers(Routes routes) {
         public @Nullable StoredMessage next() {
             try {
                 WireReader answer = owner.open(Command.BROWSE.to(id));
-                return answer.hasMore() ? new MessageCopy(answer) : null;
+                return answer.hasMore() ? new MessageCopy(answer, owner.link()) : null;
             } finally {
                 Reference.reachabilityFence(this);
             }

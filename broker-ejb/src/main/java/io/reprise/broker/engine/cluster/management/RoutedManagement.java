@@ -4,13 +4,16 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.Queries;
 import io.reprise.broker.engine.cluster.Routes;
 import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.engine.cluster.body.LinkedBodies;
 import io.reprise.broker.model.forwarding.Forwarded;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,13 +47,19 @@ public final class RoutedManagement {
     private @Nullable Object call(Method method, CallChain chain) {
         Supplier<@Nullable Object> local = () -> chain.run(new LocalManagement(routes.local(), vpnName));
         Function<Link, @Nullable Object> remote =
-                link -> chain.readResult(link.call(ServiceId.MANAGEMENT, chain.encode()));
+                link -> withReadableBody(chain.readResult(link.call(ServiceId.MANAGEMENT, chain.encode())), link);
         return switch (method.getAnnotation(Forwarded.class).value()) {
             case HANDLE -> handle(method.getReturnType(), chain);
             case STATUS -> Queries.withoutWaiting(routes, vpnName, local, remote);
             case QUERY -> Queries.atOwner(routes, vpnName, local, remote);
             case CHANGE -> routes.call(vpnName, local, remote);
         };
+    }
+
+    private static @Nullable Object withReadableBody(@Nullable Object result, Link link) {
+        return result instanceof Optional<?> found && found.orElse(null) instanceof Message message
+                ? Optional.of(message.receivedFrom(LinkedBodies.of(link)))
+                : result;
     }
 
     private static <T> T proxy(Class<T> type, Function<CallChain.Step, @Nullable Object> calls) {

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.NodeIdentity;
 import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.cluster.Routes;
+import io.reprise.broker.engine.cluster.body.BodyService;
 import io.reprise.broker.engine.cluster.delivery.DeliveryService;
 import io.reprise.broker.engine.cluster.link.Links;
 import io.reprise.broker.engine.cluster.link.OwnerRoute;
@@ -102,7 +103,8 @@ public final class ClusterRoutes implements Routes, Membership {
                 new DeliveryService(clock),
                 new ManagementService(),
                 new LiveService(clock),
-                new VpnCalls(engine));
+                new VpnCalls(engine),
+                new BodyService(engine));
         links = new Links(
                 member.transport(),
                 engine,

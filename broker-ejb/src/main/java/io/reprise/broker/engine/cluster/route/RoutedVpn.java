@@ -2,6 +2,7 @@ package io.reprise.broker.engine.cluster.route;
 
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.engine.cluster.NotExecutedException;
+import io.reprise.broker.engine.cluster.body.LinkedBodies;
 import io.reprise.broker.engine.cluster.delivery.RoutedConnection;
 import io.reprise.broker.engine.cluster.link.Target;
 import io.reprise.broker.engine.cluster.live.RoutedLive;
@@ -11,18 +12,23 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.BodyStoreSpi;
+import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +61,34 @@ record RoutedVpn(
 
     @Override
     public PendingOutcome submit(WorkUnit unit) {
-        return vpn.sends().submit(new SendRequest(Step.COMMIT, caller, clientName, null, unit), local);
+        return withUploads(
+                unit,
+                whole -> vpn.sends().submit(new SendRequest(Step.COMMIT, caller, clientName, null, whole), local));
+    }
+
+    /** Uploads large bodies first, so that a request carries only references to them. */
+    private PendingOutcome withUploads(WorkUnit unit, Function<WorkUnit, PendingOutcome> send) {
+        WorkUnit completed;
+        try {
+            completed = BodyUpload.complete(this, unit);
+        } catch (BrokerException e) {
+            unit.discardUploads();
+            return PendingOutcome.refused(e);
+        }
+        PendingOutcome outcome = send.apply(completed);
+        for (Message message : completed.publishes()) {
+            LargeBody largeBody = message.largeBody();
+            if (largeBody != null) {
+                // This frees the body only if the unit was rejected before the owner's engine took it.
+                outcome.whenSettled(Runnable::run, settled -> largeBody.discard());
+            }
+        }
+        return outcome;
+    }
+
+    @Override
+    public BodyStoreSpi bodies() {
+        return vpn.route().call(local::bodies, link -> new LinkedBodies(link, caller));
     }
 
     @Override
@@ -70,7 +103,8 @@ record RoutedVpn(
 
     @Override
     public CommitOutcome prepare(Xid xid, WorkUnit unit) {
-        return run(Step.PREPARE, xid, unit);
+        return withUploads(unit, whole -> PendingOutcome.of(run(Step.PREPARE, xid, whole)))
+                .await();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.reprise.broker.model.spi.consumer;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -165,6 +166,27 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         };
     }
 
+    /**
+     * Reads a large body into memory, for a protocol that cannot stream it. Call it first in {@link
+     * ConsumerHandler#onDelivery}, and let its exception pass: the delivery is then retried as after any failed read.
+     *
+     * @return null if {@code body()} can now be called. Otherwise the error to report, because the body is too large or
+     *     damaged. The message is then back on its endpoint, uncounted, and this receiver does not get it again
+     */
+    public @Nullable BrokerException loadBody(Delivery delivery) {
+        try {
+            delivery.message().body();
+            return null;
+        } catch (BrokerException e) {
+            if (e.code().retryable()) {
+                throw new BodyUnavailableException(e);
+            }
+            session.apply(delivery, DeliveryAction.WITHHOLD);
+            return new BrokerException(
+                    e.code(), "Message " + delivery.msgId() + " stays on its queue. " + e.getMessage(), e);
+        }
+    }
+
     /** Stops delivery and closes the session. The flow stays bound. Idempotent. */
     @Override
     public void close() {
@@ -278,6 +300,10 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         try {
             beforeDelivery(delivery);
             handler.onDelivery(delivery);
+        } catch (BodyUnavailableException e) {
+            session.apply(delivery, DeliveryAction.RELEASE);
+            addCredit(1);
+            throw e.reason;
         } catch (RuntimeException | Error e) {
             session.apply(delivery, DeliveryAction.FAIL);
             credit.compareAndSet(0, 1);
@@ -316,6 +342,17 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         if (ended.compareAndSet(false, true)) {
             session.cancelWait();
             handler.onEnd(end);
+        }
+    }
+
+    private static final class BodyUnavailableException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final BrokerException reason;
+
+        BodyUnavailableException(BrokerException reason) {
+            super(reason);
+            this.reason = reason;
         }
     }
 

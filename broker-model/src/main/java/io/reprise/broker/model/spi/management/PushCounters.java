@@ -55,6 +55,11 @@ public final class PushCounters {
         unreachable++;
     }
 
+    /** Records why a message stays on its queue without having been posted. */
+    public synchronized void recordSkipped(String reason, Instant now) {
+        setLastFailure(reason, now);
+    }
+
     public synchronized void recordTargetNotAllowed() {
         targetNotAllowed++;
     }

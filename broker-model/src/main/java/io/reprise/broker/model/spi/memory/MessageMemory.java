@@ -1,5 +1,6 @@
 package io.reprise.broker.model.spi.memory;
 
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,8 @@ public final class MessageMemory {
     private MessageMemory() {}
 
     public static int bytes(Message message) {
-        long bytes = message.sizeBytes();
+        LargeBody largeBody = message.largeBody();
+        long bytes = message.sizeBytes() - (largeBody == null || largeBody.isLoaded() ? 0L : largeBody.length());
         bytes += 2L
                 * (length(message.messageId())
                         + length(message.correlationId())

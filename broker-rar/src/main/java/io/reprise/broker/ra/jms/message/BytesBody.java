@@ -24,7 +24,7 @@ final class BytesBody extends MessageFacade implements JmsBytesMessageFacade {
 
     @Override
     public InputStream getInputStream() {
-        return new ByteArrayInputStream(bytes);
+        return largeBody == null ? new ByteArrayInputStream(bytes) : LargeBodies.open(largeBody);
     }
 
     @Override
@@ -46,29 +46,30 @@ final class BytesBody extends MessageFacade implements JmsBytesMessageFacade {
 
     @Override
     public int getBodyLength() {
-        return bytes.length;
+        return largeBody == null ? bytes.length : largeBody.length();
     }
 
     @Override
     public byte[] copyBody() {
-        return bytes.clone();
+        return (largeBody == null ? bytes : LargeBodies.load(largeBody)).clone();
     }
 
     @Override
     public void clearBody() {
         bytes = NO_BYTES;
         written = null;
+        clearStreamed();
     }
 
     @Override
     public boolean hasBody() {
-        return (written == null ? bytes.length : written.size()) > 0;
+        return isStreamed() || (written == null ? bytes.length : written.size()) > 0;
     }
 
     @Override
     public BytesBody copy() {
         byte[] content = written == null ? bytes : written.toByteArray();
-        return new BytesBody(headers().copy(), properties().copy(), content);
+        return sharingStreamed(new BytesBody(headers().copy(), properties().copy(), content));
     }
 
     @Override

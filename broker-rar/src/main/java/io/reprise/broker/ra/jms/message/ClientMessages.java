@@ -17,6 +17,7 @@ import org.apache.qpid.jms.message.JmsTextMessage;
  * <ul>
  *   <li>Every call of {@code acknowledge} acknowledges, not only the first on each message.
  *   <li>A bytes or stream message can be extended and sent again.
+ *   <li>Those two also have the {@link StreamProperties}.
  *   <li>{@code isBodyAssignableTo} returns false for an object that cannot be deserialized.
  * </ul>
  *
@@ -106,6 +107,13 @@ final class ClientMessages {
         }
 
         @Override
+        public void setObjectProperty(String name, Object value) throws JMSException {
+            if (!StreamProperties.apply(this, name, value)) {
+                super.setObjectProperty(name, value);
+            }
+        }
+
+        @Override
         public void onSend(long ttlMillis) throws JMSException {
             boolean writable = resetBySend || !isReadOnlyBody();
             super.onSend(ttlMillis);
@@ -144,6 +152,13 @@ final class ClientMessages {
         @Override
         public void acknowledge() throws JMSException {
             ClientMessages.acknowledge(this);
+        }
+
+        @Override
+        public void setObjectProperty(String name, Object value) throws JMSException {
+            if (!StreamProperties.apply(this, name, value)) {
+                super.setObjectProperty(name, value);
+            }
         }
 
         @Override

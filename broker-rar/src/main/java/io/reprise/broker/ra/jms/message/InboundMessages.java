@@ -37,19 +37,24 @@ public final class InboundMessages {
         Message stored = delivery.message();
         MessageHeaders headers = MessageHeaders.of(delivery, context);
         MessageProperties properties = new MessageProperties(stored.properties(), new ReceivedProperties(delivery));
-        byte[] body = stored.body();
-        return switch (stored.bodyKind()) {
+        byte[] body = stored.largeBody() == null ? stored.body() : MessageFacade.NO_BYTES;
+        JmsMessage message = switch (stored.bodyKind()) {
             case NONE -> new ClientMessages.Empty(new MessageFacade(headers, properties));
             case TEXT -> new ClientMessages.OfText(new TextBody(headers, properties, hasText(stored) ? body : null));
-            case BYTES -> new ClientMessages.OfBytes(new BytesBody(headers, properties, body));
+            case BYTES ->
+                StreamBody.RAW_CONTENT_TYPE.equals(stored.contentType())
+                        ? new ClientMessages.OfStream(StreamBody.raw(headers, properties, body))
+                        : new ClientMessages.OfBytes(new BytesBody(headers, properties, body));
             case MAP -> new ClientMessages.OfMap(new MapBody(headers, properties, body));
             case STREAM -> new ClientMessages.OfStream(new StreamBody(headers, properties, body));
             case OBJECT -> new ClientMessages.OfObject(new ObjectBody(headers, properties, body));
         };
+        ((MessageFacade) message.getFacade()).largeBody = stored.largeBody();
+        return message;
     }
 
     /** Returns false only for a text message whose text is null. */
     public static boolean hasText(Message stored) {
-        return stored.body().length > 0 || !TextBody.NULL_CONTENT_TYPE.equals(stored.contentType());
+        return stored.bodyLength() > 0 || !TextBody.NULL_CONTENT_TYPE.equals(stored.contentType());
     }
 }

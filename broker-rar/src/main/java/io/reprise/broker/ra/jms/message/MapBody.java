@@ -58,17 +58,21 @@ final class MapBody extends MessageFacade implements JmsMapMessageFacade {
     public void clearBody() {
         entries = null;
         stored = null;
+        clearStreamed();
     }
 
     @Override
     public boolean hasBody() {
         // An empty map is stored in one byte, so a longer body need not be decoded.
-        return (stored != null && stored.length > 1) || !entries().isEmpty();
+        return isStreamed()
+                || (stored != null && stored.length > 1)
+                || !entries().isEmpty();
     }
 
     @Override
     public MapBody copy() {
-        MapBody copy = new MapBody(headers().copy(), properties().copy(), stored);
+        MapBody copy =
+                sharingStreamed(new MapBody(headers().copy(), properties().copy(), stored));
         if (stored == null && entries != null) {
             copy.entries = new LinkedHashMap<>(entries);
         }
@@ -95,6 +99,7 @@ final class MapBody extends MessageFacade implements JmsMapMessageFacade {
     private Map<String, @Nullable Object> entries() {
         Map<String, @Nullable Object> result = entries;
         if (result == null) {
+            stored = takeLargeBody(stored);
             result = stored == null || stored.length == 0
                     ? new LinkedHashMap<>()
                     : TypedValues.readMap(new WireReader(stored));

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.jms.message;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.LargeBody;
 import jakarta.jms.JMSException;
 import java.util.Set;
 import org.apache.qpid.jms.JmsDestination;
@@ -20,6 +21,14 @@ class MessageFacade implements MessageFacadeDefaults {
 
     private final MessageHeaders headers;
     private final MessageProperties properties;
+
+    /** The body of a received message, while it has not been read into memory or replaced. */
+    @Nullable
+    LargeBody largeBody;
+
+    /** The body that the application has supplied as a stream. */
+    @Nullable
+    InputBody input;
 
     MessageFacade(MessageHeaders headers, MessageProperties properties) {
         this.headers = headers;
@@ -41,6 +50,33 @@ class MessageFacade implements MessageFacadeDefaults {
     /** Returns the body to store. The array is never modified afterwards, so the caller need not copy it. */
     byte[] storedBody() {
         return NO_BYTES;
+    }
+
+    /** Whether the body is a {@link #largeBody} or an {@link #input}. */
+    final boolean isStreamed() {
+        return largeBody != null || input != null;
+    }
+
+    final void clearStreamed() {
+        largeBody = null;
+        input = null;
+    }
+
+    /** Gives a copy the same streamed body. */
+    final <T extends MessageFacade> T sharingStreamed(T copy) {
+        copy.largeBody = largeBody;
+        copy.input = input;
+        return copy;
+    }
+
+    /** Returns the large body as one array and forgets it, or returns {@code otherwise} if there is none. */
+    final byte @Nullable [] takeLargeBody(byte @Nullable [] otherwise) {
+        if (largeBody == null) {
+            return otherwise;
+        }
+        byte[] whole = LargeBodies.load(largeBody);
+        largeBody = null;
+        return whole;
     }
 
     /** Returns the content type to store if the message does not set one. */

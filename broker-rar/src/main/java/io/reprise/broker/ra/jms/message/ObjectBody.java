@@ -32,11 +32,12 @@ final class ObjectBody extends MessageFacade implements JmsObjectMessageFacade {
 
     @Override
     public @Nullable Serializable getObject() throws IOException, ClassNotFoundException {
-        if (serialised.length == 0) {
+        if (!hasBody()) {
             return null;
         }
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        try (ObjectInputStream in = new Deserializer(new ByteArrayInputStream(serialised), loader)) {
+        InputStream bytes = largeBody == null ? new ByteArrayInputStream(serialised) : LargeBodies.open(largeBody);
+        try (ObjectInputStream in = new Deserializer(bytes, loader)) {
             in.setObjectInputFilter(headers().context.objectFilter());
             return (Serializable) in.readObject();
         }
@@ -44,6 +45,7 @@ final class ObjectBody extends MessageFacade implements JmsObjectMessageFacade {
 
     @Override
     public void setObject(@Nullable Serializable value) throws IOException {
+        clearStreamed();
         if (value == null) {
             serialised = NO_BYTES;
             return;
@@ -57,17 +59,18 @@ final class ObjectBody extends MessageFacade implements JmsObjectMessageFacade {
 
     @Override
     public void clearBody() {
+        clearStreamed();
         serialised = NO_BYTES;
     }
 
     @Override
     public boolean hasBody() {
-        return serialised.length > 0;
+        return serialised.length > 0 || isStreamed();
     }
 
     @Override
     public ObjectBody copy() {
-        return new ObjectBody(headers().copy(), properties().copy(), serialised);
+        return sharingStreamed(new ObjectBody(headers().copy(), properties().copy(), serialised));
     }
 
     @Override

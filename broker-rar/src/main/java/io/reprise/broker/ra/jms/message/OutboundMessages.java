@@ -34,9 +34,9 @@ public final class OutboundMessages {
                 .replyTo(headers.replyTo() == null ? null : topicOf(headers.context, headers.replyTo()))
                 .type(headers.type)
                 .contentType(facade.defaultContentType())
-                .body(facade.kind(), facade.storedBody());
+                .body(facade.kind(), facade.isStreamed() ? MessageFacade.NO_BYTES : facade.storedBody());
         apply(builder, properties);
-        return builder.build();
+        return facade.largeBody == null ? builder.build() : builder.build().withBody(facade.largeBody);
     }
 
     /** Sets a remote client's properties and the fields that they stand for. Rejects invalid vendor properties. */

@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The body of a StreamMessage and its read position. It is decoded on first use and encoded when sent. */
 final class StreamBody extends MessageFacade implements JmsStreamMessageFacade {
+    /** Marks the bytes of a stream message that was sent with {@value StreamProperties#INPUT}. They form its only item. */
+    static final String RAW_CONTENT_TYPE = "application/vnd.reprise.stream";
+
     private byte @Nullable [] stored;
+    private boolean raw;
     private @Nullable List<@Nullable Object> items;
     private int position;
 
@@ -23,6 +27,12 @@ final class StreamBody extends MessageFacade implements JmsStreamMessageFacade {
     StreamBody(MessageHeaders headers, MessageProperties properties, byte @Nullable [] stored) {
         super(headers, properties);
         this.stored = stored;
+    }
+
+    static StreamBody raw(MessageHeaders headers, MessageProperties properties, byte[] bytes) {
+        StreamBody body = new StreamBody(headers, properties, bytes);
+        body.raw = true;
+        return body;
     }
 
     @Override
@@ -57,17 +67,21 @@ final class StreamBody extends MessageFacade implements JmsStreamMessageFacade {
     public void clearBody() {
         items = null;
         stored = null;
+        raw = false;
+        clearStreamed();
         position = 0;
     }
 
     @Override
     public boolean hasBody() {
-        return !items().isEmpty();
+        return isStreamed() || !items().isEmpty();
     }
 
     @Override
     public StreamBody copy() {
-        StreamBody copy = new StreamBody(headers().copy(), properties().copy(), stored);
+        StreamBody copy =
+                sharingStreamed(new StreamBody(headers().copy(), properties().copy(), stored));
+        copy.raw = raw;
         if (stored == null && items != null) {
             copy.items = new ArrayList<>(items);
         }
@@ -76,7 +90,13 @@ final class StreamBody extends MessageFacade implements JmsStreamMessageFacade {
 
     @Override
     BodyKind kind() {
-        return BodyKind.STREAM;
+        return raw || input != null ? BodyKind.BYTES : BodyKind.STREAM;
+    }
+
+    @Override
+    @Nullable
+    String defaultContentType() {
+        return kind() == BodyKind.BYTES ? RAW_CONTENT_TYPE : null;
     }
 
     @Override
@@ -100,9 +120,12 @@ final class StreamBody extends MessageFacade implements JmsStreamMessageFacade {
     private List<@Nullable Object> items() {
         List<@Nullable Object> result = items;
         if (result == null) {
-            result = stored == null || stored.length == 0
-                    ? new ArrayList<>()
-                    : TypedValues.readList(new WireReader(stored));
+            stored = takeLargeBody(stored);
+            if (stored == null || stored.length == 0) {
+                result = new ArrayList<>();
+            } else {
+                result = raw ? new ArrayList<>(List.of(stored)) : TypedValues.readList(new WireReader(stored));
+            }
             items = result;
         }
         return result;

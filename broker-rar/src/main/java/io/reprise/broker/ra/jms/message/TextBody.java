@@ -25,6 +25,7 @@ final class TextBody extends MessageFacade implements JmsTextMessageFacade {
 
     @Override
     public @Nullable String getText() {
+        stored = takeLargeBody(stored);
         if (text == null && stored != null) {
             text = new String(stored, StandardCharsets.UTF_8);
         }
@@ -34,6 +35,7 @@ final class TextBody extends MessageFacade implements JmsTextMessageFacade {
     @Override
     public void setText(@Nullable String value) {
         text = value;
+        clearStreamed();
         stored = null;
     }
 
@@ -44,12 +46,13 @@ final class TextBody extends MessageFacade implements JmsTextMessageFacade {
 
     @Override
     public boolean hasBody() {
-        return text != null || stored != null;
+        return text != null || stored != null || isStreamed();
     }
 
     @Override
     public TextBody copy() {
-        TextBody copy = new TextBody(headers().copy(), properties().copy(), stored);
+        TextBody copy =
+                sharingStreamed(new TextBody(headers().copy(), properties().copy(), stored));
         copy.text = text;
         return copy;
     }

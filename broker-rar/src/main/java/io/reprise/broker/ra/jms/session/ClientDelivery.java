@@ -1,6 +1,9 @@
 package io.reprise.broker.ra.jms.session;
 
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.ra.jms.message.LargeBodies;
 import io.reprise.broker.ra.live.LiveDelivery;
 
 /** Tracks one delivery in the client, from buffered to settled. It is settled only once. Thread-safe. */
@@ -44,6 +47,20 @@ public final class ClientDelivery {
 
     synchronized boolean is(State expected) {
         return state == expected;
+    }
+
+    /** See {@link LargeBodies#keep}. If that fails, the message returns to its endpoint, counted only if it is damaged. */
+    void keepBody() {
+        try {
+            LargeBodies.keep(delivery.message());
+        } catch (BrokerException e) {
+            if (e.code() == ErrorCode.CORRUPT_BODY) {
+                fail();
+            } else {
+                returnToEndpoint();
+            }
+            throw e;
+        }
     }
 
     /** Marks the delivery as passed to the application. Returns false if it is already at or past that state. */

@@ -57,6 +57,7 @@ public final class ClientSession {
         ClientDelivery delivery = link == null ? null : link.receive(timeoutMillis);
         work.requireNotRolledBack(delivery);
         if (delivery != null) {
+            delivery.keepBody();
             dispatch.accept(delivery);
         }
     }

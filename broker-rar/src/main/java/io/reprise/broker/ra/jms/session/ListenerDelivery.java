@@ -7,6 +7,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.ra.jms.message.LargeBodies;
 import jakarta.jms.JMSException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -61,12 +62,25 @@ public final class ListenerDelivery implements ConsumerHandler {
 
     @Override
     public void onDelivery(Delivery delivery) {
+        keepBody(delivery);
         ClientDelivery next = buffer(delivery);
         if (next == null) {
             receiver.settle(delivery.token(), Outcome.RELEASE);
             resume();
         } else {
             dispatch.accept(next);
+        }
+    }
+
+    /** After an exception the receiver fails the delivery, which counts only if it was presented. */
+    private void keepBody(Delivery delivery) {
+        try {
+            LargeBodies.keep(delivery.message());
+        } catch (BrokerException e) {
+            if (e.code() == ErrorCode.CORRUPT_BODY) {
+                receiver.present(delivery.token());
+            }
+            throw e;
         }
     }
 

@@ -60,6 +60,15 @@ public final class SessionWork {
      * returns once the broker has admitted it, and for a direct message once it is handed over for delivery.
      */
     public void send(Message message) {
+        try {
+            route(message);
+        } catch (RuntimeException e) {
+            message.discardUpload();
+            throw e;
+        }
+    }
+
+    private void route(Message message) {
         if (message.deliveryMode() == DeliveryMode.DIRECT) {
             sendDirect(message);
         } else if (isAutoCommit()) {
@@ -295,6 +304,7 @@ public final class SessionWork {
         List<ConsumerLink> live;
         synchronized (this) {
             live = List.copyOf(transactedLiveConsumers);
+            transaction.discardUploads();
             deliveries = endTransaction();
         }
         live.forEach(ConsumerLink::releaseBuffered);

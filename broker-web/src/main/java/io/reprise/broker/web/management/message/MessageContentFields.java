@@ -1,11 +1,15 @@
 package io.reprise.broker.web.management.message;
 
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.web.json.BodyJson;
 import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Row;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
@@ -42,7 +46,7 @@ public final class MessageContentFields {
                 .text("replyTo", message -> text(message.replyTo()))
                 .add("properties", Map.class, message -> BodyJson.map(message.properties()))
                 .text("bodyKind", BodyJson::kind)
-                .number("payloadSize", message -> message.body().length);
+                .number("payloadSize", Message::bodyLength);
         return showsPayloads ? table.text("payloadPreview", MessageContentFields::preview) : table;
     }
 
@@ -52,11 +56,24 @@ public final class MessageContentFields {
 
     /** Returns the first 256 bytes of the body: text cut at a character boundary, or other bodies in Base64. */
     private static String preview(Message message) {
-        int length = Math.min(message.body().length, PREVIEW_BYTES);
-        ByteBuffer prefix = ByteBuffer.wrap(message.body(), 0, length);
+        ByteBuffer prefix = ByteBuffer.wrap(prefix(message));
         return message.bodyKind() == BodyKind.TEXT
                 ? decodeCompleteCharacters(prefix)
                 : new String(Base64.getEncoder().encode(prefix).array(), StandardCharsets.ISO_8859_1);
+    }
+
+    /** Returns nothing if a large body has just been deleted or is damaged. */
+    private static byte[] prefix(Message message) {
+        try {
+            return message.openBody().readNBytes(PREVIEW_BYTES);
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.NOT_FOUND && e.code() != ErrorCode.CORRUPT_BODY) {
+                throw e;
+            }
+            return new byte[0];
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String decodeCompleteCharacters(ByteBuffer utf8) {

@@ -2,6 +2,8 @@ package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.web.json.BodyJson;
 import io.reprise.broker.web.management.VpnCall;
@@ -10,6 +12,8 @@ import io.reprise.broker.web.request.QueryParameters;
 import io.reprise.broker.web.security.Roles;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +23,7 @@ import java.util.function.Supplier;
 /** Answers requests for the payload of a queued, logged or retained message. */
 public final class Payloads {
     private static final String MAX_BYTES = "maxBytes";
+    private static final int DOWNLOAD_STEP_BYTES = 64 * 1024;
 
     private Payloads() {}
 
@@ -35,14 +40,29 @@ public final class Payloads {
         problems.throwIfAny();
         Message message = lookup.get()
                 .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, description + " does not exist"));
-        byte[] body = BodyJson.typedText(message).orElseGet(message::body);
-        return Response.ok(
-                        body.length > maxBytes ? Arrays.copyOf(body, maxBytes) : body,
-                        MediaType.APPLICATION_OCTET_STREAM_TYPE)
+        return content(message, maxBytes)
+                .type(MediaType.APPLICATION_OCTET_STREAM_TYPE)
                 .header("Content-Disposition", "attachment")
                 .header("X-Content-Type-Options", "nosniff")
                 .header("Cache-Control", "no-store")
                 .build();
+    }
+
+    /** A large body is streamed as it is stored. The declared length reveals a download that ends early. */
+    private static Response.ResponseBuilder content(Message message, int maxBytes) {
+        boolean typed = message.bodyKind() == BodyKind.MAP || message.bodyKind() == BodyKind.STREAM;
+        if (message.largeBody() == null || (typed && message.bodyLength() <= LargeBody.MAX_WHOLE_BYTES)) {
+            byte[] body = BodyJson.typedText(message).orElseGet(message::body);
+            return Response.ok(body.length > maxBytes ? Arrays.copyOf(body, maxBytes) : body);
+        }
+        int length = Math.min(message.bodyLength(), maxBytes);
+        StreamingOutput download = out -> {
+            InputStream body = message.openBody();
+            for (int left = length; left > 0; left -= DOWNLOAD_STEP_BYTES) {
+                out.write(body.readNBytes(Math.min(left, DOWNLOAD_STEP_BYTES)));
+            }
+        };
+        return Response.ok(download).header("Content-Length", length);
     }
 
     public static Map<String, String> links(String uri) {

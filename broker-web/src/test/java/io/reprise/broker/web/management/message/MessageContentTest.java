@@ -2,7 +2,9 @@ package io.reprise.broker.web.management.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.HttpServer;
@@ -47,6 +49,21 @@ class MessageContentTest {
         assertThat(server.as("admin").get(path + "?maxBytes=0").status()).isEqualTo(400);
         assertThat(server.as("operator").get(path).status()).isEqualTo(403);
         assertThat(server.as("browse").get(path).status()).isEqualTo(403);
+    }
+
+    @Test
+    void previewsAndDownloadsAMessageThatCanOnlyBeStreamed() {
+        server.vpn().deleteReplayLog("all", -1);
+        server.queue().change(Map.of("maxMsgSize", LargeBody.MAX_BYTES));
+        server.queue().putLarge(LargeMessages.ONLY_STREAMED);
+        String path = VPN + "queues/q/msgs/2";
+
+        assertThat(server.as("browser").get(path).data().getInt("payloadSize")).isEqualTo(LargeMessages.ONLY_STREAMED);
+        assertThat(server.as("browser").get(path).data().getString("payloadPreview"))
+                .startsWith("YWJj");
+        assertThat(server.as("browser").get(path + "/payload?maxBytes=3").text())
+                .isEqualTo("abc");
+        assertThat(server.as("browser").get(path + "/payload").text().length()).isEqualTo(LargeMessages.ONLY_STREAMED);
     }
 
     @Test

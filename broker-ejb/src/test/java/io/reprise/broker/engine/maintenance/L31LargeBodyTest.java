@@ -1,0 +1,300 @@
+package io.reprise.broker.engine.maintenance;
+
+import static io.reprise.broker.engine.fixture.LargeMessages.CHUNKED;
+import static io.reprise.broker.engine.fixture.LargeMessages.verify;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.engine.fixture.LargeMessages;
+import io.reprise.broker.engine.state.OpenUploads;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.PublisherStamp;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.topic.TopicName;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A large body is stored once, for exactly as long as its message is needed [LOG.md L31]. */
+class L31LargeBodyTest {
+    private static final BranchId BRANCH = new BranchId(1, new byte[] {1}, new byte[] {1});
+    private static final String DEAD = "#DEAD_MSG_QUEUE";
+
+    private TestVpn broker = TestVpn.start().withoutHistory();
+
+    @BeforeEach
+    void createQueue() {
+        broker.createQueue("q", TestVpn.queue().with(EndpointAttributes.MAX_MSG_SIZE, (long) LargeBody.MAX_BYTES));
+    }
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, LargeBody.CHUNK_BYTES, LargeBody.CHUNK_BYTES + 1, 2 * LargeBody.CHUNK_BYTES, CHUNKED})
+    void survivesARestartAndIsDeletedAfterItsAcknowledgement(int length) {
+        LargeMessages.publish(broker.spi(), "q", length);
+        Storage.assertBound(broker);
+        broker = broker.restarted();
+        Storage.assertBound(broker);
+
+        consumeAndExpectNoChunks("q", length);
+    }
+
+    @Test
+    void countsTowardsTheQuota() {
+        broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 3L);
+        LargeMessages.publish(broker.spi(), "q", CHUNKED);
+
+        assertRejected(WorkUnit.publishing(upload()), ErrorCode.QUEUE_QUOTA_EXCEEDED);
+        assertStoredChunks(CHUNKED);
+    }
+
+    @Test
+    void staysInPlaceWhenCompactionRemovesItsNeighbours() {
+        broker.createQueue("other");
+        Message filler = Message.to(TopicName.queueTopic("other"))
+                .bytes(new byte[2_000_000])
+                .build();
+        broker.vpn
+                .commit(WorkUnit.publishing(filler)
+                        .publish(upload())
+                        .publish(LargeMessages.upload(broker.spi(), "other", CHUNKED)))
+                .orThrow();
+        Delivery inFlight = TestVpn.next(broker.consume("q"));
+
+        broker.administration.messages(EndpointKind.QUEUE, "other").delete("");
+
+        assertStoredChunks(CHUNKED);
+        assertThat(broker.script.rewrites).hasPositiveValue();
+        assertThat(verify(inFlight.message().openBody())).isEqualTo(CHUNKED);
+        broker = broker.restarted();
+        assertStoredChunks(CHUNKED);
+        consumeAndExpectNoChunks("q", CHUNKED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,false", "true,true", "false,false", "false,true"})
+    void passesFromAPreparedBranchToItsCommitWithoutACopy(boolean commit, boolean restart) {
+        broker.vpn.prepare(BRANCH, WorkUnit.publishing(upload())).orThrow();
+        for (int i = 0; i < 5; i++) {
+            broker.backgroundTasks.runAll();
+        }
+        if (restart) {
+            broker = broker.restarted();
+            broker.backgroundTasks.runAll();
+        }
+
+        (commit ? broker.vpn.commitPrepared(BRANCH) : broker.vpn.rollbackPrepared(BRANCH)).orThrow();
+
+        assertThat(broker.rows().uploadedBytes()).isEqualTo(CHUNKED);
+        assertStoredChunks(commit ? CHUNKED : 0);
+        if (commit) {
+            broker = broker.restarted();
+            assertStoredChunks(CHUNKED);
+            consumeAndExpectNoChunks("q", CHUNKED);
+        }
+    }
+
+    @Test
+    void isDeletedIfItsQueueGoesBetweenPrepareAndCommit() {
+        broker.vpn.prepare(BRANCH, WorkUnit.publishing(upload())).orThrow();
+        broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q", -1);
+
+        broker.vpn.commitPrepared(BRANCH).orThrow();
+
+        assertStoredChunks(0);
+    }
+
+    @Test
+    void isRedeliveredDeadLetteredAndRetriedAboveTheDefaultMessageSize() {
+        int length = 11_000_000;
+        broker.change("q", EndpointAttributes.MAX_REDELIVERY, 2L);
+        LargeMessages.publish(broker.spi(), "q", length);
+        try (Flow flow = broker.bind("q")) {
+            DeliverySession session = flow.openSession();
+            for (int attempt = 1; attempt <= 2; attempt++) {
+                Delivery delivery = TestVpn.next(session);
+                assertThat(verify(delivery.message().openBody())).isEqualTo(length);
+                broker.spi().fail(delivery).await().orThrow();
+            }
+        }
+
+        assertThat(broker.spooled(DEAD)).isOne();
+        assertStoredChunks(length);
+        broker.administration.messages(EndpointKind.QUEUE, DEAD).retry("");
+        assertStoredChunks(length);
+        consumeAndExpectNoChunks("q", length);
+    }
+
+    @Test
+    void isReplayedUntilTheReplayLogIsDeleted() {
+        broker.administration.createReplayLog(
+                "log",
+                ReplayLogSettings.DEFAULTS.with(
+                        Map.of("maxSpoolUsage", 100, "ingressEnabled", true, "egressEnabled", true)));
+        LargeMessages.publish(broker.spi(), "q", CHUNKED);
+        consume("q", CHUNKED);
+        assertStoredChunks(CHUNKED);
+
+        broker.administration.replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        assertStoredChunks(CHUNKED);
+        consume("q", CHUNKED);
+
+        broker.administration.deleteReplayLog("log", -1);
+        assertStoredChunks(0);
+    }
+
+    @Test
+    void isCopiedWhenAConsumerSendsItOn() {
+        LargeMessages.publish(broker.spi(), "q", CHUNKED);
+        try (Flow flow = broker.bind("q")) {
+            Delivery delivery = TestVpn.next(flow.openSession());
+            broker.vpn
+                    .commit(WorkUnit.acknowledging(delivery).publish(delivery.message()))
+                    .orThrow();
+            assertStoredChunks(CHUNKED);
+
+            assertThatThrownBy(() -> verify(delivery.message().openBody())).hasMessageContaining("no longer stored");
+        }
+        consumeAndExpectNoChunks("q", CHUNKED);
+    }
+
+    @Test
+    void ofADuplicateIsDeleted() {
+        Message headers = Message.to(TopicName.queueTopic("q"))
+                .publisher(new PublisherStamp("p", 1))
+                .build();
+        for (int i = 0; i < 2; i++) {
+            broker.publish(LargeMessages.upload(broker.spi(), headers, CHUNKED)).orThrow();
+        }
+
+        assertStoredChunks(CHUNKED);
+    }
+
+    @Test
+    void cannotBeSentTwice() {
+        Message message = upload();
+        broker.publish(message).orThrow();
+
+        assertRejected(WorkUnit.publishing(message), ErrorCode.NOT_STORED);
+        message.discardUpload();
+
+        assertStoredChunks(CHUNKED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"discarded", "idle", "restart"})
+    void thatIsNeverSentIsDeleted(String cause) {
+        Message message = upload();
+        broker.backgroundTasks.runAll();
+        assertThat(broker.rows().uploadedBytes()).isEqualTo(CHUNKED);
+
+        switch (cause) {
+            case "discarded" -> message.discardUpload();
+            case "idle" -> broker.clock.advance(OpenUploads.IDLE_LIMIT.plusSeconds(1));
+            default -> broker = broker.restarted();
+        }
+
+        assertStoredChunks(0);
+        assertRejected(WorkUnit.publishing(message), ErrorCode.NOT_STORED);
+    }
+
+    @Test
+    void endsEarlyAboveTheMessageSizeOfItsQueueOrTheQuotaOfItsVpn() {
+        broker.change("q", EndpointAttributes.MAX_MSG_SIZE, 3_000_000L);
+        assertThatThrownBy(() -> LargeMessages.upload(broker.spi(), "q", Integer.MAX_VALUE))
+                .hasMessageContaining("maxMsgSize=3000000");
+
+        broker.administration.changeVpn(broker.administration.vpn().settings().with(Map.of("maxMsgSpoolUsage", 2)), -1);
+        assertThatThrownBy(this::upload).hasMessageContaining("maxMsgSpoolUsage");
+
+        assertStoredChunks(0);
+    }
+
+    @Test
+    void isDeletedAfterAChunkWithAnUnknownOutcome() {
+        broker.rows().failNext(InMemoryVpnStore.Call.UPLOAD, InMemoryVpnStore.Fault.DONE_UNKNOWN);
+
+        assertThatThrownBy(this::upload).hasMessageContaining("not stored");
+
+        assertStoredChunks(0);
+    }
+
+    @Test
+    void withAWrongChunkFailsItsReader() {
+        Message message = upload();
+        broker.publish(message).orThrow();
+        broker.rows()
+                .appendUpload(Objects.requireNonNull(message.largeBody()).id().upload(), 2, new byte[77]);
+
+        Message received = TestVpn.next(broker.consume("q")).message();
+
+        assertThatThrownBy(received::body).hasMessageContaining("checksum");
+    }
+
+    @Test
+    void forATopicIsKeptInOnePieceOrRefused() {
+        Message headers = Message.to(TopicName.of("t")).build();
+
+        assertThat(LargeMessages.upload(broker.spi(), headers, CHUNKED).largeBody())
+                .isNull();
+        assertThatThrownBy(() -> LargeMessages.upload(broker.spi(), headers, LargeMessages.ONLY_STREAMED))
+                .hasMessageContaining("send a larger message to a queue");
+        assertThat(broker.rows().uploadedBytes()).isZero();
+    }
+
+    private Message upload() {
+        return LargeMessages.upload(broker.spi(), "q", CHUNKED);
+    }
+
+    private void assertRejected(WorkUnit unit, ErrorCode code) {
+        assertThat(broker.vpn.commit(unit))
+                .isInstanceOfSatisfying(
+                        CommitOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.code()).isEqualTo(code));
+    }
+
+    private void consume(String queue, int length) {
+        try (Flow flow = broker.bind(queue)) {
+            Delivery delivery = TestVpn.next(flow.openSession());
+            assertThat(verify(delivery.message().openBody())).isEqualTo(length);
+            broker.acknowledge(delivery);
+        }
+    }
+
+    private void consumeAndExpectNoChunks(String queue, int length) {
+        consume(queue, length);
+        assertStoredChunks(0);
+    }
+
+    private void assertStoredChunks(long bytes) {
+        Awaitility.await().pollInSameThread().pollDelay(Duration.ZERO).untilAsserted(() -> {
+            Storage.assertBound(broker);
+            assertThat(broker.rows().uploadedBytes()).isEqualTo(bytes);
+        });
+    }
+}
