@@ -9,6 +9,7 @@ release=$(cd "${1:?Usage: record.sh <checkout of the release>}" && pwd)
 cd "$(dirname "$0")/../../.."
 commit=$(git -C "$release" rev-parse --short=8 HEAD)
 mkdir -p "src/test/release/$commit"
+cp "$release/broker-ear/src/main/server/reprise-setup.cli" "src/test/release/$commit"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 

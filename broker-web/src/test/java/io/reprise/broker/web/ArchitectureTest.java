@@ -49,7 +49,7 @@ class ArchitectureTest {
                     "jakarta.servlet..",
                     "io.undertow..",
                     "org.xnio",
-                    "org.jboss.msc.service",
+                    "org.jboss.msc..",
                     "jakarta.websocket..",
                     "jakarta.annotation",
                     "jakarta.json..",
@@ -58,7 +58,6 @@ class ArchitectureTest {
                     "org.eclipse.microprofile.health",
                     "jakarta.annotation.security",
                     "org.wildfly.security..",
-                    "org.jboss.msc.service",
                     "org.apache.hc..");
 
     @ArchTest

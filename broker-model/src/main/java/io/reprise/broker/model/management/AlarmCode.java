@@ -100,9 +100,9 @@ public enum AlarmCode {
             "A message-driven bean is deployed but receives nothing, because its activation properties are invalid.",
             "Correct the properties that the detail names, and redeploy the application."),
     DESTINATION_SPLIT(
-            "activation",
-            "A bean consumes a destination from Reprise, while senders can still reach that destination on Artemis.",
-            "The detail names each route to Artemis and its fix: replace mode, another connection factory, a bridge, or leaving the bean on Artemis."),
+            "activation, application or connection factory",
+            "Senders can reach a destination on Artemis that is consumed from Reprise. In replace mode, a factory that still sends to Artemis raises one alarm, which names the factory or its application.",
+            "The detail names the route to Artemis and its fix: replace mode, another connection factory, a bridge, or leaving the bean on Artemis."),
     REDELIVERY_UNBOUNDED(
             "endpoint",
             "A message has failed 10 or more times, and no limit will end its redelivery.",

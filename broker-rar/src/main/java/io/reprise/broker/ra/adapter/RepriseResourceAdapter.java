@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.EngineLocator;
+import io.reprise.broker.ra.artemis.ArtemisAdapter;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
@@ -59,9 +60,10 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             ServerTransactions transactions = ServerTransactions.of(context.getTransactionSynchronizationRegistry());
             AdapterEnvironment environment =
                     new AdapterEnvironment(engine, executor, transactions, InstantSource.system());
-            InboundDelivery inbound = new InboundDelivery(environment, ServerNaming::lookup);
+            InboundDelivery inbound = new InboundDelivery(
+                    environment, ServerNaming::lookup, ArtemisAdapter.isRedirected() ? ArtemisAdapter::activate : null);
             running = new Running(
-                    executor, environment, inbound, new ActivationWatch(inbound, executor, ArtemisServer::snapshot));
+                    executor, environment, inbound, new ActivationWatch(inbound, environment, ArtemisServer::snapshot));
             if (!wire.listeners().isEmpty()) {
                 engine.whenAvailable(shared -> executor.execute(() ->
                         shared.startListeners(() -> WireProtocols.start(engine.broker(), wire, WildFlyHost.find()))));

@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.environment.ServerNaming;
+import io.reprise.broker.ra.environment.ServerServices;
 import io.reprise.broker.ra.wire.WireHost;
 import java.lang.management.ManagementFactory;
 import java.time.InstantSource;
@@ -50,21 +51,7 @@ final class WildFlyHost {
     /** Elytron publishes its contexts only as services of the server's container. */
     private static SSLContext sslContext(String name) {
         try {
-            ClassLoader server = serverClassLoader();
-            Object container = server.loadClass("org.jboss.as.server.CurrentServiceContainer")
-                    .getMethod("getServiceContainer")
-                    .invoke(null);
-            Class<?> names = server.loadClass("org.jboss.msc.service.ServiceName");
-            Object serviceName = names.getMethod("of", String[].class)
-                    .invoke(null, (Object) new String[] {"org", "wildfly", "security", "ssl-context", name});
-            Object service = server.loadClass("org.jboss.msc.service.ServiceRegistry")
-                    .getMethod("getRequiredService", names)
-                    .invoke(container, serviceName);
-            return (SSLContext) Objects.requireNonNull(
-                    server.loadClass("org.jboss.msc.service.ServiceController")
-                            .getMethod("getValue")
-                            .invoke(service),
-                    "The server-ssl-context has not started");
+            return (SSLContext) ServerServices.value("org", "wildfly", "security", "ssl-context", name);
         } catch (ReflectiveOperationException e) {
             throw new BrokerException(
                     ErrorCode.NOT_FOUND,
@@ -72,12 +59,5 @@ final class WildFlyHost {
                             + Objects.requireNonNullElse(e.getCause(), e),
                     e);
         }
-    }
-
-    private static ClassLoader serverClassLoader() throws ReflectiveOperationException {
-        Class<?> modules = ClassLoader.getSystemClassLoader().loadClass("org.jboss.modules.Module");
-        Object loader = modules.getMethod("getBootModuleLoader").invoke(null);
-        Object module = loader.getClass().getMethod("loadModule", String.class).invoke(loader, "org.jboss.as.server");
-        return (ClassLoader) modules.getMethod("getClassLoader").invoke(module);
     }
 }

@@ -20,7 +20,11 @@ public final class ArtemisNames {
 
     /** Removes the prefix {@code jms.topic.}, but only with {@code reprise.mode=replace}. Otherwise subscriptions may rely on it. */
     public static String topic(String name) {
-        boolean address = name.startsWith(TOPIC_PREFIX) && "replace".equals(System.getProperty("reprise.mode"));
+        boolean address = name.startsWith(TOPIC_PREFIX) && isReplaceMode();
         return address ? withoutPrefix(name) : name;
+    }
+
+    static boolean isReplaceMode() {
+        return "replace".equals(System.getProperty("reprise.mode"));
     }
 }

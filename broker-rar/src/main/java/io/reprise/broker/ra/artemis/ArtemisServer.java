@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ public final class ArtemisServer {
 
     /** The names that the Reprise scripts give to Artemis's factories, and those for remote clients. */
     private static final List<String> INTENTIONAL_FACTORIES =
-            List.of("ArtemisXA", "ArtemisConnectionFactory", "reprise-bridge/", "jboss/exported/");
+            List.of("ArtemisXA", "ArtemisConnectionFactory", "Artemis/", "reprise-bridge/", "jboss/exported/");
 
     private ArtemisServer() {}
 
@@ -42,24 +43,67 @@ public final class ArtemisServer {
                 .filter(bridge -> !Boolean.TRUE.equals(attribute(bridge, "paused")))
                 .map(bridge -> relative(String.valueOf(attribute(bridge, "sourceDestination"))))
                 .collect(Collectors.toSet());
+        Map<String, Destination> queues = destinations("jms-queue", bridged);
+        Map<String, Destination> topics = destinations("jms-topic", bridged);
+        Set<String> remote = remoteConnectors();
         return new ArtemisSnapshot(
-                destinations("jms-queue", bridged),
-                destinations("jms-topic", bridged),
-                serverFactories(),
+                queues,
+                topics,
+                serverFactories(remote),
                 resources("server=*,pooled-connection-factory", DEPLOYMENTS)
+                        .filter(factory -> reachesThisServer(factory, remote))
                         .map(factory -> key(factory, "deployment"))
                         .distinct()
+                        .filter(deployment -> !isFullyBridged(deployment, queues, topics))
                         .sorted()
-                        .toList());
+                        .toList(),
+                ArtemisNames.isReplaceMode());
     }
 
-    private static List<String> serverFactories() {
+    private static List<String> serverFactories(Set<String> remoteConnectors) {
         return Stream.of("server=*,pooled-connection-factory", "server=*,connection-factory")
                 .flatMap(type -> resources(type, SERVER))
+                .filter(factory -> reachesThisServer(factory, remoteConnectors))
                 .flatMap(ArtemisServer::entries)
                 .filter(name -> INTENTIONAL_FACTORIES.stream().noneMatch(relative(name)::startsWith))
                 .sorted()
                 .toList();
+    }
+
+    /** Returns the connectors whose socket binding is an outbound one. */
+    private static Set<String> remoteConnectors() {
+        String bindings = "remote-destination-outbound-socket-binding";
+        Set<String> outbound = query("jboss.as:socket-binding-group=*," + bindings + "=*")
+                .map(binding -> key(binding, bindings))
+                .collect(Collectors.toSet());
+        return Stream.of("http-connector", "remote-connector")
+                .flatMap(type -> resources("server=*," + type, SERVER)
+                        .filter(connector -> outbound.contains(attribute(connector, "socketBinding")))
+                        .map(connector -> key(connector, type)))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean reachesThisServer(ObjectName factory, Set<String> remoteConnectors) {
+        return !(attribute(factory, "connectors") instanceof String[] connectors
+                && connectors.length > 0
+                && remoteConnectors.containsAll(List.of(connectors)));
+    }
+
+    /** Whether the deployment declares destinations, and all of them are bridged. */
+    private static boolean isFullyBridged(
+            String deployment, Map<String, Destination> queues, Map<String, Destination> topics) {
+        List<Destination> declared = Stream.concat(
+                        declaredBy(deployment, "jms-queue").map(queues::get),
+                        declaredBy(deployment, "jms-topic").map(topics::get))
+                .filter(Objects::nonNull)
+                .toList();
+        return !declared.isEmpty() && declared.stream().allMatch(Destination::bridged);
+    }
+
+    private static Stream<String> declaredBy(String deployment, String type) {
+        return resources("server=*," + type, DEPLOYMENTS)
+                .filter(resource -> key(resource, "deployment").equals(deployment))
+                .map(resource -> destinationName(resource, type));
     }
 
     private static Map<String, Destination> destinations(String type, Set<String> bridged) {
@@ -72,7 +116,11 @@ public final class ArtemisServer {
             long messages = type.equals("jms-queue") && attribute(resource, "messageCount") instanceof Number count
                     ? count.longValue()
                     : 0;
-            found.put(destinationName(resource, type), new Destination(false, messages, isAmong(resource, bridged)));
+            // reprise-bridge.cli reaches a queue in java:app through an external queue of the same name.
+            found.merge(
+                    destinationName(resource, type),
+                    new Destination(false, messages, isAmong(resource, bridged)),
+                    (other, local) -> new Destination(false, messages, other.bridged() || local.bridged()));
         });
         return found;
     }

@@ -7,13 +7,16 @@ import java.util.Map;
  * The messaging subsystem at one moment. Destination names have no prefix.
  *
  * @param serverFactories the JNDI names of Artemis factories that local applications may use without intending to bypass Reprise
- * @param deploymentsWithFactories the deployments that define an Artemis factory of their own
+ * @param deploymentsWithFactories the deployments that define an Artemis factory of their own, unless bridges cover all
+ *     the destinations that they declare
+ * @param replaced whether the server is in replace mode
  */
 public record ArtemisSnapshot(
         Map<String, Destination> queues,
         Map<String, Destination> topics,
         List<String> serverFactories,
-        List<String> deploymentsWithFactories) {
+        List<String> deploymentsWithFactories,
+        boolean replaced) {
 
     /**
      * A declared queue or topic. It is {@code remote} on an external Artemis, and {@code bridged} if a running

@@ -254,7 +254,7 @@ public enum ActivationProperty {
         this.allowed = support == Support.LEGACY ? "anything" : "nothing";
         this.defaultText = "";
         this.text = support == Support.LEGACY
-                ? "Accepted for compatibility; has no effect."
+                ? "Accepted for compatibility; has no effect on Reprise."
                 : "Not supported. Set it on the queue.";
         this.aliases = List.of();
     }

@@ -1,11 +1,13 @@
 package io.reprise.broker.ra.inbound;
 
+import static io.reprise.broker.ra.inbound.ActivationProperty.CONNECTION_FACTORY_LOOKUP;
 import static io.reprise.broker.ra.inbound.ActivationProperty.CONNECTION_PARAMETERS;
 import static io.reprise.broker.ra.inbound.ActivationProperty.CONNECTOR_CLASS_NAME;
 import static io.reprise.broker.ra.inbound.ActivationProperty.DESTINATION;
 import static io.reprise.broker.ra.inbound.ActivationProperty.DESTINATION_LOOKUP;
 import static io.reprise.broker.ra.inbound.ActivationProperty.DLQ_JNDI_NAME;
 import static io.reprise.broker.ra.inbound.ActivationProperty.DLQ_MAX_RESENT;
+import static io.reprise.broker.ra.inbound.ActivationProperty.JNDI_PARAMS;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_REDELIVERY;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_SESSION;
 import static io.reprise.broker.ra.inbound.ActivationProperty.RECONNECT_INTERVAL;
@@ -17,12 +19,18 @@ import static io.reprise.broker.ra.inbound.ActivationProperty.USE_DLQ;
 import static io.reprise.broker.ra.inbound.ActivationProperty.USE_JNDI;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Interprets activation properties that were written for Artemis's adapter. */
 final class ArtemisSettings {
     private static final String NOT_BOOLEAN = "(?!(true|false)$).*";
     private static final String NOT_POSITIVE = "0+|-\\d+";
+
+    /** An application's own definition, or a factory for remote clients. A bean that used it would miss Reprise's messages. */
+    private static final String FACTORY_OF_THIS_SERVER = "java:(app|module|comp|jboss/exported)/.*";
 
     private ArtemisSettings() {}
 
@@ -56,6 +64,22 @@ final class ArtemisSettings {
                 .parse(DLQ_MAX_RESENT, Integer::valueOf)
                 .filter(count -> count < 0 || count > 255)
                 .ifPresent(count -> properties.ignore(DLQ_MAX_RESENT, "allowed: " + DLQ_MAX_RESENT.allowed()));
+    }
+
+    /** Whether the properties, as the container set them, make Artemis's adapter connect to a server of their choice. */
+    static boolean namesAnArtemisServer(Map<String, String> properties, DestinationResolver resolver) {
+        Predicate<String> isSet = name -> !properties.getOrDefault(name, "").isBlank();
+        String factory =
+                properties.getOrDefault(CONNECTION_FACTORY_LOOKUP.key(), "").strip();
+        if (!factory.isEmpty()) {
+            // Artemis may not have bound its own names yet.
+            return isSet.test(JNDI_PARAMS.key())
+                    || factory.startsWith("java:/Artemis")
+                    || (!factory.matches(FACTORY_OF_THIS_SERVER) && resolver.isForeignFactory(factory));
+        }
+        return remoteProperty(new RawActivationProperties(properties)).equals(Optional.of(CONNECTOR_CLASS_NAME))
+                || Stream.of("discoveryAddress", "jgroupsFile", "jgroupsChannelName")
+                        .anyMatch(isSet);
     }
 
     /** Returns the property that points at a remote Artemis, if any. */

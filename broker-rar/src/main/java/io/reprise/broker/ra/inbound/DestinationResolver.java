@@ -81,9 +81,11 @@ public final class DestinationResolver {
                 : identity.remoteProperty();
     }
 
-    private boolean isForeignFactory(String name) {
+    boolean isForeignFactory(String name) {
         try {
-            return !name.isEmpty() && !(naming.lookup(name) instanceof ManagedJmsConnectionFactory);
+            return !name.isEmpty()
+                    && naming.lookup(name) instanceof ConnectionFactory factory
+                    && !(factory instanceof ManagedJmsConnectionFactory);
         } catch (NamingException e) {
             return false;
         }

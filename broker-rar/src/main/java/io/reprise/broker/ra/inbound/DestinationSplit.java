@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the ways in which messages for a bean's destination can end up in Artemis, where the bean will not see them. */
+/** Finds the ways in which messages for a bean's destination can end up in Artemis, where the bean will not see them. In replace mode, {@link FactoryAlarms} reports the factories. */
 final class DestinationSplit {
-    private static final String KEEP_ON_ARTEMIS = "keep the bean on Artemis with @ResourceAdapter";
+    private static final String KEEP_ON_ARTEMIS = "keep the bean on Artemis (see docs/migrating.md)";
 
     private DestinationSplit() {}
 
@@ -24,30 +24,26 @@ final class DestinationSplit {
                 + " points at another broker: remove the property, or " + KEEP_ON_ARTEMIS + "."));
         ArtemisSnapshot.Destination artemisDestination = (queue ? artemis.queues() : artemis.topics()).get(name);
         if (artemisDestination != null && !artemisDestination.bridged()) {
-            causes.addAll(routesTo(artemisDestination, artemis));
+            causes.addAll(routesTo(name, artemisDestination, artemis));
         }
         return causes.isEmpty()
                 ? ""
                 : "The bean consumes " + destination + " from Reprise. " + String.join(" ", causes);
     }
 
-    private static List<String> routesTo(ArtemisSnapshot.Destination artemisDestination, ArtemisSnapshot artemis) {
+    private static List<String> routesTo(
+            String name, ArtemisSnapshot.Destination artemisDestination, ArtemisSnapshot artemis) {
         if (artemisDestination.remote()) {
             return List.of("The server declares it on a remote Artemis: add a jms-bridge, or " + KEEP_ON_ARTEMIS + ".");
         }
         List<String> routes = new ArrayList<>();
-        if (!artemis.serverFactories().isEmpty()) {
+        if (!artemis.replaced() && !artemis.serverFactories().isEmpty()) {
             routes.add("Senders reach Artemis through " + String.join(", ", artemis.serverFactories())
-                    + ": install with reprise.mode=replace, and bind any custom factory name to Reprise.");
-        }
-        if (!artemis.deploymentsWithFactories().isEmpty()) {
-            routes.add("Senders reach Artemis through a @JMSConnectionFactoryDefinition in "
-                    + String.join(", ", artemis.deploymentsWithFactories())
-                    + ": remove the definition and use a Reprise connection factory.");
+                    + ": install with reprise.mode=replace.");
         }
         if (artemisDestination.messages() > 0) {
             routes.add("Messages waiting in Artemis: " + artemisDestination.messages()
-                    + "; move them with reprise-bridge.cli.");
+                    + "; move them with reprise-bridge.cli and reprise.bridge.destination=" + name + ".");
         }
         return routes;
     }

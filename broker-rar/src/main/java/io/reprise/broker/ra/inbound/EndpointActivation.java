@@ -11,6 +11,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.EventCode;
+import io.reprise.broker.model.spi.management.ManagedActivation;
 import io.reprise.broker.model.vpn.Coordination;
 import io.reprise.broker.model.work.Uninterruptibly;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each {@code endpointActivation} creates a new instance, even if the container passes the same objects after a
  * suspend or stop-delivery [WILDFLY.md 11]. Thread-safe.
  */
-public final class EndpointActivation implements Activation {
+public final class EndpointActivation implements Activation, ManagedActivation {
     private static final Logger LOG = SafeLogger.of(EndpointActivation.class);
     private static final Set<AlarmCode> ALARMS = EnumSet.of(AlarmCode.ACTIVATION_PAUSED, AlarmCode.ACTIVATION_UNBOUND);
 

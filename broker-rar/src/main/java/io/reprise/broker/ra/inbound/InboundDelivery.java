@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.transaction.xa.XAResource;
+import org.jspecify.annotations.Nullable;
 
 /** An adapter's activations, keyed by identity of the container's objects [WILDFLY.md 10]. Thread-safe. */
 public final class InboundDelivery {
@@ -27,12 +28,26 @@ public final class InboundDelivery {
 
     private final AdapterEnvironment environment;
     private final DestinationResolver.Naming naming;
+    private final @Nullable OtherAdapter artemis;
     private final Map<Key, Entry> activations = new LinkedHashMap<>();
     private final AtomicInteger activationCounter = new AtomicInteger();
 
     public InboundDelivery(AdapterEnvironment environment, DestinationResolver.Naming naming) {
+        this(environment, naming, null);
+    }
+
+    /** Leaves the beans that name an Artemis server to {@code artemis}, if it is given. */
+    public InboundDelivery(
+            AdapterEnvironment environment, DestinationResolver.Naming naming, @Nullable OtherAdapter artemis) {
+        this.artemis = artemis;
         this.environment = environment;
         this.naming = naming;
+    }
+
+    /** Another resource adapter of the server. */
+    public interface OtherAdapter {
+        /** Activates a bean with its activation properties, and returns the action that deactivates it. */
+        AutoCloseable activate(MessageEndpointFactory bean, Map<String, String> properties) throws ResourceException;
     }
 
     /** Compares the container's objects by identity, because their {@code equals} is unspecified. */
@@ -57,9 +72,17 @@ public final class InboundDelivery {
      * @throws ResourceException if the configuration is invalid; nothing has changed in that case
      */
     public void activate(MessageEndpointFactory factory, RepriseActivationSpec spec) throws ResourceException {
+        DestinationResolver resolver = new DestinationResolver(new ApplicationNaming(naming));
+        if (artemis != null && ArtemisSettings.namesAnArtemisServer(spec.rawValues(), resolver)) {
+            startInDefaultVpn(
+                    factory,
+                    spec,
+                    new RemoteActivation(
+                            name(factory), () -> artemis.activate(factory, spec.rawValues()), environment));
+            return;
+        }
         ActivationSettings settings = spec.settings();
         requireTimeoutIsPossible(settings);
-        DestinationResolver resolver = new DestinationResolver(new ApplicationNaming(naming));
         ResolvedDestination destination = resolver.resolve(settings);
         String name = name(factory);
         EndpointBinding endpoint =
@@ -77,10 +100,13 @@ public final class InboundDelivery {
             activate(factory, spec);
         } catch (InvalidPropertyException | RuntimeException e) {
             String problem = Objects.requireNonNullElse(e.getMessage(), e.toString());
-            Activation invalid = new InvalidActivation(name(factory), problem, environment);
-            if (add(new Key(factory, spec), new Entry(invalid, Broker.DEFAULT_VPN))) {
-                invalid.start();
-            }
+            startInDefaultVpn(factory, spec, new InvalidActivation(name(factory), problem, environment));
+        }
+    }
+
+    private void startInDefaultVpn(MessageEndpointFactory factory, ActivationSpec spec, Activation activation) {
+        if (add(new Key(factory, spec), new Entry(activation, Broker.DEFAULT_VPN))) {
+            activation.start();
         }
     }
 

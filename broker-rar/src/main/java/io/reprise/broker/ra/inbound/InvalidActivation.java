@@ -7,6 +7,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
+import io.reprise.broker.model.spi.management.ManagedActivation;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.SharedAdapterState;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * reload, and with it every other application. The problem is reported in the log, the health check, an alarm and the list of
  * activations instead. The last two use the default VPN, because the bean's own may be what is invalid.
  */
-final class InvalidActivation implements Activation {
+final class InvalidActivation implements Activation, ManagedActivation {
     private static final Logger LOG = SafeLogger.of(InvalidActivation.class);
 
     private final String name;

@@ -33,8 +33,9 @@ final class RawActivationProperties {
     private final List<String> remarks = new ArrayList<>();
 
     RawActivationProperties(Map<String, String> properties) {
-        properties.forEach(
-                (name, value) -> ActivationProperty.named(name).ifPresent(property -> add(property, name, value)));
+        properties.forEach((name, value) -> ActivationProperty.named(name)
+                .ifPresentOrElse(
+                        property -> add(property, name, value), () -> remarks.add(name + " has no effect on Reprise")));
         values.forEach(this::checkSupport);
     }
 

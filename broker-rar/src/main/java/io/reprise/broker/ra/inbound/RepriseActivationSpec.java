@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * each property. It keeps identity equality, by which activations are distinguished [WILDFLY.md 10]. Used only by the
  * container's deployment thread.
  */
-public class RepriseActivationSpec extends LegacyActivationProperties implements ActivationSpec {
+public class RepriseActivationSpec extends RemoteActivationProperties implements ActivationSpec {
     private final ResumePosition livePosition = new ResumePosition();
     private @Nullable ResourceAdapter resourceAdapter;
 

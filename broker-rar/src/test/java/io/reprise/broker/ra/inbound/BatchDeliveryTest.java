@@ -210,8 +210,8 @@ class BatchDeliveryTest {
         return List.copyOf(transactions.values());
     }
 
-    private Activation activation() {
-        return inbound.activations().get(0);
+    private EndpointActivation activation() {
+        return (EndpointActivation) inbound.activations().get(0);
     }
 
     private void onMessage(Message message) {

@@ -27,6 +27,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -202,6 +203,24 @@ class BeanSettingsTest {
     }
 
     @Test
+    void inReplaceModeAFactoryOnArtemisRaisesOneAlarmThatNamesNoBean() throws Exception {
+        deploy("destination=java:/orders");
+        deploy("destination=java:/orders");
+        var queues = Map.of("orders", new ArtemisSnapshot.Destination(false, 0, false));
+        var split = new ArtemisSnapshot(queues, Map.of(), List.of("java:/Own"), List.of("shop.war"), true);
+        FactoryAlarms factories = new FactoryAlarms();
+
+        inbound.activations().forEach(activation -> activation.check(split));
+        factories.update(split, alarms, Instant.EPOCH);
+
+        assertThat(alarms.list("default")).map(AlarmView::subject).containsExactlyInAnyOrder("java:/Own", "shop.war");
+        assertThat(details(AlarmCode.DESTINATION_SPLIT)).doesNotContain("reprise.mode");
+
+        factories.update(new ArtemisSnapshot(queues, Map.of(), List.of(), List.of(), true), alarms, Instant.EPOCH);
+        assertThat(details(AlarmCode.DESTINATION_SPLIT)).isEmpty();
+    }
+
+    @Test
     void reportsARemoteConnectorUntilTheBeanIsUndeployed() throws Exception {
         deploy("destination=java:/orders connectorClassName=InVMConnectorFactory");
         RepriseActivationSpec remote = deploy("destination=java:/orders connectorClassName=NettyConnectorFactory");
@@ -239,7 +258,7 @@ class BeanSettingsTest {
     }
 
     private void check(Map<String, ArtemisSnapshot.Destination> queues) {
-        ArtemisSnapshot artemis = new ArtemisSnapshot(queues, Map.of(), List.of(), List.of());
+        ArtemisSnapshot artemis = new ArtemisSnapshot(queues, Map.of(), List.of(), List.of(), true);
         inbound.activations().forEach(activation -> activation.check(artemis));
         executor.runAll();
     }

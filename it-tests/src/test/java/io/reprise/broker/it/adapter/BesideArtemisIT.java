@@ -91,14 +91,14 @@ class BesideArtemisIT {
     }
 
     @Test
-    void alarmNamesEveryFactoryThatStillUsesArtemis() {
+    void alarmNamesTheFactoriesThatReplaceModeWouldRedirect() {
         assertThat(application.get("send?do=work&artemis=true")).isEqualTo("sent");
 
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(client.alarms("destination-split"))
                         .satisfiesExactlyInAnyOrder(
                                 queue -> assertThat(queue)
-                                        .contains("queue 'work'", "java:/JmsXA", "legacy.war", "waiting in Artemis: 1"),
+                                        .contains("queue 'work'", "java:/JmsXA", "waiting in Artemis: 1"),
                                 topic ->
                                         assertThat(topic).contains("connectionFactoryLookup", "reprise.mode=replace")));
     }

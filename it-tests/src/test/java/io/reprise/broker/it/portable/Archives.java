@@ -63,7 +63,7 @@ public final class Archives {
                 .setManifest(new StringAsset("Dependencies: deployment.broker-ear.ear.broker-rar.rar\n"));
     }
 
-    private static WebArchive war(String name, Class<?>... classes) {
+    static WebArchive war(String name, Class<?>... classes) {
         return ShrinkWrap.create(WebArchive.class, name + ".war")
                 .addClasses(ScenarioServlet.class, Received.class)
                 .addClasses(classes)

@@ -15,6 +15,7 @@ class OnArtemisIT extends PortableApplications {
     @BeforeAll
     static void unpack() throws IOException {
         ShippedServer.unpack();
+        NamedAdapters.configureServer();
     }
 
     @Override

@@ -53,6 +53,7 @@ class OnRepriseIT extends PortableApplications {
     @BeforeAll
     static void install() throws IOException {
         installation = new Installation(ShippedServer.unpack());
+        NamedAdapters.configureServer();
         installation.offline("reprise-setup.cli").assertSuccess();
         installation.addUser();
     }
@@ -89,14 +90,21 @@ class OnRepriseIT extends PortableApplications {
             assertThat(ShippedServer.artemisCounter("Parcels", "message-count")).isEqualTo(backlog.length);
             await().atMost(ALARM_TIMEOUT)
                     .untilAsserted(() -> assertThat(splitAlarms())
-                            .anySatisfy(detail ->
-                                    assertThat(detail).contains("@JMSConnectionFactoryDefinition", "factory.war")));
+                            .satisfiesExactlyInAnyOrder(
+                                    factory -> assertThat(factory)
+                                            .contains(
+                                                    "@JMSConnectionFactoryDefinition",
+                                                    "factory.war",
+                                                    "resourceAdapter"),
+                                    bean -> assertThat(bean).contains("queue 'Parcels'", "waiting in Artemis: 250"))
+                            .noneMatch(detail -> detail.contains("reprise.mode")));
 
             installation.online("reprise-bridge.cli", BRIDGE).assertSuccess();
 
             application.awaitReceived("", backlog);
             sendAndExpect("/factory/send", "");
             await().until(() -> ShippedServer.artemisCounter("Parcels", "message-count") == 0);
+            await().atMost(ALARM_TIMEOUT).until(() -> splitAlarms().isEmpty());
             ShippedServer.reload();
             sendAndExpect("/factory/send", "");
             installation.online("reprise-bridge-undo.cli", BRIDGE).assertSuccess();

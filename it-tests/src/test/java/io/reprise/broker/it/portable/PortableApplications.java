@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 /** The applications and assertions that both brokers share. A subclass prepares the server's directory before the first test. */
 abstract class PortableApplications {
     static final String CONTAINER = "shipped";
-    private static final List<String> APPLICATIONS = List.of("annotations", "descriptors", "startup", "spring");
+    private static final List<String> APPLICATIONS =
+            List.of("annotations", "descriptors", "startup", "spring", "named");
 
     @ArquillianResource
     Deployer deployer;
@@ -51,6 +52,12 @@ abstract class PortableApplications {
     @TargetsContainer(CONTAINER)
     static WebArchive spring() {
         return Archives.spring();
+    }
+
+    @Deployment(name = "named", managed = false, testable = false)
+    @TargetsContainer(CONTAINER)
+    static WebArchive named() {
+        return NamedAdapters.archive();
     }
 
     /** Called once, when the server first runs and before any application is deployed. */
@@ -109,6 +116,14 @@ abstract class PortableApplications {
     }
 
     @Test
+    void namedAdaptersAndAdditionalFactoriesUseTheBrokerAndRemoteBeansTheirArtemis() throws Exception {
+        NamedAdapters.assertWorks();
+
+        await().until(() -> messageCount("Mail") >= 3);
+        assertThat(ShippedServer.artemisCounter("Far", "consumer-count")).isEqualTo(3);
+    }
+
+    @Test
     void applicationsSurviveRedeployment() throws Exception {
         APPLICATIONS.forEach(deployer::undeploy);
         APPLICATIONS.forEach(deployer::deploy);
@@ -137,6 +152,7 @@ abstract class PortableApplications {
         eachRequesterGetsItsOwnReply();
         rowAndMessageCommitOrRollBackTogether();
         springTemplateReachesListenerContainers();
+        namedAdaptersAndAdditionalFactoriesUseTheBrokerAndRemoteBeansTheirArtemis();
     }
 
     /** Sends a unique text, waits for it with each suffix, and returns what the scenario printed. */

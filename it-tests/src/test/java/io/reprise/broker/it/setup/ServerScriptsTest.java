@@ -32,7 +32,13 @@ class ServerScriptsTest {
 
     @Test
     void undoCoversEveryResourceThatSetupChanges() throws IOException {
-        assertThat(changedResources("reprise-undo.cli")).isNotEmpty().isEqualTo(changedResources("reprise-setup.cli"));
+        Set<String> undone = changedResources("reprise-undo.cli");
+        Set<String> changed = changedResources("reprise-setup.cli");
+
+        // One loop removes the properties that a server may lack.
+        assertThat(undone.remove("/system-property=$reprise_property")).isTrue();
+        changed.removeIf(resource -> resource.matches("/system-property=reprise.(factory..*|artemis.redirectBeans)"));
+        assertThat(undone).isNotEmpty().isEqualTo(changed);
     }
 
     private static Set<String> changedResources(String script) throws IOException {
@@ -44,6 +50,6 @@ class ServerScriptsTest {
                 .matcher(Files.readString(file))
                 .results()
                 .map(match -> match.group(1))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
     }
 }

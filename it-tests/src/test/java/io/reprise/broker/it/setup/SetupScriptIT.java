@@ -1,9 +1,12 @@
 package io.reprise.broker.it.setup;
 
+import static io.reprise.broker.it.setup.ShippedServer.editConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.portable.ApplicationClient;
 import io.reprise.broker.it.portable.Archives;
+import io.reprise.broker.it.portable.NamedAdapters;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
 import io.reprise.broker.it.suite.BrokerEar;
@@ -24,6 +27,10 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 class SetupScriptIT {
     private static final ModelNode APPLICATION = Operations.createAddress("deployment", "annotations.war");
+    private static final ModelNode NAMED = Operations.createAddress("deployment", NamedAdapters.NAME);
+
+    /** The name that WildFly gives to a definition without a {@code destinationName}. */
+    private static final String UNREAD = "named_named_named_java:app/queue/unread";
 
     private ShippedServer server;
     private Installation installation;
@@ -44,9 +51,13 @@ class SetupScriptIT {
 
     @Test
     void movesARunningApplicationToRepriseAndBack() throws Exception {
+        NamedAdapters.configureServer();
+        List<String> original = server.configuration();
         installation.addUser();
         server.start(installation.databasePassword());
         manage(management -> management.deploy(Archives.annotations()));
+        manage(management -> management.deploy(NamedAdapters.archive()));
+        NamedAdapters.assertWorks();
 
         installation.online("reprise-setup.cli").assertSuccess();
         ShippedServer.reload();
@@ -55,6 +66,9 @@ class SetupScriptIT {
 
         greet();
         assertThat(ShippedServer.artemisCounter("Greetings", "messages-added")).isZero();
+        NamedAdapters.assertWorks();
+        assertThat(Installation.client().depth(UNREAD)).isOne();
+        drainAQueueOfTheApplication();
         assertThat(server.configuration()).noneMatch(line -> line.contains(installation.databasePassword()));
         installation.online("reprise-lenient-urls.cli").assertSuccess();
         enableBearerTokens();
@@ -62,6 +76,7 @@ class SetupScriptIT {
 
         installation.online("reprise-bearer-undo.cli").assertSuccess();
         manage(management -> management.call(Operations.createOperation("undeploy", APPLICATION)));
+        manage(management -> management.call(Operations.createOperation("undeploy", NAMED)));
         manage(management -> management.undeploy(BrokerEar.NAME));
         installation.online("reprise-undo.cli").assertSuccess();
         ShippedServer.reload();
@@ -69,8 +84,76 @@ class SetupScriptIT {
 
         greet();
         assertThat(ShippedServer.artemisCounter("Greetings", "messages-added")).isOne();
+        manage(management -> management.call(Operations.createOperation("deploy", NAMED)));
+        NamedAdapters.assertWorks();
+        assertThat(ShippedServer.artemisCounter("Mail", "messages-added")).isEqualTo(3);
         manage(management -> management.undeploy("annotations.war"));
-        assertThat(server.configuration()).isEqualTo(stockConfiguration);
+        manage(management -> management.undeploy(NamedAdapters.NAME));
+        assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(original);
+    }
+
+    private void drainAQueueOfTheApplication() throws IOException {
+        String[] bridge = {"-Dreprise.bridge.name=unread", "-Dreprise.bridge.destination=" + UNREAD};
+        assertThat(ShippedServer.artemisCounter(UNREAD, "message-count")).isOne();
+        assertThat(installation
+                        .online("reprise-bridge.cli", bridge[0], "-Dreprise.bridge.destination=typo")
+                        .output())
+                .contains("Refused: Artemis has no queue", UNREAD);
+
+        installation.online("reprise-bridge.cli", bridge).assertSuccess();
+
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> Installation.client().depth(UNREAD) == 2
+                        && ShippedServer.artemisCounter(UNREAD, "message-count") == 0);
+        installation.online("reprise-bridge-undo.cli", bridge).assertSuccess();
+    }
+
+    @Test
+    @Tag("campaign")
+    void aServerOfTheReleasedScriptKeepsNamedAdaptersOnArtemisAndCanBeReverted() throws Exception {
+        NamedAdapters.configureServer();
+        editConfiguration("java:/jms/OwnName ", "");
+        editConfiguration("java:jboss/OrdersFactory", "java:jboss/OrdersFactory java:/jms/OwnName");
+        List<String> original = server.configuration();
+        Files.writeString(
+                ShippedServer.HOME.resolve("reprise-server/offline/released.cli"),
+                "embed-server --server-config=standalone-full.xml\n"
+                        + Files.readString(Path.of("src/test/release/c9bfaacf/reprise-setup.cli")));
+        installation.offline("released.cli").assertSuccess();
+        installation.addUser();
+        server.start(installation.databasePassword());
+        manage(management -> management.deploy(BrokerEar.file()));
+        manage(management -> management.deploy(NamedAdapters.archive()));
+
+        ApplicationClient application = new ApplicationClient("/named/send");
+        application.run("a");
+
+        application.awaitReceived(
+                "a", "letter", "card", "order", "not enlisted", "committed", "far named", "far lookup");
+        assertThat(ShippedServer.artemisCounter("Mail", "messages-added")).isEqualTo(3);
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(Installation.client().alarms("destination-split"))
+                        .anyMatch(detail -> detail.contains("connectorClassName"))
+                        .anyMatch(detail -> detail.startsWith("The connection factory java:/jms/OrdersXA")));
+        manage(management -> management.undeploy(NamedAdapters.NAME));
+        manage(management -> management.undeploy(BrokerEar.NAME));
+        installation.online("reprise-undo.cli").assertSuccess();
+        assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(original);
+    }
+
+    @Test
+    void factoriesThatCannotBeRedirectedKeepTheirNames() throws Exception {
+        List<String> kept = List.of(
+                "<connection-factory name=\"Id\" entries=\"java:/id\" connectors=\"in-vm\" client-id=\"one\"/>",
+                "<connection-factory name=\"Safe\" entries=\"java:/safe\" connectors=\"in-vm\" deserialization-allow-list=\"a\"/>",
+                "<connection-factory name=\"Variable\" entries=\"${name} java:/b\" connectors=\"in-vm\"/>");
+        editConfiguration("<pooled-connection-factory ", String.join("\n", kept) + "\n<pooled-connection-factory ");
+
+        installation.offline("reprise-setup.cli").assertSuccess();
+
+        assertThat(server.configuration())
+                .containsAll(kept)
+                .noneMatch(line -> line.matches(".*reprise.factory.plain.(Id|Safe|Variable).*"));
     }
 
     @Test
@@ -98,7 +181,7 @@ class SetupScriptIT {
 
     @Test
     void refusesAConfigurationThatUndoCouldNotRestore() throws Exception {
-        editConfiguration("entries=\"java:/JmsXA ", "entries=\"java:/OwnName java:/JmsXA ");
+        editConfiguration("entries=\"java:/JmsXA ", "entries=\"java:/OwnName ");
         assertRefused("reprise-setup.cli", "Refused: replace mode needs the stock JNDI names");
 
         editConfiguration("<http-listener ", "<http-listener max-post-size=\"9000000\" ");
@@ -176,11 +259,6 @@ class SetupScriptIT {
         ApplicationClient application = new ApplicationClient("/annotations/greet");
         application.run("hello");
         application.awaitReceived("hello", "from queue", "from topic");
-    }
-
-    private static void editConfiguration(String text, String replacement) throws IOException {
-        Path file = ShippedServer.HOME.resolve("standalone/configuration/standalone-full.xml");
-        Files.writeString(file, Files.readString(file).replace(text, replacement));
     }
 
     private static void manage(Consumer<ServerManagement> action) {

@@ -83,6 +83,13 @@ public final class ShippedServer implements AutoCloseable {
         }
     }
 
+    /** Replaces text in the configuration file of the stopped server. */
+    public static void editConfiguration(String text, String replacement) throws IOException {
+        Path file = HOME.resolve("standalone/configuration/standalone-full.xml");
+        assertThat(file).content().contains(text);
+        Files.writeString(file, Files.readString(file).replace(text, replacement));
+    }
+
     /** Opens a management connection, which the caller closes. */
     public static ServerManagement management() {
         return ServerManagement.connect(MANAGEMENT_PORT);

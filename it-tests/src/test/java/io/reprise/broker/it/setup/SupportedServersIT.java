@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.portable.ApplicationClient;
 import io.reprise.broker.it.portable.Archives;
+import io.reprise.broker.it.portable.NamedAdapters;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.server.WildFlyHome;
 import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
@@ -50,6 +51,7 @@ class SupportedServersIT {
 
     private static Installation installAndUse(ShippedServer server) throws Exception {
         Installation installation = new Installation(server);
+        NamedAdapters.configureServer();
         installation
                 .configure(installation.typedProperties(), "offline/reprise-setup.cli")
                 .assertSuccess();
@@ -67,12 +69,14 @@ class SupportedServersIT {
         try (ServerManagement management = ShippedServer.management()) {
             management.deploy(BrokerEar.file());
             management.deploy(Archives.annotations());
+            management.deploy(NamedAdapters.archive());
         }
         Installation.awaitSubscriber();
 
         ApplicationClient application = new ApplicationClient("/annotations/greet");
         application.run("hello");
         application.awaitReceived("hello", "from queue", "from topic");
+        NamedAdapters.assertWorks();
         assertThat(rawGet("/reprise/SEMP/v2/monitor/msgVpns/default/queues?where=spooledMsgCount>5"))
                 .startsWith("HTTP/1.1 200");
         return installation;

@@ -1,0 +1,33 @@
+package io.reprise.broker.ra.environment;
+
+import java.util.Objects;
+
+/** WildFly's modules and services, reached without linking against a WildFly class. Stateless. */
+public final class ServerServices {
+    private ServerServices() {}
+
+    /** Returns the value of the running service whose name has these parts. */
+    public static Object value(String... name) throws ReflectiveOperationException {
+        ClassLoader server = classLoader("org.jboss.as.server");
+        Object container = server.loadClass("org.jboss.as.server.CurrentServiceContainer")
+                .getMethod("getServiceContainer")
+                .invoke(null);
+        Class<?> names = server.loadClass("org.jboss.msc.service.ServiceName");
+        Object serviceName = names.getMethod("of", String[].class).invoke(null, (Object) name);
+        Object service = server.loadClass("org.jboss.msc.service.ServiceRegistry")
+                .getMethod("getRequiredService", names)
+                .invoke(container, serviceName);
+        return Objects.requireNonNull(
+                server.loadClass("org.jboss.msc.service.ServiceController")
+                        .getMethod("getValue")
+                        .invoke(service),
+                "The service " + String.join(".", name) + " has not started");
+    }
+
+    public static ClassLoader classLoader(String moduleName) throws ReflectiveOperationException {
+        Class<?> modules = ClassLoader.getSystemClassLoader().loadClass("org.jboss.modules.Module");
+        Object loader = modules.getMethod("getBootModuleLoader").invoke(null);
+        Object module = loader.getClass().getMethod("loadModule", String.class).invoke(loader, moduleName);
+        return (ClassLoader) modules.getMethod("getClassLoader").invoke(module);
+    }
+}
