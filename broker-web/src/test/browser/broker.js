@@ -15,7 +15,8 @@ export const monitor = (path) => call("GET", `SEMP/v2/monitor/msgVpns/default/${
 /** @param {{ webSocket: boolean }} kind */
 export const mqttPort = async ({ webSocket }) =>
   (await monitor("listeners")).find(
-    ({ protocol, tlsEnabled, webSocketEnabled }) => protocol === "mqtt" && !tlsEnabled && webSocketEnabled === webSocket,
+    ({ protocol, tlsEnabled, webSocketEnabled }) =>
+      protocol === "mqtt" && !tlsEnabled && webSocketEnabled === webSocket,
   ).port;
 
 export const act = (path) => call("PUT", `SEMP/v2/action/msgVpns/default/${path}`, "{}");

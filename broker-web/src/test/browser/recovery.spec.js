@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
 import mqtt from "mqtt";
-import { call, createQueue, depth, monitor, mqttPort, password, publish, ROOT } from "./broker.js";
+import { call, createQueue, depth, mqttPort, password, publish, ROOT } from "./broker.js";
 import { test } from "./console.js";
 
 test("an alarm shows its remedy, and an in-doubt transaction is committed", async ({ ui }) => {

@@ -74,6 +74,17 @@ class MqttSystemIT extends ManagementSuite {
     }
 
     @Test
+    void elevenWrongPasswordsDoNotMakeWildFlyLockTheUserOut() throws Exception {
+        for (int attempt = 0; attempt < 11; attempt++) {
+            try (MqttPeer device = new MqttPeer(Listeners.uri("mqtt").getPort(), 4)) {
+                assertThat(device.connect("stale", "client", "outdated", MqttPeer.CLEAN, "", "")).hasToString("CONNACK 0004");
+            }
+        }
+
+        assertThat(run("pub -t other/device -q 1 -m accepted")).isEmpty();
+    }
+
+    @Test
     void onlyThePoisonMessageOfFiveIsDeadLettered() throws Exception {
         RepriseClient broker = SharedBroker.client();
         String session = "sub -t work -q 1 -c -i worker";
