@@ -4,6 +4,7 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * application code, and <em>marked</em> when the log records that, so that the attempt counts after a crash. The thread
  * that wins the transition out of {@code PRESENTED} settles it. Thread-safe.
  */
-public final class EngineDelivery implements AnnotatedDelivery {
+public final class EngineDelivery implements Delivery, AnnotatedDelivery {
     /** The state of the settlement; see docs/reference/state-machine.md. */
     public enum Settlement {
         /** The application holds the delivery, and has not settled it. */

@@ -9,7 +9,7 @@ import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 import java.util.Optional;
 
 /** A delivery with its content, for an AMQP or MQTT consumer. While the client prefetches, the engine keeps only the delivery. */
-record SentDelivery(EngineDelivery delivery, Message message) implements AnnotatedDelivery {
+record SentDelivery(EngineDelivery delivery, Message message) implements Delivery, AnnotatedDelivery {
     @Override
     public long token() {
         return delivery.token();

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public record SessionChange(String sessionId, String key, byte @Nullable [] value) {
     public static final int MAX_ID_CHARACTERS = 256;
 
+    /** The prefix of every {@link #expiryHoldKey}. */
+    public static final String EXPIRY_HOLD = "hold/";
+
     public SessionChange {
         if (sessionId.isEmpty() || sessionId.length() > MAX_ID_CHARACTERS) {
             throw new IllegalArgumentException(
@@ -29,7 +32,7 @@ public record SessionChange(String sessionId, String key, byte @Nullable [] valu
 
     /** Returns the key of a record that keeps a message from expiring on a session's queue for as long as the record exists. */
     public static String expiryHoldKey(String queueName, long msgId) {
-        return "hold/" + queueName + "/" + msgId;
+        return EXPIRY_HOLD + queueName + "/" + msgId;
     }
 
     /** Returns an upper bound on its encoded size. */

@@ -27,9 +27,6 @@ final class InFlightPublish {
     /** Whether this delivery is stored in a session record. */
     boolean stored;
 
-    /** Whether a session record may be keeping the message from expiring. */
-    boolean holdsExpiry;
-
     Sources.@Nullable PendingDelivery delivery;
 
     InFlightPublish(int packetId, int qos, MessageRef message) {
@@ -60,7 +57,7 @@ final class InFlightPublish {
         flight.state = in.readByte() == 1 ? State.RELEASED : State.INTERRUPTED;
         flight.sequence = in.readVarLong();
         flight.stored = true;
-        flight.holdsExpiry = flight.qos == 2 && flight.state == State.INTERRUPTED && !flight.message.isRetained();
+
         return flight;
     }
 }

@@ -186,7 +186,10 @@ final class Outbound {
         return true;
     }
 
-    /** Resends an unacknowledged retained message, unless a newer one, which will be delivered, replaced it. */
+    /**
+     * Resends an unacknowledged retained message. One that has expired or was replaced is resent only if {@link ExpiryHolds}
+     * has a copy, and then with no time left to live.
+     */
     private boolean resendRetained() {
         MessageRef ref = interrupted.poll();
         if (ref == null) {
@@ -199,18 +202,18 @@ final class Outbound {
                 .snapshot(TopicName.of(ref.retainedTopic()))
                 .filter(found -> MessageRef.of(found).equals(ref))
                 .orElse(null);
-        List<Subscription> matching = snapshot == null
-                ? List.of()
-                : routes.match(snapshot.message(), 0).subscriptions();
+        Message message = snapshot == null ? transmitter.holds().copyOf(ref).orElse(null) : snapshot.message();
+        List<Subscription> matching =
+                message == null ? List.of() : routes.match(message, 0).subscriptions();
         transmitter.send(
-                snapshot == null || matching.isEmpty()
+                message == null || matching.isEmpty()
                         ? null
                         : prepare(
-                                snapshot.message(),
+                                message,
                                 transmitter.resumedQos(ref).orElseThrow(),
                                 true,
                                 matching,
-                                snapshot.publishedMillis()),
+                                snapshot == null ? 0 : snapshot.publishedMillis()),
                 ref,
                 null);
         return true;

@@ -5,7 +5,6 @@ import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.session.SessionChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,6 +31,7 @@ final class Transmitter {
     private final List<InFlightPublish> interrupted = new ArrayList<>(0);
     private final Map<String, Integer> aliases = new HashMap<>();
     private final OrderedActions packets = new OrderedActions();
+    private final ExpiryHolds holds;
     private WorkUnit unit = new WorkUnit();
     private List<Runnable> afterCommit = new ArrayList<>(0);
     private long sequence;
@@ -41,10 +41,12 @@ final class Transmitter {
         this.context = context;
         this.client = context.client();
         this.close = close;
+        holds = new ExpiryHolds(context.store());
     }
 
     /** Sends the outstanding PUBRELs again, and returns the messages to publish again, in their order [MQTT-4.4.0-1]. */
     List<MessageRef> restore() {
+        holds.restore();
         context.store().read(SessionStore.OUTBOUND).entrySet().stream()
                 .map(each -> InFlightPublish.decode(Integer.parseInt(each.getKey()), each.getValue()))
                 .sorted(Comparator.comparingLong(flight -> flight.sequence))
@@ -58,6 +60,10 @@ final class Transmitter {
                     }
                 });
         return interrupted.stream().map(flight -> flight.message).toList();
+    }
+
+    ExpiryHolds holds() {
+        return holds;
     }
 
     boolean isWritable() {
@@ -129,14 +135,17 @@ final class Transmitter {
             flight.delivery = pending.withoutContent();
             if (flight.qos == 2) {
                 pending.exempt();
-                if (resumed == null && flight.stored && pending.delivery().expirationMillis() != 0) {
-                    flight.holdsExpiry = true;
-                    unit.change(context.store().set(expiryHoldKey(flight), SessionStore.PRESENT));
-                }
+
             } else {
                 duplicate |= pending.isOwn()
                         && (pending.delivery().doubted() || pending.delivery().redelivered());
             }
+        }
+        boolean expires = pending == null
+                ? publish.message().ttlMillis() > 0
+                : pending.delivery().expirationMillis() != 0;
+        if (expires && flight.qos == 2 && flight.stored && resumed == null) {
+            holds.begin(message, publish, unit);
         }
         write(
                 publish.packet(flight.packetId, duplicate, client.packets(), aliases),
@@ -200,19 +209,8 @@ final class Transmitter {
         }
     }
 
-    private String expiryHoldKey(InFlightPublish flight) {
-        return SessionChange.expiryHoldKey(SessionQueues.nameOf(client.id()), flight.message.id());
-    }
-
-    private void endExpiryHold(InFlightPublish flight) {
-        if (flight.holdsExpiry) {
-            flight.holdsExpiry = false;
-            unit.change(context.store().remove(expiryHoldKey(flight)));
-        }
-    }
-
     private void release(InFlightPublish flight) {
-        endExpiryHold(flight);
+        holds.end(flight.message, unit);
         flight.state = InFlightPublish.State.RELEASED;
         flight.sequence = ++sequence;
         store(flight, unit);
@@ -220,7 +218,7 @@ final class Transmitter {
     }
 
     private void finish(InFlightPublish flight) {
-        endExpiryHold(flight);
+        holds.end(flight.message, unit);
         inFlight.remove(flight.packetId);
         if (flight.stored) {
             unit.change(context.store().remove(flight.key()));

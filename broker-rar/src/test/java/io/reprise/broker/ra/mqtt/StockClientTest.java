@@ -13,6 +13,7 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,22 @@ class StockClientTest extends MqttFixture {
         assertThat(peer.read()).hasToString("PUBACK 90");
     }
 
+    @Test
+    void aRetainedQos2MessageDoesNotExpireOnceItWasSent() throws IOException {
+        clean("b").publish("t", 2, RETAIN, "02 00000258", "sent");
+        MqttPeer subscriber = persistent("a");
+        subscriber.subscribe("t", 2);
+        subscriber.read();
+        skippedMillis.set(601_000);
+        restart();
+
+        MqttPeer resumed = persistent("a");
+
+        assertThat(resumed.receive()).hasToString("t q2 dup retain sent");
+        resumed.disconnect();
+        awaitNoUnfinishedDelivery();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aQos2MessageDoesNotExpireOnceItWasSent(boolean crash) throws IOException {
@@ -123,7 +140,16 @@ class StockClientTest extends MqttFixture {
         assertThat(again).hasToString("t q2 dup sent");
         assertThat(again.id()).isEqualTo(sent.id());
         resumed.disconnect();
-        assertThat(queueOf("a").spooledMsgCount()).isZero();
-        assertThat(engine.broker().administration(VPN).sessionRecords().of("a")).containsOnlyKeys("session", "sub/t");
+        eventually(() -> queueOf("a").spooledMsgCount() == 0);
+        awaitNoUnfinishedDelivery();
+    }
+
+    private void awaitNoUnfinishedDelivery() {
+        eventually(() -> engine.broker()
+                .administration(VPN)
+                .sessionRecords()
+                .of("a")
+                .keySet()
+                .equals(Set.of("session", "sub/t")));
     }
 }

@@ -77,7 +77,8 @@ class MqttSystemIT extends ManagementSuite {
     void elevenWrongPasswordsDoNotMakeWildFlyLockTheUserOut() throws Exception {
         for (int attempt = 0; attempt < 11; attempt++) {
             try (MqttPeer device = new MqttPeer(Listeners.uri("mqtt").getPort(), 4)) {
-                assertThat(device.connect("stale", "client", "outdated", MqttPeer.CLEAN, "", "")).hasToString("CONNACK 0004");
+                assertThat(device.connect("stale", "client", "outdated", MqttPeer.CLEAN, "", ""))
+                        .hasToString("CONNACK 0004");
             }
         }
 

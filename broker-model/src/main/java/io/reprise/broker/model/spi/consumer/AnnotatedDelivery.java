@@ -1,12 +1,10 @@
 package io.reprise.broker.model.spi.consumer;
 
-import io.reprise.broker.model.delivery.Delivery;
-
 /**
  * A delivery whose consumer can leave annotations on the message for the next consumers of the same endpoint. The engine
  * does not read them. It keeps them in memory only, until the message leaves the endpoint. Thread-safe.
  */
-public interface AnnotatedDelivery extends Delivery {
+public interface AnnotatedDelivery {
     /** Returns what earlier consumers left, or an empty array. Do not modify it. */
     byte[] annotations();
 

@@ -28,10 +28,14 @@ public record Modifications(int uncountedFailures, Map<Symbol, Object> annotatio
     private static final Modifications NONE = new Modifications(0, Map.of());
 
     static Modifications of(StoredMessage stored) {
-        if (!(stored instanceof AnnotatedDelivery delivery) || delivery.annotations().length == 0) {
+        return stored instanceof AnnotatedDelivery delivery ? decode(delivery.annotations()) : NONE;
+    }
+
+    private static Modifications decode(byte[] encoded) {
+        if (encoded.length == 0) {
             return NONE;
         }
-        ProtonBuffer in = ProtonBufferAllocator.defaultAllocator().copy(delivery.annotations());
+        ProtonBuffer in = ProtonBufferAllocator.defaultAllocator().copy(encoded);
         Decoder decoder = CodecFactory.getDefaultDecoder();
         return new Modifications(in.readInt(), decoder.readMap(in, decoder.newDecoderState()));
     }
@@ -43,7 +47,7 @@ public record Modifications(int uncountedFailures, Map<Symbol, Object> annotatio
         if (given.isEmpty() && !uncounted) {
             return;
         }
-        Modifications earlier = of(delivery);
+        Modifications earlier = decode(delivery.annotations());
         Map<Symbol, Object> merged = new LinkedHashMap<>(earlier.annotations);
         given.forEach((key, value) -> merged.put(Symbol.valueOf(String.valueOf(key)), value));
         merged.keySet().removeIf(BrokerAnnotations::isReserved);
