@@ -32,7 +32,7 @@ public final class CopyOperation extends Operation {
     private final long endpointId;
     private final long ttlMillis;
     private final @Nullable Integer keyHash;
-    private final @Nullable KeyDigest lastValue;
+    private final MessageKeys keys;
 
     /**
      * Reads the message, and so may block on the database.
@@ -50,14 +50,14 @@ public final class CopyOperation extends Operation {
         this.ttlMillis = message == null ? original.ttlMillis() : message.ttlMillis();
         this.keyHash = message == null ? null : KeyHash.of(message);
         EndpointConfig target = core.directory().byId(endpointId);
-        this.lastValue = message == null || target == null
-                ? null
-                : MessageKeys.lastValue(message, target.settings().lastValueKey());
+        this.keys = message == null || target == null
+                ? original.keys()
+                : original.keys().withLastValue(message, endpointId, target.settings().lastValueKey());
     }
 
     @Override
     public int entryBytes() {
-        return 64 + Draft.moveBytes(List.of(original));
+        return 64 + Draft.moveBytes(List.of(original.withKeys(keys)));
     }
 
     @Override
@@ -117,7 +117,6 @@ public final class CopyOperation extends Operation {
                 original.priority(),
                 expirationMillis,
                 draft.nowMillis());
-        MessageKeys keys = original.keys().withLastValues(lastValue == null ? Map.of() : Map.of(endpointId, lastValue));
         return original.withKeys(keys)
                 .movedTo(
                         placement,

@@ -161,7 +161,7 @@ public final class Draft {
         for (MessageSlot slot : messages) {
             bytes += SLOT_BYTES
                     + 3 * slot.topic().length()
-                    + keyBytes(slot.keys(), slot.keys().lastValues().size());
+                    + keyBytes(slot.keys(), 0);
         }
         return bytes;
     }
@@ -169,6 +169,11 @@ public final class Draft {
     /** Returns the maximum number of bytes that this many delivery delays add to an entry. */
     public static long delayBytes(long delays) {
         return delays * DELAY_BYTES;
+    }
+
+    /** Counts the bytes that the keys of a placed message add to the entry. */
+    void addKeyBytes(MessageSlot slot) {
+        entryBytes += keyBytes(slot.keys(), slot.placements().size());
     }
 
     /** Delays the first delivery of a message in this draft until the given time, in epoch milliseconds. */
@@ -293,7 +298,7 @@ public final class Draft {
         }
         add(template.placements(), 1, template.sizeBytes());
         entryBytes += (int) placementBytes(template.placements().size());
-        entryBytes += keyBytes(template.keys(), template.placements().size());
+        
         return slot;
     }
 

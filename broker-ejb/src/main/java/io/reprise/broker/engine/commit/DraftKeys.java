@@ -60,6 +60,7 @@ public final class DraftKeys {
 
     /** Applies the keys of a message that was just added to the draft. */
     void placed(MessageSlot slot, EndpointDirectory directory) {
+        draft.addKeyBytes(slot);
         MessageKeys keys = slot.keys();
         if (keys.duplicateId() != null) {
             draft.duplicateIds().accept(keys.duplicateId(), directory.vpn().settings());

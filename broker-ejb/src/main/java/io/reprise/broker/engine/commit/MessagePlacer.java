@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.commit;
 
+import java.util.Map;
+import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
@@ -17,7 +19,9 @@ public final class MessagePlacer {
     private MessagePlacer() {}
 
     public static MessageSlot place(MessageSlot template, VpnState state, EndpointDirectory directory, Draft draft) {
-        MessageSlot slot = draft.place(template);
+        MessageKeys keys = template.keys();
+        MessageSlot slot = draft.place(
+                keys.lastValues().isEmpty() ? template : template.withKeys(keys.withLastValues(Map.of())));
         FirstDelivery.delay(slot, state, directory, draft);
         for (Placement placement : slot.placements()) {
             EndpointConfig endpoint = directory.byId(placement.endpointId());
@@ -25,8 +29,8 @@ public final class MessagePlacer {
                 replace(endpoint.id(), slot, state, draft);
             }
         }
-        if (!slot.keys().isEmpty()) {
-            draft.keys().placed(slot, directory);
+        if (!keys.isEmpty()) {
+            draft.keys().placed(slot.withKeys(keys), directory);
         }
         return slot;
     }

@@ -268,6 +268,7 @@ public final class VpnDispatch {
 
     private void feed(EntryHead head, VpnState state) {
         Set<InitialDelay> delays = initialDelays(head);
+        boolean replaces = replacesAny(head);
         long nowMillis = head.lastTimeMillis();
         for (MessageSlot slot : head.messages()) {
             if (slot.alias() == null && !slot.direct()) {
@@ -280,7 +281,7 @@ public final class VpnDispatch {
                     dispatch.traffic().raise(Statistic.LAST_SPOOLED_MSG_ID, slot.msgId());
                     boolean isDelayed = !delays.isEmpty()
                             && delays.contains(new InitialDelay(placement.endpointId(), slot.msgId()));
-                    if (slot.keys().isEmpty()) {
+                    if (slot.keys().group() == 0 && !replaces) {
                         dispatch.feed().placed(placement.lane(), slot.msgId(), 0, isDelayed);
                     } else {
                         placedWithKeys(dispatch, placement, slot.msgId(), isDelayed, state);
@@ -292,6 +293,15 @@ public final class VpnDispatch {
             committed(effect, state);
             applyReplayEffect(effect, state, delays);
         }
+    }
+
+    private static boolean replacesAny(EntryHead head) {
+        for (Effect effect : head.effects()) {
+            if (effect instanceof Removed removed && removed.reason() == Effect.Removal.REPLACED) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A message that a later one in the same entry has replaced is withheld until its removal is applied. */

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param duplicateId its duplicate id on its destination
  * @param schedule its schedule key on its destination
  * @param cancels whether it only withdraws the message with that schedule key, and goes nowhere itself
- * @param lastValues its last-value key on each endpoint that has one, by endpoint id
+ * @param lastValues its last-value key on each endpoint that has one, by endpoint id. Only a prepared message stores them,
+ *     because the index has those of a placed one
  */
 public record MessageKeys(
         long group,
@@ -58,6 +59,12 @@ public record MessageKeys(
 
     public MessageKeys withLastValues(Map<Long, KeyDigest> byEndpoint) {
         return new MessageKeys(group, duplicateId, schedule, cancels, byEndpoint);
+    }
+
+    /** Returns these keys for a message that is about to be moved or copied to an endpoint with this {@code lastValueKey}. */
+    public MessageKeys withLastValue(Message message, long endpointId, String property) {
+        KeyDigest key = lastValue(message, property);
+        return key == null ? this : withLastValues(Map.of(endpointId, key));
     }
 
     /** Returns the keys of a moved or copied message. It is not a new send, so it has no duplicate id or schedule key. */

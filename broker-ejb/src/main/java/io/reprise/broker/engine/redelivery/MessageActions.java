@@ -300,7 +300,15 @@ final class MessageActions {
         return Optional.of(
                 message == null
                         ? new Candidate(slot, true, 0, null)
-                        : new Candidate(slot, false, message.ttlMillis(), KeyHash.of(message)));
+                        : new Candidate(withLastValue(slot, message), false, message.ttlMillis(), KeyHash.of(message)));
+    }
+
+    /** Adds a dead letter's last-value key on the endpoint to which a retry would return it. */
+    private MessageSlot withLastValue(MessageSlot slot, Message message) {
+        EndpointConfig source = ReturnPath.of(slot.alias(), core.directory()).next(core.directory());
+        return source == null
+                ? slot
+                : slot.withKeys(slot.keys().withLastValue(message, source.id(), source.settings().lastValueKey()));
     }
 
     private boolean matchesSelector(MessageSlot slot, @Nullable Message message, Selector selector) {

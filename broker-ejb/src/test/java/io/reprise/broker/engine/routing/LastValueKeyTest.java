@@ -148,6 +148,17 @@ class LastValueKeyTest extends KeyFixture {
     }
 
     @Test
+    void aRetriedCopyFromAReplayDoesNotFollowANewerValue() {
+        send(value("a0"));
+        replay();
+        messages("q").deadLetter("");
+        send(value("a1"));
+
+        assertThat(messages(EndpointName.DEAD_MESSAGE_QUEUE.text()).retry("").stayed())
+                .containsOnlyKeys(RetryObstacle.REPLACED);
+    }
+
+    @Test
     void aCopyReplacesTheWaitingValue() {
         broker.createQueue("all", "t");
         send(value("a0"), value("a1"));
