@@ -5,7 +5,6 @@ import io.reprise.broker.engine.deliver.StoredContent;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.Alias;
-import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.KeyHash;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -18,7 +17,6 @@ import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Copies a message from the replay log or an endpoint under a new id, restarting its time to live [LOG.md L13]. */
@@ -52,7 +50,8 @@ public final class CopyOperation extends Operation {
         EndpointConfig target = core.directory().byId(endpointId);
         this.keys = message == null || target == null
                 ? original.keys()
-                : original.keys().withLastValue(message, endpointId, target.settings().lastValueKey());
+                : original.keys()
+                        .withLastValue(message, endpointId, target.settings().lastValueKey());
     }
 
     @Override

@@ -159,9 +159,7 @@ public final class Draft {
     public static int moveBytes(List<MessageSlot> messages) {
         int bytes = 0;
         for (MessageSlot slot : messages) {
-            bytes += SLOT_BYTES
-                    + 3 * slot.topic().length()
-                    + keyBytes(slot.keys(), 0);
+            bytes += SLOT_BYTES + 3 * slot.topic().length() + keyBytes(slot.keys(), 0);
         }
         return bytes;
     }
@@ -298,7 +296,7 @@ public final class Draft {
         }
         add(template.placements(), 1, template.sizeBytes());
         entryBytes += (int) placementBytes(template.placements().size());
-        
+
         return slot;
     }
 

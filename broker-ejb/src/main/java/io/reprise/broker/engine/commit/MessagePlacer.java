@@ -1,15 +1,15 @@
 package io.reprise.broker.engine.commit;
 
-import java.util.Map;
-import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
+import java.util.Map;
 
 /**
  * Adds messages to a {@link Draft}, with their delivery delays and keys. On a last-value queue, the new message replaces the
@@ -20,8 +20,8 @@ public final class MessagePlacer {
 
     public static MessageSlot place(MessageSlot template, VpnState state, EndpointDirectory directory, Draft draft) {
         MessageKeys keys = template.keys();
-        MessageSlot slot = draft.place(
-                keys.lastValues().isEmpty() ? template : template.withKeys(keys.withLastValues(Map.of())));
+        MessageSlot slot =
+                draft.place(keys.lastValues().isEmpty() ? template : template.withKeys(keys.withLastValues(Map.of())));
         FirstDelivery.delay(slot, state, directory, draft);
         for (Placement placement : slot.placements()) {
             EndpointConfig endpoint = directory.byId(placement.endpointId());

@@ -308,7 +308,8 @@ final class MessageActions {
         EndpointConfig source = ReturnPath.of(slot.alias(), core.directory()).next(core.directory());
         return source == null
                 ? slot
-                : slot.withKeys(slot.keys().withLastValue(message, source.id(), source.settings().lastValueKey()));
+                : slot.withKeys(slot.keys()
+                        .withLastValue(message, source.id(), source.settings().lastValueKey()));
     }
 
     private boolean matchesSelector(MessageSlot slot, @Nullable Message message, Selector selector) {

@@ -64,6 +64,21 @@ final class EndpointLedger {
         return settings.partitionCount() > 0;
     }
 
+    boolean hasLastValueKey(ConfirmedMessage sent) {
+        return sent.send().keyUse() == Send.KeyUse.LAST_VALUE
+                && !settings.lastValueKey().isEmpty();
+    }
+
+    boolean ordersGroups() {
+        return settings.groupOrderEnabled();
+    }
+
+    /** Returns the copies, including those that a replay has set aside. */
+    List<ExpectedCopy> allCopies() {
+        return Stream.concat(copies.stream(), replay == null ? Stream.empty() : replay.setAside.stream())
+                .toList();
+    }
+
     boolean hasHadLimit() {
         return lowestLimit < Integer.MAX_VALUE;
     }

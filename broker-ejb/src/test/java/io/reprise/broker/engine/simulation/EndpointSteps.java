@@ -32,7 +32,13 @@ final class EndpointSteps {
         for (String name : choices.endpoints()) {
             Type type = name.equals("c")
                     ? Type.TOPIC_ENDPOINT
-                    : choices.pick(Type.EXCLUSIVE, Type.EXCLUSIVE, Type.SHARED, Type.PARTITIONED);
+                    : choices.pick(
+                            Type.EXCLUSIVE,
+                            Type.EXCLUSIVE,
+                            Type.SHARED,
+                            Type.PARTITIONED,
+                            Type.GROUPED,
+                            Type.LAST_VALUES);
             steps.add(new Create(name, type, choices.pick("t/>", "t/>", "t/0")));
             if (choices.sometimes("priorities", 70)) {
                 steps.add(new Configure(name, Map.of(PRIORITY, true)));
@@ -56,6 +62,8 @@ final class EndpointSteps {
         EXCLUSIVE,
         SHARED,
         PARTITIONED,
+        GROUPED,
+        LAST_VALUES,
         TOPIC_ENDPOINT
     }
 
@@ -65,6 +73,8 @@ final class EndpointSteps {
             Map<String, ?> attributes = switch (type) {
                 case EXCLUSIVE, TOPIC_ENDPOINT -> Map.of();
                 case SHARED -> Map.of("accessType", "non-exclusive");
+                case GROUPED -> Map.of("accessType", "non-exclusive", "groupOrderEnabled", true);
+                case LAST_VALUES -> Map.of("accessType", "non-exclusive", "lastValueKey", Send.LAST_VALUE_KEY);
                 case PARTITIONED -> Map.of("accessType", "non-exclusive", "partitionCount", 2);
             };
             EndpointKind kind = type == Type.TOPIC_ENDPOINT ? EndpointKind.TOPIC_ENDPOINT : EndpointKind.QUEUE;
@@ -203,14 +213,16 @@ final class EndpointSteps {
             EndpointLedger origin = world.ledger
                     .endpoint(copy.origins.get(copy.origins.size() - 1))
                     .orElseThrow();
+            boolean outdated = KeySteps.currentValue(origin, copy.sent).isPresent();
             try {
                 world.administration().messages(queue.kind(), name).retryOne(copy.msgId);
             } catch (BrokerException e) {
-                Violation.check(!origin.mustAccept(copy), "retry", "%s: %s", copy, e.getMessage());
+                Violation.check(outdated || !origin.mustAccept(copy), "retry", "%s: %s", copy, e.getMessage());
                 return;
             }
             queue.remove(copy);
-            origin.copies.add(copy.retriedTo(origin));
+            Violation.check(!outdated, "retry", "%s returned although a newer value waits", copy);
+            KeySteps.arrive(copy.retriedTo(origin));
         }
     }
 }

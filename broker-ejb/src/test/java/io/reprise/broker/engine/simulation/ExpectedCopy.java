@@ -31,6 +31,9 @@ final class ExpectedCopy {
     boolean replayed;
     boolean present = true;
 
+    /** Whether a newer message with its last-value key replaces it. */
+    boolean isCurrentValue;
+
     /** The broker's last listing of the message, or null if it has not been listed yet. */
     @Nullable
     MessageView view;

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -107,8 +108,13 @@ record InterruptedCommit(Phase phase, boolean written, int slot, int acks, List<
     private void interrupt(World world, Supplier<CommitOutcome> call, Runnable recordEffect) {
         world.deployment.store().failNext(Call.APPEND, written ? Fault.DONE_UNKNOWN : Fault.NOT_DONE);
         CommitOutcome outcome = call.get();
-        // Another node may repeat the decision of a branch at the next owner.
-        boolean repeated = outcome instanceof CommitOutcome.Stored
+        // Another node may repeat the decision of a branch at the next owner. If the first attempt was written, it
+        // reports
+        // the branch as unknown unless it has prepared it itself.
+        boolean gone = written
+                && outcome instanceof CommitOutcome.Rejected rejected
+                && rejected.code() == ErrorCode.XA_UNKNOWN_BRANCH;
+        boolean repeated = (gone || outcome instanceof CommitOutcome.Stored)
                 && (phase == Phase.COMMIT_PREPARED || phase == Phase.ROLLBACK_PREPARED);
         Violation.check(
                 repeated || outcome instanceof CommitOutcome.Unknown, "unknown outcome", "%s gave %s", this, outcome);

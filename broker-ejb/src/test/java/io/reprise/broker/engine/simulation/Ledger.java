@@ -42,6 +42,12 @@ final class Ledger {
     /** The accepted sequences of the publisher id in {@link PublisherSteps}, by whether its user is the restricted one. */
     final Map<Boolean, NavigableSet<Long>> sequences = Map.of(false, new TreeSet<>(), true, new TreeSet<>());
 
+    /** The duplicate ids that the broker remembers, oldest first. */
+    final List<Integer> duplicateIds = new ArrayList<>();
+
+    /** The scheduled messages that were replaced or cancelled. */
+    final Set<ConfirmedMessage> withdrawn = new HashSet<>();
+
     /** Since when the database has refused to delete content that exceeds the disk bound, or 0. */
     long reclaimBlockedMillis;
 

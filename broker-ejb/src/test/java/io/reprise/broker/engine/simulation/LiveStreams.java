@@ -60,7 +60,7 @@ final class LiveStreams implements Invariant {
             int number = Send.numberOf(received.message().message());
             ConfirmedMessage sent = ledger.published(number).orElse(null);
             Violation.check(
-                    sent != null && subscriber.wants(sent),
+                    sent != null && subscriber.wants(sent) && !ledger.withdrawn.contains(sent),
                     "unexpected live message",
                     "%s got #%d",
                     subscriber,

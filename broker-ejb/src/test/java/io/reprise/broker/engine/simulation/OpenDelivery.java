@@ -111,6 +111,7 @@ final class OpenDelivery {
     void rejected() {
         copy.rejectedStep = copy.endpoint.ledger.step();
         expectDeadLetterIf(!isVoid());
+        copy.endpoint.mayHaveSuspectMessages |= batched; // it returns as a suspect if it cannot be dead-lettered
         batched = false;
         failed();
     }

@@ -23,7 +23,7 @@ final class Progress implements Invariant {
                     copy.endpoint.replay.ratePerSecond > 0, stallCause(client), "%s waits for %s", client, copy);
         } else {
             Violation.check(
-                    copy.endpoint.isPartitioned() && partitionMayWait(copy),
+                    copy.endpoint.isPartitioned() ? partitionMayWait(copy) : GroupOrder.mayWait(client, copy),
                     "no progress",
                     "%s waits for %s",
                     client,
@@ -43,7 +43,10 @@ final class Progress implements Invariant {
                 && !endpoint.isPartitioned()
                 && isNextInLine(link)
                 && endpoint.copies.stream()
-                        .anyMatch(copy -> copy.isAvailable() && !copy.awaitsReplay() && link.binding.selects(copy));
+                        .anyMatch(copy -> copy.isAvailable()
+                                && !copy.awaitsReplay()
+                                && link.binding.selects(copy)
+                                && !GroupOrder.mayWait(link, copy));
     }
 
     private static boolean isNextInLine(Client client) {

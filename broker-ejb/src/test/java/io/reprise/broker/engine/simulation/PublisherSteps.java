@@ -85,7 +85,7 @@ final class PublisherSteps {
                 .build()));
     }
 
-    private static void checkStored(CommitOutcome outcome, boolean isNew, String rule) {
+    static void checkStored(CommitOutcome outcome, boolean isNew, String rule) {
         Violation.check(
                 outcome instanceof CommitOutcome.Stored stored && stored.messages() == (isNew ? 1 : 0),
                 rule,

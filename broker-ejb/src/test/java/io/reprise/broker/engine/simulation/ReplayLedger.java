@@ -30,7 +30,7 @@ final class ReplayLedger {
         endpoint.replay = new ReplayLedger(endpoint.copies, ratePerSecond);
         endpoint.copies.clear();
         range.stream()
-                .filter(sent -> endpoint.matches(sent.send()))
+                .filter(sent -> endpoint.matches(sent.send()) && !endpoint.ledger.withdrawn.contains(sent))
                 .forEach(sent -> endpoint.copies.add(ExpectedCopy.replayed(endpoint, sent)));
     }
 

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.PublisherStamp;
@@ -12,7 +13,8 @@ import java.util.stream.Stream;
  * A message that a step sends.
  *
  * @param number unique in a trace; it is also the publisher sequence
- * @param key the partition key, which selectors also read
+ * @param key the group and partition key, which selectors also read
+ * @param keyUse what else the key is used for
  */
 record Send(
         int number,
@@ -23,7 +25,15 @@ record Send(
         int delayMillis,
         int bodyBytes,
         boolean retained,
-        DeliveryMode mode) {
+        DeliveryMode mode,
+        KeyUse keyUse) {
+    enum KeyUse {
+        NONE,
+        LAST_VALUE,
+        SCHEDULE
+    }
+
+    static final String LAST_VALUE_KEY = "value";
     static final String LOGGED_TOPICS = "t/>";
     static final int KEYS = 3;
 
@@ -34,27 +44,51 @@ record Send(
         String topic = choices.sometimes("queue sends", 15)
                 ? TopicName.QUEUE_PREFIX + choices.pick("a", "b")
                 : choices.pick("t/0", "t/0", "t/1");
+        KeyUse keyUse = choices.sometimes("schedule keys", 30)
+                ? KeyUse.SCHEDULE
+                : choices.percent(60) ? KeyUse.LAST_VALUE : KeyUse.NONE;
+        boolean delayed = keyUse == KeyUse.SCHEDULE ? choices.percent(80) : choices.sometimes("delivery times", 20);
         return new Send(
                 choices.nextNumber(),
                 topic,
                 choices.below(KEYS),
                 choices.sometimes("priorities", 40) ? choices.pick(1, 7) : Message.DEFAULT_PRIORITY,
                 choices.sometimes("time to live", 25) ? choices.pick(500, 2_000, 10_000) : 0,
-                choices.sometimes("delivery times", 20) ? choices.pick(500, 3_000, 20_000) : 0,
+                delayed ? choices.pick(500, 3_000, 20_000) : 0,
                 choices.sometimes("large bodies", 40) ? choices.pick(2_000, 100_000, 200_000, 400_000) : 8,
                 choices.sometimes("retained", 40),
-                DeliveryMode.PERSISTENT);
+                DeliveryMode.PERSISTENT,
+                keyUse);
     }
 
     Send nonPersistent() {
         return new Send(
-                number, topic, key, priority, ttlMillis, delayMillis, bodyBytes, retained, DeliveryMode.NON_PERSISTENT);
+                number,
+                topic,
+                key,
+                priority,
+                ttlMillis,
+                delayMillis,
+                bodyBytes,
+                retained,
+                DeliveryMode.NON_PERSISTENT,
+                keyUse);
     }
 
     Send toSubject(String subject, boolean direct) {
         return direct
-                ? new Send(number, subject, key, priority, ttlMillis, delayMillis, 8, retained, DeliveryMode.DIRECT)
-                : new Send(number, subject, key, priority, ttlMillis, delayMillis, bodyBytes, retained, mode);
+                ? new Send(
+                        number,
+                        subject,
+                        key,
+                        priority,
+                        ttlMillis,
+                        delayMillis,
+                        8,
+                        retained,
+                        DeliveryMode.DIRECT,
+                        keyUse == KeyUse.SCHEDULE ? KeyUse.NONE : keyUse)
+                : new Send(number, subject, key, priority, ttlMillis, delayMillis, bodyBytes, retained, mode, keyUse);
     }
 
     boolean isDirect() {
@@ -66,7 +100,8 @@ record Send(
     }
 
     static Send plain(int number) {
-        return new Send(number, "t/0", 0, Message.DEFAULT_PRIORITY, 0, 0, 8, false, DeliveryMode.PERSISTENT);
+        return new Send(
+                number, "t/0", 0, Message.DEFAULT_PRIORITY, 0, 0, 8, false, DeliveryMode.PERSISTENT, KeyUse.NONE);
     }
 
     /** Returns an upper bound on what quotas count for the messages, which includes properties and topics. */
@@ -84,8 +119,11 @@ record Send(
     }
 
     MessageBuilder message(long nowMillis) {
-        return Message.to(TopicName.of(topic))
-                .publisher(new PublisherStamp(PUBLISHER_ID, number))
+        MessageBuilder builder = Message.to(TopicName.of(topic));
+        if (keyUse != KeyUse.NONE) {
+            builder.property(keyUse == KeyUse.SCHEDULE ? KeyProperties.SCHEDULE_KEY : LAST_VALUE_KEY, key);
+        }
+        return builder.publisher(new PublisherStamp(PUBLISHER_ID, number))
                 .property(NUMBER, number)
                 .property("k", key)
                 .property("JMSXGroupID", "k" + key)
@@ -116,7 +154,7 @@ record Send(
                 + (ttlMillis == 0 ? "" : " ttl=" + ttlMillis)
                 + (delayMillis == 0 ? "" : " delay=" + delayMillis)
                 + (bodyBytes < 100 ? "" : " bytes=" + bodyBytes)
-                + (retained ? " retained" : "")
+                + (retained ? " retained" : "") + (keyUse == KeyUse.NONE ? "" : " " + keyUse)
                 + (mode == DeliveryMode.PERSISTENT ? "" : " " + mode);
     }
 }

@@ -22,6 +22,7 @@ final class Simulation {
                 new DeliveryCounts(),
                 new ExclusiveOrder(),
                 new PartitionOrder(),
+                new GroupOrder(),
                 new RemoteProbes(),
                 new ProbeOrder(),
                 new ReplayRate(),

@@ -18,6 +18,8 @@ final class StepCatalog {
             new Kind(ALWAYS, 16, SendSteps.Publish::draw),
             new Kind("non-persistent", 3, SendSteps.PublishNonPersistent::draw),
             new Kind("duplicates", 2, SendSteps.Resend::draw),
+            new Kind("duplicates", 3, KeySteps.UseDuplicateId::draw),
+            new Kind("schedule keys", 2, KeySteps.Cancel::draw),
             new Kind("publisher ids", 3, PublisherSteps.UseSequence::draw),
             new Kind("publisher ids", 1, PublisherSteps.ExceedLimit::draw),
             new Kind("faults", 1, SendSteps.RefusedCommit::draw),

@@ -114,6 +114,7 @@ final class Subscriber {
         return lacks(sent, nowMillis)
                 && isAfterStart(sent, ledger)
                 && !sent.mayBeExpired(nowMillis)
+                && !ledger.withdrawn.contains(sent)
                 && !(conflates() && ledger.published().anyMatch(other -> other.mayReplace(sent, nowMillis)));
     }
 

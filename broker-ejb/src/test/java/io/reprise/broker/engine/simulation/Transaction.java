@@ -100,9 +100,12 @@ final class Transaction {
                     "total order",
                     "%s has no higher id than the messages before it",
                     sent);
+            if (send.keyUse() == Send.KeyUse.SCHEDULE) {
+                KeySteps.withdraw(ledger, send.topic(), send.key());
+            }
             (send.isDirect() ? ledger.promoted : ledger.confirmed).add(sent);
             routes.get(send)
-                    .forEach((endpoint, expiry) -> endpoint.copies.add(ExpectedCopy.published(endpoint, sent, expiry)));
+                    .forEach((endpoint, expiry) -> KeySteps.arrive(ExpectedCopy.published(endpoint, sent, expiry)));
         }
         acknowledged.forEach(OpenDelivery::acknowledged);
     }
