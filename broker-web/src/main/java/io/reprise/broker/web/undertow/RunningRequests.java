@@ -4,7 +4,7 @@ import io.reprise.broker.model.work.Uninterruptibly;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.AttachmentKey;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -15,7 +15,7 @@ final class RunningRequests {
     /** Includes one for the module itself, until it drains. Zero is final. */
     private final AtomicInteger running = new AtomicInteger(1);
 
-    private final CountDownLatch drained = new CountDownLatch(1);
+    private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
     private volatile boolean draining;
 
     /** Counts a request until it is complete. Returns false if the module is stopping. */
@@ -43,12 +43,12 @@ final class RunningRequests {
     void drain(Duration limit) {
         draining = true;
         countDown();
-        Uninterruptibly.await(drained::await, limit.toNanos());
+        Uninterruptibly.awaitDone(drained, limit.toNanos());
     }
 
     private void countDown() {
         if (running.decrementAndGet() == 0) {
-            drained.countDown();
+            drained.complete(true);
         }
     }
 }
