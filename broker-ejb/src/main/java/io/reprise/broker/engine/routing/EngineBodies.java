@@ -57,7 +57,9 @@ record EngineBodies(CallScope scope, VpnCore core) implements BodyStoreSpi {
         }
         long length = (long) progress.length() + addedBytes;
         int maxBytes = queue.settings().maxMsgSizeBytes();
-        if (length > maxBytes && queue.settings().rejectMsgToSender() != RejectToSender.NEVER) {
+        // A queue that discards silently does so only for messages that could be sent to a topic as well.
+        boolean silent = queue.settings().rejectMsgToSender() == RejectToSender.NEVER && length <= LargeBody.MAX_WHOLE_BYTES;
+        if (length > maxBytes && !silent) {
             throw BrokerException.refused(
                     ErrorCode.MESSAGE_TOO_BIG,
                     "message for " + queue.label(),

@@ -5,6 +5,14 @@ import static io.reprise.broker.engine.fixture.LargeMessages.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.WaitPolicy;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicReference;
 import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.state.OpenUploads;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
@@ -254,6 +262,44 @@ class L31LargeBodyTest {
         Message received = TestVpn.next(broker.consume("q")).message();
 
         assertThatThrownBy(received::body).hasMessageContaining("checksum");
+    }
+
+    @Test
+    void thatCannotBeLoadedDuringAnOutageIsDeliveredAgainUncounted() throws Exception {
+        LargeMessages.publish(broker.spi(), "q", CHUNKED);
+        ConsumerFlow flow = broker.bindFlow("q");
+        CompletableFuture<Delivery> loaded = new CompletableFuture<>();
+        CompletableFuture<RuntimeException> error = new CompletableFuture<>();
+        AtomicReference<CreditReceiver> receiver = new AtomicReference<>();
+        ConsumerHandler handler = new ConsumerHandler() {
+            @Override
+            public void onDelivery(Delivery delivery) {
+                broker.rows().failReads(!error.isDone());
+                if (Objects.requireNonNull(receiver.get()).loadBody(delivery) == null) {
+                    loaded.complete(delivery);
+                }
+            }
+
+            @Override
+            public void onError(RuntimeException cause) {
+                broker.rows().failReads(false);
+                error.complete(cause);
+            }
+
+            @Override
+            public void onIdle() {}
+
+            @Override
+            public void onEnd(FlowEnd end) {}
+        };
+        try (CreditReceiver opened = CreditReceiver.of(broker.spi(), flow, flow.openSession(), ForkJoinPool.commonPool(), handler, WaitPolicy.NONE)) {
+            receiver.set(opened);
+            opened.addCredit(1);
+
+            assertThat(error.get()).hasMessageContaining("could not be read");
+            assertThat(loaded.get().deliveryCount()).isOne();
+            assertThat(loaded.get().message().body().length).isEqualTo(CHUNKED);
+        }
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.LargeMessages;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
@@ -44,6 +46,7 @@ record Send(
         String topic = choices.sometimes("queue sends", 15)
                 ? TopicName.QUEUE_PREFIX + choices.pick("a", "b")
                 : choices.pick("t/0", "t/0", "t/1");
+        int largest = topic.startsWith(TopicName.QUEUE_PREFIX) ? LargeBody.CHUNK_BYTES + 50_000 : 400_000;
         KeyUse keyUse = choices.sometimes("schedule keys", 30)
                 ? KeyUse.SCHEDULE
                 : choices.percent(60) ? KeyUse.LAST_VALUE : KeyUse.NONE;
@@ -55,7 +58,7 @@ record Send(
                 choices.sometimes("priorities", 40) ? choices.pick(1, 7) : Message.DEFAULT_PRIORITY,
                 choices.sometimes("time to live", 25) ? choices.pick(500, 2_000, 10_000) : 0,
                 delayed ? choices.pick(500, 3_000, 20_000) : 0,
-                choices.sometimes("large bodies", 40) ? choices.pick(2_000, 100_000, 200_000, 400_000) : 8,
+                choices.sometimes("large bodies", 40) ? choices.pick(2_000, 100_000, 200_000, largest) : 8,
                 choices.sometimes("retained", 40),
                 DeliveryMode.PERSISTENT,
                 keyUse);
@@ -135,6 +138,15 @@ record Send(
                 .retained(retained)
                 .dmqEligible(isDmqEligible())
                 .bytes(body());
+    }
+
+    /** Returns the message. A body of several chunks has the form of a forwarded one, which the broker streams. */
+    Message build(long nowMillis) {
+        Message message = message(nowMillis).build();
+        if (bodyBytes <= LargeBody.CHUNK_BYTES) {
+            return message;
+        }
+        return message.withBody(LargeMessages.asReceived(message.body()));
     }
 
     long deliveryTimeMillis(long nowMillis) {

@@ -35,7 +35,7 @@ final class Transaction {
         this.acknowledged = acknowledged;
         this.sentMillis = ledger.nowMillis();
         for (Send send : sends) {
-            unit.publish(send.message(sentMillis).build());
+            unit.publish(send.build(sentMillis));
             routes.put(
                     send,
                     ledger.endpoints().stream()

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
@@ -348,6 +349,10 @@ public final class TestVpn implements AutoCloseable {
 
     public Flow bind(String queue) {
         return vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "test"));
+    }
+
+    public ConsumerFlow bindFlow(String queue) {
+        return features.redelivery().bindFlow(Caller.management("default"), new BindRequest(EndpointKind.QUEUE, queue, "test"));
     }
 
     public DeliverySession consume(String queue) {

@@ -3,6 +3,9 @@ package io.reprise.broker.ra.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.transport.Attach;
+import org.apache.qpid.protonj2.types.transport.Detach;
 import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -52,7 +55,7 @@ class RemoteQueueTest extends AmqpFixture {
     }
 
     @Test
-    void endsTheLinkAtAMessageThatCanOnlyBeStreamedAndKeepsTheMessage() throws JMSException {
+    void endsTheLinkAtAMessageThatCanOnlyBeStreamedAndKeepsTheMessage() throws Exception {
         JmsQueue files = createQueue("files", Map.of("maxMsgSize", LargeBody.MAX_BYTES));
         LargeMessages.publish(broker.broker().vpn("default"), "files", LargeMessages.CHUNKED);
         JMSConsumer consumer = context().createConsumer(files);
@@ -62,8 +65,10 @@ class RemoteQueueTest extends AmqpFixture {
         LargeMessages.publish(broker.broker().vpn("default"), "files", LargeMessages.ONLY_STREAMED);
 
         assertThatThrownBy(() -> consumer.receive(WAIT_MILLIS)).hasStackTraceContaining("stays on its queue");
-        assertThatThrownBy(() -> context().createBrowser(files).getEnumeration().nextElement())
-                .hasStackTraceContaining("cannot be browsed");
+        Attach browse = RawPeer.consumerAttach("files");
+        browse.getSource().setDistributionMode(Symbol.valueOf("copy"));
+        RawPeer browser = peer().send(browse).send(RawPeer.credit(9));
+        assertThat(browser.expect(Detach.class).getError().getDescription()).contains("cannot be browsed");
         assertThat(local().createConsumer(new RepriseQueue("files"))
                         .receive(WAIT_MILLIS)
                         .getIntProperty("JMSXDeliveryCount"))

@@ -5,7 +5,13 @@ import static io.reprise.broker.model.testing.MqttPeer.PUBACK;
 import static io.reprise.broker.model.testing.MqttPeer.RETAIN;
 import static io.reprise.broker.model.testing.MqttPeer.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.LargeMessages;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
@@ -82,7 +88,26 @@ class MqttDeliveryTest extends MqttFixture {
     }
 
     @Test
-    void changingTheQosLosesAndRepeatsNothing() throws IOException {
+    void leavesAMessageThatCanOnlyBeStreamedOnItsQueue() throws IOException {
+        MqttPeer subscriber = persistent("sub");
+        subscriber.subscribe("t", 1);
+        String queue = SessionQueues.nameOf("sub");
+        VpnSpi vpn = engine.broker().vpn("default");
+        assertThatThrownBy(() -> LargeMessages.publish(vpn, queue, LargeMessages.ONLY_STREAMED))
+                .hasMessageContaining("maxMsgSize=30000000");
+        EndpointSettings settings = engine.administration().endpoint(EndpointKind.QUEUE, queue).orElseThrow().settings();
+        engine.administration().changeEndpoint(EndpointKind.QUEUE, queue, settings.with(Map.of("maxMsgSize", LargeBody.MAX_BYTES, "maxMsgSpoolUsage", 100)), -1);
+
+        LargeMessages.publish(vpn, queue, LargeMessages.ONLY_STREAMED);
+        clean("pub").publish("t", 1, "next");
+
+        assertThat(subscriber.receive()).hasToString("t q1 next");
+        eventually(() -> queueOf("sub").acknowledgedMsgs() == 1);
+assertThat(queueOf("sub").spooledMsgCount()).isOne();
+}
+
+@Test
+void changingTheQosLosesAndRepeatsNothing() throws IOException {
         MqttPeer subscriber = clean("sub");
         MqttPeer publisher = connect(4, "pub", CLEAN, "");
         subscriber.subscribe("t", 0);

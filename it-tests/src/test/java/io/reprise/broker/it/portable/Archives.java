@@ -1,5 +1,8 @@
 package io.reprise.broker.it.portable;
 
+import io.reprise.broker.it.portable.app.LargeBean;
+import io.reprise.broker.it.portable.app.LargeServlet;
+import io.reprise.broker.it.portable.app.PatternStream;
 import io.reprise.broker.it.portable.app.GreetingBean;
 import io.reprise.broker.it.portable.app.GreetingServlet;
 import io.reprise.broker.it.portable.app.InvoiceBean;
@@ -33,6 +36,10 @@ public final class Archives {
                 NewsBean.class,
                 RequestServlet.class,
                 ReplyBean.class);
+    }
+
+    static WebArchive large() {
+        return war("large", LargeServlet.class, LargeBean.class, PatternStream.class);
     }
 
     static WebArchive descriptors() {

@@ -3,6 +3,9 @@ package io.reprise.broker.it.portable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.Map;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.Installation;
 import io.reprise.broker.it.setup.ShippedServer;
@@ -129,6 +132,20 @@ class OnRepriseIT extends PortableApplications {
         }
         // The undeployed factory definition had its own adapter instance, whose stop must not stop the broker.
         assertAllApplicationsWork();
+    }
+
+    @Test
+    @Tag("campaign")
+    void aStreamOf200MbPassesThroughAHeapOf512Mb() throws Exception {
+        controller.stop(CONTAINER);
+        controller.start(CONTAINER, Map.of("javaVmArguments", "-Xmx512m -XX:+ExitOnOutOfMemoryError -Djava.net.preferIPv4Stack=true"));
+        try (ServerManagement management = ShippedServer.management()) {
+            ModelNode heap = management.call(Operations.createReadAttributeOperation(
+                    Operations.createAddress("core-service", "platform-mbean", "type", "memory"), "heap-memory-usage"));
+            assertThat(heap.get("max").asLong()).isBetween(1L, 512L << 20);
+        }
+
+        assertLargeMessagesArrive("stream,200", "JMS_AMQ_SaveStream,200", "bytes,50", "text,50");
     }
 
     @Test

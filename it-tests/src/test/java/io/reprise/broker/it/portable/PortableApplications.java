@@ -28,7 +28,7 @@ abstract class PortableApplications {
     Deployer deployer;
 
     @ArquillianResource
-    private ContainerController controller;
+    ContainerController controller;
 
     @Deployment(name = "annotations", managed = false, testable = false)
     @TargetsContainer(CONTAINER)
@@ -58,6 +58,12 @@ abstract class PortableApplications {
     @TargetsContainer(CONTAINER)
     static WebArchive named() {
         return NamedAdapters.archive();
+    }
+
+    @Deployment(name = "large", managed = false, testable = false)
+    @TargetsContainer(CONTAINER)
+    static WebArchive large() {
+        return Archives.large();
     }
 
     /** Called once, when the server first runs and before any application is deployed. */
@@ -121,6 +127,27 @@ abstract class PortableApplications {
 
         await().until(() -> messageCount("Mail") >= 3);
         assertThat(ShippedServer.artemisCounter("Far", "consumer-count")).isEqualTo(3);
+    }
+
+    @Test
+    void declaredQueuesCarryLargeMessagesAndStreams() throws Exception {
+        assertLargeMessagesArrive("text,15", "bytes,15", "bytes,50", "stream,3", "JMS_AMQ_SaveStream,3", "JMS_AMQ_OutputStream,3");
+    }
+
+    /** Each case is a form that {@code LargeServlet} knows and a size in MB. */
+    void assertLargeMessagesArrive(String... cases) throws Exception {
+        ApplicationClient application = new ApplicationClient("/large/send");
+        deployer.deploy("large");
+        try {
+            for (String next : cases) {
+                String id = UUID.randomUUID().toString();
+                String size = next.substring(next.indexOf(',') + 1) + "000000 bytes";
+                application.run(id + "," + next);
+                application.awaitReceived(id, next.startsWith("stream") ? new String[] {size, size + " again"} : new String[] {size});
+            }
+        } finally {
+            deployer.undeploy("large");
+        }
     }
 
     @Test
