@@ -20,7 +20,7 @@ public record BodyLocation(
     /** The location of a body that is not stored, because no endpoint or replay log needs it. */
     public static final BodyLocation NOT_STORED = new BodyLocation(null, 0, 0, 0);
 
-    /** An upload that holds exactly one large body. It never moves [LOG.md L31]. */
+    /** An upload that holds exactly one large body. It never moves [LOG.md L32]. */
     public record Chunks(UploadRef upload, int length) {}
 
     public BodyLocation(@Nullable UploadRef upload, int offset, int length, int crc32c) {

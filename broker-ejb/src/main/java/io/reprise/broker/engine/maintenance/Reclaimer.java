@@ -59,7 +59,7 @@ public record Reclaimer(VpnCore core, AtomicLong durableTailFrom) implements Bac
         }
     }
 
-    /** Adds the uploads that an entry owns. The large bodies of a prepared branch belong to the branch [LOG.md L31]. */
+    /** Adds the uploads that an entry owns. The large bodies of a prepared branch belong to the branch [LOG.md L32]. */
     static void collect(EntryHead head, List<UploadRef> uploads) {
         collect(head.messages(), uploads);
         collectLargeBodies(head.messages(), uploads);

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A caller's uploads of large bodies in one ownership epoch [LOG.md L31]. The message is admitted only when it is
+ * A caller's uploads of large bodies in one ownership epoch [LOG.md L32]. The message is admitted only when it is
  * published, so this merely stops an upload that cannot succeed. Thread-safe.
  */
 record EngineBodies(CallScope scope, VpnCore core) implements BodyStoreSpi {
@@ -58,7 +58,8 @@ record EngineBodies(CallScope scope, VpnCore core) implements BodyStoreSpi {
         long length = (long) progress.length() + addedBytes;
         int maxBytes = queue.settings().maxMsgSizeBytes();
         // A queue that discards silently does so only for messages that could be sent to a topic as well.
-        boolean silent = queue.settings().rejectMsgToSender() == RejectToSender.NEVER && length <= LargeBody.MAX_WHOLE_BYTES;
+        boolean silent =
+                queue.settings().rejectMsgToSender() == RejectToSender.NEVER && length <= LargeBody.MAX_WHOLE_BYTES;
         if (length > maxBytes && !silent) {
             throw BrokerException.refused(
                     ErrorCode.MESSAGE_TOO_BIG,

@@ -89,7 +89,7 @@ final class EntryReferences {
         return any ? IndexBlock.UPLOADS | IndexBlock.UNMEASURED : 0;
     }
 
-    /** Frees the large bodies of a completed XA branch that the completing entry has not taken over [LOG.md L31]. */
+    /** Frees the large bodies of a completed XA branch that the completing entry has not taken over [LOG.md L32]. */
     void releaseLargeBodies(BranchState branch, EntryHead completing) {
         for (MessageSlot prepared : branch.work().messages()) {
             BodyLocation.Chunks chunks = prepared.body().chunks();

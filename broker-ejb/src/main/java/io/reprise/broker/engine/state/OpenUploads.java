@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The large bodies of this ownership epoch that no log entry refers to yet [LOG.md L31]. Each ends up either in an entry
+ * The large bodies of this ownership epoch that no log entry refers to yet [LOG.md L32]. Each ends up either in an entry
  * or among the {@link UnusedUploads}. Thread-safe.
  */
 public final class OpenUploads {

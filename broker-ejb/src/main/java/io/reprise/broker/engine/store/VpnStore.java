@@ -106,7 +106,7 @@ public interface VpnStore extends AutoCloseable {
     long newUpload();
 
     /**
-     * Stores the next chunk of an upload of this epoch, and checks the owner's epoch [LOG.md L8, L31]. Runs on the
+     * Stores the next chunk of an upload of this epoch, and checks the owner's epoch [LOG.md L8, L32]. Runs on the
      * caller's thread.
      */
     void appendUpload(long upload, int chunkNo, byte[] chunk);

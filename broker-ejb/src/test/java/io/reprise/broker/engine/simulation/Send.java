@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.fixture.LargeMessages;
-import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.KeyProperties;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.PublisherStamp;

@@ -2,7 +2,6 @@ package io.reprise.broker.engine.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
@@ -45,6 +44,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -352,7 +352,8 @@ public final class TestVpn implements AutoCloseable {
     }
 
     public ConsumerFlow bindFlow(String queue) {
-        return features.redelivery().bindFlow(Caller.management("default"), new BindRequest(EndpointKind.QUEUE, queue, "test"));
+        return features.redelivery()
+                .bindFlow(Caller.management("default"), new BindRequest(EndpointKind.QUEUE, queue, "test"));
     }
 
     public DeliverySession consume(String queue) {

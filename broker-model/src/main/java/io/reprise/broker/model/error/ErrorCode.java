@@ -120,7 +120,7 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             413,
             Retry.NO,
-            "The message exceeds a matching endpoint's maxMsgSize, the replay log's quota or the storage limit."),
+            "The message exceeds a matching endpoint's maxMsgSize, the replay log's quota, the storage limit or what the protocol can carry."),
     QUEUE_QUOTA_EXCEEDED(
             "queue-quota-exceeded", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "A matching endpoint is full."),
     VPN_QUOTA_EXCEEDED("vpn-quota-exceeded", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The VPN's spool is full."),

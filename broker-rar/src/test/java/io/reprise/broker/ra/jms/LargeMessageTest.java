@@ -195,6 +195,9 @@ class LargeMessageTest {
         assertThatThrownBy(() -> save(fresh, SAVE)).isInstanceOf(jakarta.jms.IllegalStateException.class);
         assertThatThrownBy(() -> received.setObjectProperty(INPUT, LargeMessages.body(1)))
                 .isInstanceOf(MessageNotWriteableException.class);
+        fresh.setObjectProperty(INPUT, LargeMessages.body(1));
+        fresh.writeInt(1);
+        assertThatThrownBy(() -> context.createProducer().send(files, fresh)).hasMessageContaining("written values");
     }
 
     private Message streamed(int length) throws JMSException {

@@ -8,14 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.LargeMessages;
+import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.message.LargeBody;
-import io.reprise.broker.model.spi.VpnSpi;
-import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.testing.MqttPeer;
 import io.reprise.broker.model.testing.MqttPeer.Packet;
 import io.reprise.broker.model.topic.TopicName;
@@ -95,19 +95,27 @@ class MqttDeliveryTest extends MqttFixture {
         VpnSpi vpn = engine.broker().vpn("default");
         assertThatThrownBy(() -> LargeMessages.publish(vpn, queue, LargeMessages.ONLY_STREAMED))
                 .hasMessageContaining("maxMsgSize=30000000");
-        EndpointSettings settings = engine.administration().endpoint(EndpointKind.QUEUE, queue).orElseThrow().settings();
-        engine.administration().changeEndpoint(EndpointKind.QUEUE, queue, settings.with(Map.of("maxMsgSize", LargeBody.MAX_BYTES, "maxMsgSpoolUsage", 100)), -1);
+        EndpointSettings settings = engine.administration()
+                .endpoint(EndpointKind.QUEUE, queue)
+                .orElseThrow()
+                .settings();
+        engine.administration()
+                .changeEndpoint(
+                        EndpointKind.QUEUE,
+                        queue,
+                        settings.with(Map.of("maxMsgSize", LargeBody.MAX_BYTES, "maxMsgSpoolUsage", 100)),
+                        -1);
 
         LargeMessages.publish(vpn, queue, LargeMessages.ONLY_STREAMED);
         clean("pub").publish("t", 1, "next");
 
         assertThat(subscriber.receive()).hasToString("t q1 next");
         eventually(() -> queueOf("sub").acknowledgedMsgs() == 1);
-assertThat(queueOf("sub").spooledMsgCount()).isOne();
-}
+        assertThat(queueOf("sub").spooledMsgCount()).isOne();
+    }
 
-@Test
-void changingTheQosLosesAndRepeatsNothing() throws IOException {
+    @Test
+    void changingTheQosLosesAndRepeatsNothing() throws IOException {
         MqttPeer subscriber = clean("sub");
         MqttPeer publisher = connect(4, "pub", CLEAN, "");
         subscriber.subscribe("t", 0);

@@ -38,6 +38,7 @@ class LargeMessageIT {
     }
 
     private int uploads() throws SQLException {
-        return database.column("SELECT upload FROM body_chunk WHERE chunk_no = 0").size();
+        return database.column("SELECT upload FROM body_chunk WHERE chunk_no = 0")
+                .size();
     }
 }

@@ -7,13 +7,13 @@ import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.Queue;
 import jakarta.jms.XAConnectionFactory;
 import jakarta.jms.XAJMSContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import javax.transaction.xa.XAResource;
-import jakarta.jms.Queue;
 
 /**
  * Runs a broker in a separate JVM. {@code send} commits one stream, prepares another and waits to be killed during a

@@ -1,15 +1,15 @@
 package io.reprise.broker.it.portable;
 
-import io.reprise.broker.it.portable.app.LargeBean;
-import io.reprise.broker.it.portable.app.LargeServlet;
-import io.reprise.broker.it.portable.app.PatternStream;
 import io.reprise.broker.it.portable.app.GreetingBean;
 import io.reprise.broker.it.portable.app.GreetingServlet;
 import io.reprise.broker.it.portable.app.InvoiceBean;
 import io.reprise.broker.it.portable.app.InvoiceServlet;
+import io.reprise.broker.it.portable.app.LargeBean;
+import io.reprise.broker.it.portable.app.LargeServlet;
 import io.reprise.broker.it.portable.app.NewsBean;
 import io.reprise.broker.it.portable.app.OwnFactoryServlet;
 import io.reprise.broker.it.portable.app.ParcelBean;
+import io.reprise.broker.it.portable.app.PatternStream;
 import io.reprise.broker.it.portable.app.Received;
 import io.reprise.broker.it.portable.app.ReplyBean;
 import io.reprise.broker.it.portable.app.RequestServlet;

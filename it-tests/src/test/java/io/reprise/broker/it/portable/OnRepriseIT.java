@@ -3,9 +3,6 @@ package io.reprise.broker.it.portable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.Map;
-import org.jboss.as.controller.client.helpers.Operations;
-import org.jboss.dmr.ModelNode;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.Installation;
 import io.reprise.broker.it.setup.ShippedServer;
@@ -14,11 +11,14 @@ import io.reprise.broker.it.suite.RepriseClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.container.test.api.TargetsContainer;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -138,7 +138,9 @@ class OnRepriseIT extends PortableApplications {
     @Tag("campaign")
     void aStreamOf200MbPassesThroughAHeapOf512Mb() throws Exception {
         controller.stop(CONTAINER);
-        controller.start(CONTAINER, Map.of("javaVmArguments", "-Xmx512m -XX:+ExitOnOutOfMemoryError -Djava.net.preferIPv4Stack=true"));
+        controller.start(
+                CONTAINER,
+                Map.of("javaVmArguments", "-Xmx512m -XX:+ExitOnOutOfMemoryError -Djava.net.preferIPv4Stack=true"));
         try (ServerManagement management = ShippedServer.management()) {
             ModelNode heap = management.call(Operations.createReadAttributeOperation(
                     Operations.createAddress("core-service", "platform-mbean", "type", "memory"), "heap-memory-usage"));

@@ -131,7 +131,8 @@ abstract class PortableApplications {
 
     @Test
     void declaredQueuesCarryLargeMessagesAndStreams() throws Exception {
-        assertLargeMessagesArrive("text,15", "bytes,15", "bytes,50", "stream,3", "JMS_AMQ_SaveStream,3", "JMS_AMQ_OutputStream,3");
+        assertLargeMessagesArrive(
+                "text,15", "bytes,15", "bytes,50", "stream,3", "JMS_AMQ_SaveStream,3", "JMS_AMQ_OutputStream,3");
     }
 
     /** Each case is a form that {@code LargeServlet} knows and a size in MB. */
@@ -143,7 +144,8 @@ abstract class PortableApplications {
                 String id = UUID.randomUUID().toString();
                 String size = next.substring(next.indexOf(',') + 1) + "000000 bytes";
                 application.run(id + "," + next);
-                application.awaitReceived(id, next.startsWith("stream") ? new String[] {size, size + " again"} : new String[] {size});
+                application.awaitReceived(
+                        id, next.startsWith("stream") ? new String[] {size, size + " again"} : new String[] {size});
             }
         } finally {
             deployer.undeploy("large");

@@ -62,6 +62,11 @@ final class BytesBody extends MessageFacade implements JmsBytesMessageFacade {
     }
 
     @Override
+    boolean isWritten() {
+        return storedBody().length > 0;
+    }
+
+    @Override
     public boolean hasBody() {
         return isStreamed() || (written == null ? bytes.length : written.size()) > 0;
     }

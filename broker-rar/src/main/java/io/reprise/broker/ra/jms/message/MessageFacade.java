@@ -57,6 +57,11 @@ class MessageFacade implements MessageFacadeDefaults {
         return largeBody != null || input != null;
     }
 
+    /** Whether the application has written to the body in the ordinary way. Asked only of a message with an {@link #input}. */
+    boolean isWritten() {
+        return false;
+    }
+
     final void clearStreamed() {
         largeBody = null;
         input = null;

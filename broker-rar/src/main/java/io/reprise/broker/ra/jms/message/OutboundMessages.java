@@ -21,6 +21,13 @@ public final class OutboundMessages {
      * destination is missing or invalid, or if only one of publisher id and sequence is set.
      */
     static Message toStore(MessageFacade facade) {
+        if (facade.input != null && facade.isWritten()) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "message body",
+                    "both " + StreamProperties.INPUT + " and written values",
+                    "one of them");
+        }
         MessageHeaders headers = facade.headers();
         MessageProperties properties = facade.properties();
         MessageBuilder builder = Message.to(topicOf(headers.context, headers.destination()))

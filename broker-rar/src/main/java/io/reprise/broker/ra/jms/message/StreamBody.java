@@ -73,6 +73,11 @@ final class StreamBody extends MessageFacade implements JmsStreamMessageFacade {
     }
 
     @Override
+    boolean isWritten() {
+        return !items().isEmpty();
+    }
+
+    @Override
     public boolean hasBody() {
         return isStreamed() || !items().isEmpty();
     }

@@ -7,14 +7,16 @@ import jakarta.ejb.MessageDriven;
 import jakarta.ejb.MessageDrivenContext;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import jakarta.jms.Message;
 
 /** Reads large messages, and rolls the first delivery of a stream back. */
-@MessageDriven(activationConfig = @ActivationConfigProperty(propertyName = "destinationLookup", propertyValue = "java:/queue/scans"))
+@MessageDriven(
+        activationConfig =
+                @ActivationConfigProperty(propertyName = "destinationLookup", propertyValue = "java:/queue/scans"))
 public class LargeBean implements MessageListener {
     @Resource
     private MessageDrivenContext context;

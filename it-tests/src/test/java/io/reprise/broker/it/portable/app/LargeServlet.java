@@ -6,14 +6,17 @@ import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSDestinationDefinition;
+import jakarta.jms.Queue;
 import jakarta.servlet.annotation.WebServlet;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import jakarta.jms.Queue;
 
 /** Sends a large message. The text is its id, its form and its size in MB, separated by commas. */
 @JMSDestinationDefinition(name = "java:/queue/scans", interfaceName = "jakarta.jms.Queue", destinationName = "Scans")
-@JMSDestinationDefinition(name = "java:/queue/archive", interfaceName = "jakarta.jms.Queue", destinationName = "Archive")
+@JMSDestinationDefinition(
+        name = "java:/queue/archive",
+        interfaceName = "jakarta.jms.Queue",
+        destinationName = "Archive")
 @WebServlet("/send")
 public class LargeServlet extends ScenarioServlet {
     private static final long serialVersionUID = 1L;

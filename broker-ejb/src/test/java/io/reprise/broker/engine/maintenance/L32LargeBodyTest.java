@@ -5,14 +5,6 @@ import static io.reprise.broker.engine.fixture.LargeMessages.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.model.delivery.FlowEnd;
-import io.reprise.broker.model.spi.consumer.ConsumerFlow;
-import io.reprise.broker.model.spi.consumer.ConsumerHandler;
-import io.reprise.broker.model.spi.consumer.CreditReceiver;
-import io.reprise.broker.model.spi.consumer.WaitPolicy;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.atomic.AtomicReference;
 import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.state.OpenUploads;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
@@ -20,6 +12,7 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
@@ -32,10 +25,17 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.WaitPolicy;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,8 +44,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A large body is stored once, for exactly as long as its message is needed [LOG.md L31]. */
-class L31LargeBodyTest {
+/** A large body is stored once, for exactly as long as its message is needed [LOG.md L32]. */
+class L32LargeBodyTest {
     private static final BranchId BRANCH = new BranchId(1, new byte[] {1}, new byte[] {1});
     private static final String DEAD = "#DEAD_MSG_QUEUE";
 
@@ -292,7 +292,8 @@ class L31LargeBodyTest {
             @Override
             public void onEnd(FlowEnd end) {}
         };
-        try (CreditReceiver opened = CreditReceiver.of(broker.spi(), flow, flow.openSession(), ForkJoinPool.commonPool(), handler, WaitPolicy.NONE)) {
+        try (CreditReceiver opened = CreditReceiver.of(
+                broker.spi(), flow, flow.openSession(), ForkJoinPool.commonPool(), handler, WaitPolicy.NONE)) {
             receiver.set(opened);
             opened.addCredit(1);
 
