@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
 import java.time.Duration;
@@ -42,10 +43,11 @@ final class RemoteLink implements RemoteSession {
         return false;
     }
 
-    /** Does nothing: a remote consumer counts as having the message from the moment it is sent. */
+    /** Records nothing: a remote consumer counts as having the message from the moment it is taken. */
     @Override
     public boolean present(Delivery taken) {
-        return true;
+        return !Expiry.hasPassed(
+                taken.expirationMillis(), session.context().clock().millis());
     }
 
     @Override

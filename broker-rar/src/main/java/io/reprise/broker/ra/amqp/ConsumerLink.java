@@ -147,6 +147,11 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
         return token != Delivery.NO_TOKEN;
     }
 
+    @Override
+    boolean releaseIfStale(long token) {
+        return token != Delivery.NO_TOKEN && !receiver().present(token) && releaseUnsent(token);
+    }
+
     private void onDisposition(OutgoingDelivery transfer) {
         Long token = transfer.getLinkedResource();
         DeliveryState state = transfer.getRemoteState();

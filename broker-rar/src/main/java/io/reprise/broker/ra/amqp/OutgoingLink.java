@@ -52,6 +52,11 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
         return false;
     }
 
+    /** Releases a message that has expired or was removed while it waited here, and returns whether it did. */
+    boolean releaseIfStale(long token) {
+        return false;
+    }
+
     final void open(Source source, boolean presettled) {
         Terminus target = proton.getRemoteTarget();
         proton.setSource(source)
@@ -111,7 +116,11 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
         }
         // Check the credit too, because protonj2 still reports a drained link as sendable.
         while (!queue.isEmpty() && proton.getCredit() > 0 && proton.isSendable()) {
-            transfer(queue.element());
+            if (proton.current() == null && releaseIfStale(queue.element().token())) {
+                dequeue();
+            } else {
+                transfer(queue.element());
+            }
         }
         while (!queue.isEmpty()
                 && proton.getCredit() <= 0

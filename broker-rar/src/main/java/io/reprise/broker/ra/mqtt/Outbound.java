@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveTap;
@@ -126,10 +125,12 @@ final class Outbound {
         List<Subscription> matching = matching(pending);
         MessageRef ref = MessageRef.of(pending);
         OptionalInt resumedQos = transmitter.resumedQos(ref);
-        boolean replayed = delivery.replay() != 0;
         // A message can expire while it waits behind retained messages [MQTT-3.3.2-5].
-        boolean expired = Expiry.hasPassed(delivery.expirationMillis(), context.nowMillis());
-        OutgoingPublish publish = (expired || matching.isEmpty()) && resumedQos.isEmpty()
+        if (resumedQos.isEmpty() && pending.releaseIfStale()) {
+            return true;
+        }
+        boolean replayed = delivery.replay() != 0;
+        OutgoingPublish publish = matching.isEmpty() && resumedQos.isEmpty()
                 ? null
                 : prepare(
                         message,

@@ -82,6 +82,15 @@ final class Sources {
             source.unsettledCount--;
         }
 
+        /** Returns the message to its queue if it has expired or was removed while it waited, and returns whether it did. */
+        boolean releaseIfStale() {
+            boolean stale = !source.receiver.present(delivery.token());
+            if (stale) {
+                release();
+            }
+            return stale;
+        }
+
         private void release() {
             source.receiver.settle(delivery.token(), Outcome.RELEASE);
             source.unsettledCount--;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.spi.wire.CloseReason;
+import io.reprise.broker.ra.jms.RepriseQueue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -191,6 +192,26 @@ class LinkProtocolTest extends AmqpFixture {
                 .send(RawPeer.credit(1).setHandle(1));
 
         assertThat(peer.expect(Transfer.class).getHandle()).isZero();
+    }
+
+    @Test
+    void aMessageThatExpiresBehindAClosedSessionWindowIsNotSent() throws IOException {
+        createQueue("offers", Map.of("respectTtlEnabled", true));
+        RawPeer peer = socket().open(new Open())
+                .begin(0)
+                .send(RawPeer.consumerAttach("offers"))
+                .send(RawPeer.credit(1).setIncomingWindow(0));
+        peer.expect(Attach.class);
+        var sender = local().createProducer();
+        sender.setTimeToLive(500).send(new RepriseQueue("offers"), "brief");
+        long expiredMillis = System.currentTimeMillis() + 500;
+        sender.setTimeToLive(0).send(new RepriseQueue("offers"), "lasting");
+        until(() -> System.currentTimeMillis() > expiredMillis);
+
+        peer.send(RawPeer.credit(1)).expect(Transfer.class);
+
+        assertThat(peer.payload()).asString().contains("lasting");
+        awaitDepth(DEAD, 1);
     }
 
     @Test

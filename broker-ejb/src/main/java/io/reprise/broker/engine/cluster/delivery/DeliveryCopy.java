@@ -4,6 +4,7 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -12,15 +13,19 @@ import io.reprise.broker.model.spi.consumer.AnnotatedDelivery;
 
 /** A delivery at the consumer's node. The VPN's owner identifies it by its handle, and this JVM by its token. Immutable. */
 final class DeliveryCopy extends MessageCopy implements LinkedDelivery, AnnotatedDelivery {
+    private static final long CLOCK_GRACE_MILLIS = 100;
+
     private final LinkedSession session;
     private final long token;
     private final long handle;
     private final int replay;
     private final boolean doubted;
     private final byte[] annotations;
+    private final long arrivedMillis;
 
-    DeliveryCopy(LinkedSession session, long token, WireReader in) {
+    DeliveryCopy(LinkedSession session, long token, WireReader in, long arrivedMillis) {
         super(in, session.owner.link());
+        this.arrivedMillis = arrivedMillis;
         this.session = session;
         this.token = token;
         handle = in.readVarLong();
@@ -37,6 +42,7 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery, Annotate
         replay = original.replay;
         doubted = original.doubted;
         annotations = original.annotations;
+        arrivedMillis = original.arrivedMillis;
     }
 
     static WireWriter writeDelivery(WireWriter out, Delivery delivery) {
@@ -114,5 +120,14 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery, Annotate
      */
     boolean needsDeliveryMark() {
         return redelivered() || doubted;
+    }
+
+    /**
+     * Whether the message has expired since the owner sent it. If this node's clock is ahead, it may look expired on
+     * arrival. The owner's judgement then holds for a moment, or the two nodes would pass the message back and forth.
+     */
+    boolean hasExpired(long nowMillis) {
+        return Expiry.hasPassed(expirationMillis(), nowMillis)
+                && (expirationMillis() > arrivedMillis || nowMillis - arrivedMillis > CLOCK_GRACE_MILLIS);
     }
 }

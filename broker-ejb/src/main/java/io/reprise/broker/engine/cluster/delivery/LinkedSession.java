@@ -2,7 +2,6 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.delivery.SessionInbox.Arrival;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -10,6 +9,7 @@ import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryUse;
+import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -130,21 +130,19 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     /** Requests up to the given number of messages, and returns the first. Interrupts are restored afterwards. */
     private @Nullable Delivery poll(int messages) {
         boolean continued = isPollContinued();
-        boolean interrupted = false;
-        while (!isEnded() && inbox.isEmpty()) {
-            requestMessages(Request.POLL, messages);
-            try {
-                wait();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        long previousToken = latestToken;
+        Uninterruptibly.awaitCondition(this, () -> hasAnswerElseRequest(messages), Long.MAX_VALUE);
         Delivery next = next();
-        // An empty answer to an earlier poll does not prove that no message is available now.
-        return next == null && continued && !isEnded() ? poll(messages) : next;
+        // Neither an expired message nor an empty answer to an earlier poll proves that no message is available now.
+        return next == null && (continued || latestToken != previousToken) && !isEnded() ? poll(messages) : next;
+    }
+
+    private boolean hasAnswerElseRequest(int messages) {
+        if (isEnded() || !inbox.isEmpty()) {
+            return true;
+        }
+        requestMessages(Request.POLL, messages);
+        return false;
     }
 
     @Override
@@ -191,7 +189,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     }
 
     private @Nullable Delivery next() {
-        boolean leftOver = isPollContinued();
+
         Arrival arrival = isEnded() ? null : inbox.poll();
         lastNotice = arrival == null ? null : arrival.notice();
         if (arrival == null) {
@@ -208,11 +206,11 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
             renewWait();
             return null;
         }
-        DeliveryCopy delivery = new DeliveryCopy(this, owner.nextToken(), arrival.frame());
+        DeliveryCopy delivery = new DeliveryCopy(this, owner.nextToken(), arrival.frame(), arrival.arrivedMillis());
         latestToken = delivery.token();
         unsettled.put(latestToken, delivery.withoutContent());
-        // A message that was fetched for a batch can expire while the consumer processes those before it.
-        if (leftOver && Expiry.hasPassed(delivery.expirationMillis(), owner.clock.millis())) {
+        // The owner dead-letters a message that has expired in the inbox.
+        if (delivery.hasExpired(owner.clock.millis())) {
             apply(delivery, DeliveryAction.RELEASE);
             return null;
         }
@@ -267,7 +265,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         synchronized (this) {
             DeliveryCopy own = unsettled.get(taken.token());
             if (remote || own == null || isEnded() || !owner.link().isOpen()) {
-                return remote && own != null;
+                return remote && own != null && !own.hasExpired(owner.clock.millis());
             }
             command = how.to(own.handle());
             if (!own.needsDeliveryMark()) {

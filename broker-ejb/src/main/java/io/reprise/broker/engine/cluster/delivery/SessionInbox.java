@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionInbox {
 
     /** The frame is decoded by the consumer's thread. */
-    record Arrival(Notice notice, WireReader frame) {
+    record Arrival(Notice notice, WireReader frame, long arrivedMillis) {
 
         BrokerException failure() {
             return new BrokerException(Codecs.ERROR.read(frame), frame.readString());
@@ -49,7 +49,7 @@ final class SessionInbox {
         if (frame.readVarLong() != generation) {
             return false;
         }
-        arrivals.add(new Arrival(notice, frame));
+        arrivals.add(new Arrival(notice, frame, owner.clock.millis()));
         resize(frame.remaining());
         return true;
     }

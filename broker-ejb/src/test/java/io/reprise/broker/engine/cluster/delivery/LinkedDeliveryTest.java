@@ -27,10 +27,15 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
@@ -43,7 +48,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Consumers on {@code node1}, while {@code node0} owns the VPN. A link is the connection between the two nodes. */
 class LinkedDeliveryTest {
     private static final Duration WAIT = Duration.ofSeconds(30);
-    private final InMemoryCluster cluster = InMemoryCluster.start(2);
+    private static final int TTL_MILLIS = 60_000;
+    private volatile long skippedMillis;
+    private final InMemoryCluster cluster =
+            InMemoryCluster.start(2, settings -> settings, new InMemoryCluster.Environment() {
+                @Override
+                public InstantSource clock() {
+                    return () -> InstantSource.system().instant().plusMillis(skippedMillis);
+                }
+            });
     private final MessageVpn owner = cluster.node(0).vpn();
     private final MessageVpn linked = cluster.node(1).vpn();
 
@@ -93,6 +106,11 @@ class LinkedDeliveryTest {
                 .map(stored ->
                         new String(stored.message().body(), StandardCharsets.UTF_8) + ":" + stored.deliveryCount())
                 .toList();
+    }
+
+    /** The answer that reports the last message in flight follows the earlier ones over the link. */
+    private void awaitAllButLastFetched(int messages) {
+        soon().until(() -> inFlight() == messages);
     }
 
     private long inFlight() {
@@ -208,19 +226,58 @@ class LinkedDeliveryTest {
 
     @Test
     void aMessageThatExpiresAfterItWasFetchedForABatchIsNotDelivered() {
-        Message brief = Message.to(TopicName.of("q")).text("d").ttlMillis(1_000).build();
+        WorkUnit unit = new WorkUnit()
+                .publish(TestVpn.message("q", "d"))
+                .publish(TestVpn.message("q", "e"))
+                .publish(Message.to(TopicName.of("q"))
+                        .text("f")
+                        .ttlMillis(TTL_MILLIS)
+                        .build())
+                .publish(TestVpn.message("q", "g"));
+        owner.commit(unit).orThrow();
         DeliverySession session = bind(linked).openSession();
-        owner.commit(WorkUnit.publishing(brief)).orThrow();
-        long expiredMillis = System.currentTimeMillis() + brief.ttlMillis();
-        owner.commit(WorkUnit.publishing(TestVpn.message("q", "e"))).orThrow();
         session.takeAhead();
-        Delivery first = requireNonNull(session.takeNow());
-        session.beginBatch(first);
-        Delivery third = requireNonNull(session.extendBatch(requireNonNull(session.extendBatch(first))));
+        Delivery last = requireNonNull(session.takeNow());
+        session.beginBatch(last);
+        for (int size = 1; size < 5; size++) {
+            last = requireNonNull(session.extendBatch(last));
+        }
+        awaitAllButLastFetched(7);
 
-        soon().until(() -> System.currentTimeMillis() > expiredMillis);
+        skippedMillis = TTL_MILLIS;
 
-        assertThat(describe(requireNonNull(session.extendBatch(third)))).isEqualTo("e:1");
+        assertThat(describe(requireNonNull(session.extendBatch(last)))).isEqualTo("g:1");
+        soon().until(() -> backlog("#DEAD_MSG_QUEUE").equals(List.of("f:1")));
+    }
+
+    @Test
+    void aMessageThatExpiresWhileARemoteConsumerIsStalledIsNotDelivered() {
+        Message brief =
+                Message.to(TopicName.of("q")).text("d").ttlMillis(TTL_MILLIS).build();
+        owner.commit(WorkUnit.publishing(brief).publish(TestVpn.message("q", "e")))
+                .orThrow();
+        Queue<Runnable> stalled = new ConcurrentLinkedQueue<>();
+        List<String> received = new ArrayList<>();
+        linked.openRemoteConnection(stalled::add)
+                .attach(bind(linked), new DeliveryHandler() {
+                    @Override
+                    public void onDelivery(Delivery delivery) {
+                        received.add(describe(delivery));
+                    }
+
+                    @Override
+                    public void onEnd(FlowEnd end) {}
+                })
+                .addCredit(5);
+        awaitAllButLastFetched(5);
+
+        skippedMillis = TTL_MILLIS;
+        soon().pollInSameThread().until(() -> {
+            Optional.ofNullable(stalled.poll()).ifPresent(Runnable::run);
+            return received.contains("e:1");
+        });
+
+        assertThat(received).containsExactly("a:1", "b:1", "c:1", "e:1");
         soon().until(() -> backlog("#DEAD_MSG_QUEUE").equals(List.of("d:1")));
     }
 

@@ -8,8 +8,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiver of a consumer in another process: an AMQP link or an MQTT session. Its deliveries follow the rules of {@link RemoteSession},
- * so {@link #present} is not used.
+ * The receiver of a consumer in another process: an AMQP link or an MQTT session. Its deliveries follow the rules of {@link RemoteSession}.
  */
 public final class NetworkReceiver extends CreditReceiver {
 
@@ -67,6 +66,15 @@ public final class NetworkReceiver extends CreditReceiver {
         if (remote == null) {
             session.present(delivery);
         }
+    }
+
+    /**
+     * Returns whether a delivery that has waited in the protocol's buffer may still be written. Call it just before the
+     * first byte, and release the delivery if it has expired or was removed. Records nothing, and does not block.
+     */
+    @Override
+    public boolean present(long token) {
+        return remote == null || super.present(token);
     }
 
     /** A consumer that has credit gets a released message again at once, so repeated releases are delayed. */
