@@ -247,7 +247,7 @@ public final class EngineVpn implements VpnSpi {
             return message -> true;
         }
         Selector compiled = Selector.compile(selector);
-        return message -> compiled.matches(message, 1);
+        return compiled::matchesLive;
     }
 
     @Override

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 record MessageFields(
         Message message, int deliveryCount, @Nullable DeadLetter deadLetter) implements Expression.Fields {
+    static final String DELIVERY_MODE = "JMS_Reprise_DeliveryMode";
+
     @Override
     public @Nullable Object value(String name) {
         return name.startsWith("JMS")
@@ -31,8 +33,7 @@ record MessageFields(
             case "JMSCorrelationID" -> message.correlationId();
             case "JMSType" -> message.type();
             case "JMSXDeliveryCount" -> deliveryCount;
-            case "JMS_Reprise_DeliveryMode" ->
-                message.deliveryMode().onEndpoint().name();
+            case DELIVERY_MODE -> message.deliveryMode().onEndpoint().name();
             case "JMS_Reprise_Retained" -> message.retained() ? true : null;
             case "JMS_Reprise_Origin" -> message.origin();
             case "JMS_Reprise_Closure" -> message.closure();

@@ -41,8 +41,20 @@ public final class Selector {
 
     /** Like {@link #matches(Message, int)}; {@code deadLetter} is null unless the message is one. */
     public boolean matches(Message message, int deliveryCount, @Nullable DeadLetter deadLetter) {
+        return matches(new MessageFields(message, deliveryCount, deadLetter));
+    }
+
+    /** Returns whether a message matches for a subscriber without an endpoint, where a direct message stays direct. */
+    public boolean matchesLive(Message message) {
+        MessageFields fields = new MessageFields(message, 1, null);
+        return matches(name -> name.equals(MessageFields.DELIVERY_MODE)
+                ? message.deliveryMode().name()
+                : fields.value(name));
+    }
+
+    private boolean matches(Expression.Fields fields) {
         try {
-            return Boolean.TRUE.equals(expression.evaluate(new MessageFields(message, deliveryCount, deadLetter)));
+            return Boolean.TRUE.equals(expression.evaluate(fields));
         } catch (StackOverflowError e) {
             return false;
         }

@@ -8,6 +8,7 @@ import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -35,7 +36,7 @@ public final class LiveFlow implements ConsumerFlow {
     private final VpnSpi vpn;
     private final InstantSource clock;
     private final LiveRequest initialRequest;
-    private final Predicate<Message> selectorMatches;
+    private final @Nullable Predicate<Message> selectorMatches;
     private final ResumePosition resumePosition;
     private final PositionTracker tracker;
     /** Lets one thread poll at a time, and guards the polling state below. */
@@ -68,7 +69,7 @@ public final class LiveFlow implements ConsumerFlow {
         this.clock = clock;
         this.vpn = vpn;
         this.initialRequest = initialRequest;
-        this.selectorMatches = vpn.selector(selector);
+        this.selectorMatches = selector.isBlank() ? null : vpn.selector(selector);
         this.resumePosition = resumePosition;
         this.tracker = new PositionTracker(resumePosition);
         this.subscription = subscribe();
@@ -183,7 +184,7 @@ public final class LiveFlow implements ConsumerFlow {
         if (event instanceof LiveEvent.Received received) {
             discarded += received.discardedBefore();
             PositionTracker.TrackedEvent trackedEvent = track(received.covers());
-            if (selectorMatches.test(received.message().message())) {
+            if (selects(received.message().message())) {
                 LiveDelivery delivery =
                         new LiveDelivery(++lastDeliveryNumber, received, discarded, recoveryComplete, trackedEvent);
                 discarded = 0;
@@ -197,6 +198,11 @@ public final class LiveFlow implements ConsumerFlow {
             tracker.markDone(track(OptionalLong.of(begun.covers())));
         }
         return null;
+    }
+
+    /** The selector sees the delivery mode that the subscriber sees, which is direct however the message was published. */
+    private boolean selects(Message message) {
+        return selectorMatches == null || selectorMatches.test(message.withDeliveryMode(DeliveryMode.DIRECT));
     }
 
     private PositionTracker.TrackedEvent track(OptionalLong throughMsgId) {

@@ -145,4 +145,20 @@ class RemoteTopicTest extends AmqpFixture {
 
         assertThat(consumer.receiveNoWait()).isNull();
     }
+
+    @Test
+    void theSelectorOfALiveSubscriberSeesTheDeliveryModeThatTheMessageShows() throws JMSException {
+        String selector = "JMSDeliveryMode = 'NON_PERSISTENT' AND JMS_Reprise_DeliveryMode = 'DIRECT'";
+        JMSContext local = local();
+        List<JMSConsumer> consumers = List.of(
+                context().createConsumer(new JmsTopic("prices?topicDelivery=direct"), selector),
+                local.createConsumer(local.createTopic("prices?topicDelivery=direct"), selector));
+
+        local.createProducer().send(local.createTopic("prices"), "42");
+
+        for (JMSConsumer consumer : consumers) {
+            assertThat(consumer.receive(WAIT_MILLIS).getJMSDeliveryMode())
+                    .isEqualTo(jakarta.jms.DeliveryMode.NON_PERSISTENT);
+        }
+    }
 }

@@ -10,6 +10,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.TypedValues;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.ra.jms.message.InboundMessages;
+import io.reprise.broker.ra.live.LiveDelivery;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class AmqpEncoder {
     private void writeHeader(int priority, long nowMillis) {
         boolean doubted = stored instanceof Delivery delivery && delivery.doubted();
         Header header = new Header()
-                .setDurable(message.deliveryMode() == DeliveryMode.PERSISTENT)
+                .setDurable(message.deliveryMode() == DeliveryMode.PERSISTENT && !(stored instanceof LiveDelivery))
                 .setPriority((byte) priority)
                 .setDeliveryCount(stored.deliveryCount() - (doubted ? 0L : 1L) + modifications.uncountedFailures());
         long ttlMillis = stored.expirationMillis() > 0 ? Math.max(1, stored.expirationMillis() - nowMillis) : 0;
