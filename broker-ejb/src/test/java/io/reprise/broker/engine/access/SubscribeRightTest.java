@@ -15,6 +15,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.DefaultAction;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
+import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
@@ -27,6 +28,7 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.object.ObjectKind;
@@ -41,6 +43,7 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -144,6 +147,26 @@ public class SubscribeRightTest {
         await().until(() -> bound.endReason().contains("a/>"));
         broker.routing().unsubscribe(caller, "s");
         assertThat(bob.endpoints().endpoint(TOPIC_ENDPOINT, "s")).isEmpty();
+    }
+
+    @Test
+    void changingTheTopicOfADurableSubscriptionNeedsTheDeletePermission() {
+        EndpointSettings settings = EndpointSettings.clientCreated(TOPIC_ENDPOINT)
+                .with(Map.of("owner", "alice", "permission", "modify-topic"));
+        VpnAdministration administration = engine.administration();
+        administration.createEndpoint(TOPIC_ENDPOINT, "s", settings, List.of(TopicFilter.of("news")));
+        Acl.publish(bob, "news").orThrow();
+        DurableSubscription changed =
+                new DurableSubscription("s", TopicFilter.of("sport"), "", DurableSubscription.Sharing.ANY, true);
+
+        assertDenied(() -> broker.routing().subscribe(caller, changed));
+        assertThat(administration.endpointStatistics(TOPIC_ENDPOINT, "s").spooledMsgCount())
+                .isEqualTo(1);
+
+        administration.changeEndpoint(TOPIC_ENDPOINT, "s", settings.with(Map.of("permission", "delete")), -1);
+        broker.routing().subscribe(caller, changed);
+        assertThat(administration.endpoint(TOPIC_ENDPOINT, "s").orElseThrow().subscriptions())
+                .containsExactly(changed.topic());
     }
 
     @Test

@@ -28,6 +28,7 @@ final class EndpointBinding {
     private final ResumePosition livePosition;
     private volatile ResolvedDestination destination;
     private volatile @Nullable TemporaryEndpoint temporaryEndpoint;
+    private volatile @Nullable ResolvedDestination lastBound;
 
     /** Administrators see {@code clientName} on the endpoint. A subscriber without a queue resumes at {@code livePosition}. */
     EndpointBinding(
@@ -67,10 +68,12 @@ final class EndpointBinding {
                 new EndpointSetup(broker, caller, queues, destination, settings)
                         .bind(
                                 clientName,
+                                lastBound != null && destination.isSameAs(lastBound),
                                 settings.endpoint().deadMessageQueue().map(name -> deadMessageQueue(queues, name)));
             case TEMPORARY, SHARED_TEMPORARY -> bindTemporary(broker, caller);
             case LIVE -> bindLive(vpn);
         };
+        lastBound = destination;
         try {
             settings.flow().replay().ifPresent(options -> replay.request(options, flow));
             return flow;

@@ -52,10 +52,12 @@ final class EndpointSetup {
     /**
      * Throws if the endpoint is missing and may not be created, conflicts with the settings, or is at its consumer
      * limit.
+     *
+     * @param resuming whether this activation was bound to the destination before
      */
-    ConsumerFlow bind(String clientName, Optional<String> deadMessageQueue) {
+    ConsumerFlow bind(String clientName, boolean resuming, Optional<String> deadMessageQueue) {
         boolean queue = destination.kind() == EndpointKind.QUEUE;
-        String name = queue ? ensureQueue() : ensureSubscription();
+        String name = queue ? ensureQueue() : ensureSubscription(resuming);
         Optional<EndpointView> endpoint = find(name);
         endpoint.ifPresent(view -> configure(view, clientName, deadMessageQueue));
         boolean limited =
@@ -109,14 +111,35 @@ final class EndpointSetup {
         }
     }
 
-    private String ensureSubscription() {
+    private String ensureSubscription(boolean resuming) {
         String name = destination.endpointName();
-        find(name).ifPresent(this::refuseGuessedTopicChange);
+        Optional<EndpointView> existing =
+                find(name).filter(view -> !view.subscriptions().isEmpty());
+        if (resuming && existing.isPresent()) {
+            requireUnchanged(existing.get());
+            return name;
+        }
+        existing.ifPresent(this::refuseGuessedTopicChange);
         Sharing sharing = settings.subscription().shared() ? Sharing.SHARED : Sharing.ANY;
         DurableSubscription wanted = new DurableSubscription(
                 name, destination.topic(), settings.flow().selector(), sharing, destination.declared());
         broker.routing().subscribe(caller, wanted);
         return name;
+    }
+
+    /**
+     * Beans share their client id across nodes, so no reservation protects a subscription from them. Only an activation's
+     * first bind may therefore recreate it: after a pause or failover, it may hold the messages of a newer deployment.
+     */
+    private void requireUnchanged(EndpointView existing) {
+        if (!existing.subscriptions().equals(destination.subscriptions())
+                || !existing.settings().selector().equals(settings.flow().selector())) {
+            throw new BrokerException(
+                    ErrorCode.NOT_ALLOWED,
+                    "Subscription '" + existing.name() + "' was changed to topic " + existing.subscriptions()
+                            + " with selector '" + existing.settings().selector()
+                            + "' since this bean last used it. Redeploy the bean, or delete the subscription");
+        }
     }
 
     /** Refuses to change the subscription's topic to one guessed from an unbound JNDI name, because a change deletes its messages. */
@@ -125,7 +148,7 @@ final class EndpointSetup {
         boolean unboundJndiName =
                 destination.guessed() && (configuredName.contains("/") || configuredName.startsWith("java:"));
         List<TopicFilter> topics = existing.subscriptions();
-        if (unboundJndiName && !topics.isEmpty() && !topics.equals(destination.subscriptions())) {
+        if (unboundJndiName && !topics.equals(destination.subscriptions())) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,
                     "Nothing is bound to '" + configuredName + "', so the subscription keeps its topic " + topics

@@ -58,13 +58,24 @@ public final class ClientIds {
         return reservation::free;
     }
 
-    /** Changes a client's durable subscription. In a cluster, a connection that has lost its reserved id is refused. Blocks. */
+    /**
+     * Changes a client's durable subscription. In a cluster, a connection that has lost its reserved id is refused. Beans
+     * and pooled connections reserve none, because they share an id by design, also across nodes. Blocks.
+     */
     public void change(String vpnName, String clientId, QueueChange change) {
         Reservation reservation = inUse.get(new Key(vpnName, clientId));
         if (reservation == null || broker.coordination().isEmpty()) {
             change.applyTo(broker.routing());
         } else {
             reservation.change(change);
+        }
+    }
+
+    /** Throws {@code ALREADY_EXISTS} if the id was reserved here, and another node's connection has taken it. Blocks. */
+    void requireNotDisplaced(String vpnName, String clientId) {
+        Reservation reservation = inUse.get(new Key(vpnName, clientId));
+        if (reservation != null && broker.coordination().isPresent()) {
+            var unused = reservation.requireLock();
         }
     }
 
@@ -102,13 +113,17 @@ public final class ClientIds {
         }
 
         synchronized void change(QueueChange change) {
+            requireLock().change(change);
+        }
+
+        synchronized LockSpi requireLock() {
             // Waits out a failover, because a change under a lock is not passed on to the next owner.
             var unused = broker.coordination().orElseThrow().term(key.vpnName());
             LockSpi held = heldLock();
             if (held == null) {
                 throw new BrokerException(ErrorCode.ALREADY_EXISTS, key.conflictMessage());
             }
-            held.change(change);
+            return held;
         }
 
         private synchronized void renew() {

@@ -49,10 +49,24 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
     ConsumerFlow openRebinding(ConsumerRequest request) {
         return broker.coordination().isEmpty() || request.destination().live().isPresent()
                 ? open(request)
-                : new RebindingFlow(
-                        open(request),
-                        () -> request.durable() ? resumeDurable(request) : open(request),
-                        new OwnerRetry(broker, caller.vpnName()));
+                : new RebindingFlow(open(request), () -> rebind(request), new OwnerRetry(broker, caller.vpnName()));
+    }
+
+    /**
+     * A named subscription belongs to the connection that has the client id. The id is checked after the bind, so that
+     * the flow cannot outlast the reservation that was checked. No message is taken before that.
+     */
+    private ConsumerFlow rebind(ConsumerRequest request) {
+        ConsumerFlow flow = request.durable() ? resumeDurable(request) : open(request);
+        try {
+            if (!request.subscription().isEmpty()) {
+                ClientIds.of(broker).requireNotDisplaced(caller.vpnName(), request.clientName());
+            }
+            return flow;
+        } catch (RuntimeException e) {
+            flow.close();
+            throw e;
+        }
     }
 
     /** Never recreates the subscription: another connection may have changed it meanwhile, and would lose its messages. */

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.AlarmCode;
@@ -163,6 +164,32 @@ class BeanSettingsTest {
         assertThat(requireNonNull(vpn.topicEndpoint("s")).view().subscriptions())
                 .containsExactly(TopicFilter.of(topic));
         assertThat(bean.calls()).filteredOn("onMessage"::equals).hasSize(delivered);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sport, ''", "news, JMSPriority > 0"})
+    void aBeanThatBindsAgainKeepsASubscriptionThatWasChangedMeanwhile(String topic, String selector) throws Exception {
+        deploy("destination=news" + DURABLE);
+        vpn.reopen();
+        broker.spi()
+                .routing()
+                .subscribe(
+                        Caller.management("default"),
+                        new DurableSubscription(
+                                "s", TopicFilter.of(topic), selector, DurableSubscription.Sharing.ANY, true));
+        publish(topic);
+
+        executor.elapseDelays();
+        executor.runAll();
+
+        assertThat(requireNonNull(vpn.topicEndpoint("s")).readyCount()).isEqualTo(1);
+        assertThat(states()).containsExactly(ActivationState.WAITING);
+        assertThat(alarms.list("default")).anyMatch(alarm -> alarm.detail().contains("was changed"));
+
+        broker.spi().routing().unsubscribe(Caller.management("default"), "s");
+        executor.elapseDelays();
+        executor.runAll();
+        assertThat(states()).containsExactly(ActivationState.RUNNING);
     }
 
     @Test

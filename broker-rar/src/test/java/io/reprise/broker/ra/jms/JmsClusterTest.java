@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsConnectionFactory;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients in the server and stock Qpid JMS clients, on two nodes. */
 class JmsClusterTest {
@@ -147,6 +149,26 @@ class JmsClusterTest {
                 .hasStackTraceContaining("was changed or deleted"));
         assertThat(text(successor.createDurableConsumer(topic, "all", newSelector, false)))
                 .isEqualTo("kept");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aConsumerWhoseClientIdWasTakenDoesNotBindAgain(boolean durable) {
+        Topic topic = new RepriseTopic("news");
+        Function<JMSContext, JMSConsumer> subscribe = context -> durable
+                ? context.createSharedDurableConsumer(topic, "all")
+                : context.createSharedConsumer(topic, "all");
+        JMSConsumer stale = subscribe.apply(connect(inServer(1), "id"));
+        nodes.node(1).cut();
+        JMSContext successor = soon().ignoreException(InvalidClientIDRuntimeException.class)
+                .until(() -> connect(inServer(0), "id"), context -> true);
+        JMSConsumer current = subscribe.apply(successor);
+        successor.createProducer().send(topic, "kept");
+
+        nodes.heal(1);
+
+        soon().untilAsserted(() -> assertThatThrownBy(stale::receiveNoWait).hasStackTraceContaining("'id' is in use"));
+        assertThat(text(current)).isEqualTo("kept");
     }
 
     @Test
