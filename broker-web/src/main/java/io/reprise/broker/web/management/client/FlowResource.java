@@ -23,6 +23,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The flows (bound consumers) of an endpoint, which SEMP calls {@code txFlows}. Times are Unix seconds. */
 @Path("SEMP/v2")
@@ -31,6 +32,8 @@ public final class FlowResource extends EngineResource {
     private static final String SEGMENT = "txFlows";
     private static final String COLLECTION =
             "monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}/" + SEGMENT;
+    private static final Function<EndpointCollection, AttributeTable<FlowView>> ATTRIBUTES =
+            EndpointCollection.precomputed(FlowResource::attributes);
 
     @GET
     @Path(COLLECTION)
@@ -75,11 +78,11 @@ public final class FlowResource extends EngineResource {
     }
 
     public static Columns columns(EndpointCollection collection) {
-        return attributes(collection).columns();
+        return ATTRIBUTES.apply(collection).columns();
     }
 
     private static Row row(EndpointCall call, FlowView flow) {
-        Map<String, Object> attributes = attributes(call.collection()).read(flow, call.vpn(), call.name());
+        Map<String, Object> attributes = ATTRIBUTES.apply(call.collection()).read(flow, call.vpn(), call.name());
         String id = Long.toString(flow.id());
 
         String uri = call.semp()

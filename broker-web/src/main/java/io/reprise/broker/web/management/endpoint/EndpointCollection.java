@@ -7,6 +7,7 @@ import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.semp.Columns;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The management API's names for a kind of endpoint: its path segment and its name attribute. */
 public enum EndpointCollection {
@@ -26,6 +27,13 @@ public enum EndpointCollection {
     /** Returns the collection for a path segment that has already matched the resource's pattern. */
     static EndpointCollection ofSegment(String segment) {
         return segment.equals(QUEUES.segment) ? QUEUES : TOPIC_ENDPOINTS;
+    }
+
+    /** Creates a value for each collection. */
+    public static <T> Function<EndpointCollection, T> precomputed(Function<EndpointCollection, T> create) {
+        T queues = create.apply(QUEUES);
+        T topicEndpoints = create.apply(TOPIC_ENDPOINTS);
+        return collection -> collection == QUEUES ? queues : topicEndpoints;
     }
 
     public String segment() {

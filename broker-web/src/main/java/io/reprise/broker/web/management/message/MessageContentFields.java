@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class MessageContentFields {
     private static final int PREVIEW_BYTES = 256;
 
+    private static final AttributeTable<Message> HEADERS = headers();
+    private static final AttributeTable<Message> WITH_PREVIEW =
+            headers().text("payloadPreview", MessageContentFields::preview);
+
     private MessageContentFields() {}
 
     public static Columns addTo(Columns columns, boolean showsPayloads) {
@@ -38,7 +42,11 @@ public final class MessageContentFields {
     }
 
     private static AttributeTable<Message> attributes(boolean showsPayloads) {
-        AttributeTable<Message> table = new AttributeTable<Message>()
+        return showsPayloads ? WITH_PREVIEW : HEADERS;
+    }
+
+    private static AttributeTable<Message> headers() {
+        return new AttributeTable<Message>()
                 .text("messageId", message -> text(message.messageId()))
                 .text("correlationId", message -> text(message.correlationId()))
                 .text("type", message -> text(message.type()))
@@ -47,7 +55,6 @@ public final class MessageContentFields {
                 .add("properties", Map.class, message -> BodyJson.map(message.properties()))
                 .text("bodyKind", BodyJson::kind)
                 .number("payloadSize", Message::bodyLength);
-        return showsPayloads ? table.text("payloadPreview", MessageContentFields::preview) : table;
     }
 
     private static String text(@Nullable Object value) {

@@ -14,6 +14,13 @@ import java.util.function.Function;
 
 /** Converts messages to API rows. Times are Unix seconds. Exception details need permission to see payloads. */
 public final class MessageRows {
+    private static final Function<EndpointCollection, AttributeTable<MessageView>> METADATA =
+            EndpointCollection.precomputed(MessageRows::metadata);
+    private static final Function<EndpointCollection, AttributeTable<MessageView>> WITH_FAILURES =
+            EndpointCollection.precomputed(collection -> metadata(collection)
+                    .text("lastExceptionClass", ofLastFailure(DeliveryFailure::exceptionClass))
+                    .text("lastExceptionMessage", ofLastFailure(DeliveryFailure::message)));
+
     private MessageRows() {}
 
     public static Columns columns(EndpointCollection collection, boolean showsPayloads) {
@@ -21,8 +28,11 @@ public final class MessageRows {
     }
 
     private static AttributeTable<MessageView> attributes(EndpointCollection collection, boolean showsPayloads) {
-        AttributeTable<MessageView> table = new AttributeTable<MessageView>(
-                        VpnCall.VPN_NAME, collection.nameAttribute())
+        return (showsPayloads ? WITH_FAILURES : METADATA).apply(collection);
+    }
+
+    private static AttributeTable<MessageView> metadata(EndpointCollection collection) {
+        return new AttributeTable<MessageView>(VpnCall.VPN_NAME, collection.nameAttribute())
                 .number("msgId", MessageView::msgId)
                 .text(
                         "replicationGroupMsgId",
@@ -41,10 +51,6 @@ public final class MessageRows {
                 .text("deathEndpointName", ofDeadLetter(DeadLetter::endpointName, ""))
                 .add("deathTime", Long.class, ofDeadLetter(death -> death.timeMillis() / 1_000, 0L))
                 .add("deathCount", Long.class, ofDeadLetter(death -> (long) death.deliveryCount(), 0L));
-        return showsPayloads
-                ? table.text("lastExceptionClass", ofLastFailure(DeliveryFailure::exceptionClass))
-                        .text("lastExceptionMessage", ofLastFailure(DeliveryFailure::message))
-                : table;
     }
 
     private static <V> Function<MessageView, V> ofDeadLetter(Function<DeadLetter, V> reader, V ifNotDead) {

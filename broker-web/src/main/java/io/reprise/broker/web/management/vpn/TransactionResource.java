@@ -33,9 +33,20 @@ import java.util.List;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class TransactionResource extends EngineResource {
-    public static final Columns COLUMNS = attributes(0).columns();
+    private static final AttributeTable<Observed> ATTRIBUTES = new AttributeTable<Observed>(VpnCall.VPN_NAME)
+            .text("xid", seen -> seen.branch().xid().toString())
+            .text("state", seen -> seen.branch().state().text())
+            .text("node", seen -> seen.branch().node())
+            .number("preparedTime", seen -> seen.branch().preparedTimeMillis() / 1_000)
+            .number("ageSeconds", seen -> ageSeconds(seen.branch().preparedTimeMillis(), seen.nowMillis()))
+            .number("publishedMsgCount", seen -> seen.branch().publishedMsgs())
+            .number("consumedMsgCount", seen -> seen.branch().consumedMsgs());
+
+    public static final Columns COLUMNS = ATTRIBUTES.columns();
 
     private final InstantSource clock;
+
+    private record Observed(TransactionView branch, long nowMillis) {}
 
     public TransactionResource(InstantSource clock) {
 
@@ -88,19 +99,8 @@ public final class TransactionResource extends EngineResource {
         String xid = branch.xid().toString();
         return new Row(
                 xid,
-                attributes(clock.millis()).read(branch, call.vpn()),
+                ATTRIBUTES.read(new Observed(branch, clock.millis()), call.vpn()),
                 call.links(List.of(), "monitor", "transactions", xid));
-    }
-
-    private static AttributeTable<TransactionView> attributes(long nowMillis) {
-        return new AttributeTable<TransactionView>(VpnCall.VPN_NAME)
-                .text("xid", branch -> branch.xid().toString())
-                .text("state", branch -> branch.state().text())
-                .text("node", TransactionView::node)
-                .number("preparedTime", branch -> branch.preparedTimeMillis() / 1_000)
-                .number("ageSeconds", branch -> ageSeconds(branch.preparedTimeMillis(), nowMillis))
-                .number("publishedMsgCount", TransactionView::publishedMsgs)
-                .number("consumedMsgCount", TransactionView::consumedMsgs);
     }
 
     private static long ageSeconds(long preparedMillis, long nowMillis) {
