@@ -58,17 +58,16 @@ final class IntakeCapacity {
     }
 
     private boolean await(int kib, long waitMillis) {
-        long deadlineNanos = System.nanoTime() + waitMillis * 1_000_000;
-        Uninterruptibly.TimedWait wait = (timeout, unit) -> {
+        Uninterruptibly.SteppedWait wait = remainingNanos -> {
             while (isOverBudget()) {
-                if (deadlineNanos - System.nanoTime() <= 0) {
+                if (remainingNanos.getAsLong() <= 0) {
                     return false;
                 }
                 Thread.sleep(BUDGET_POLL_MILLIS);
             }
-            return availableKib.tryAcquire(kib, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return availableKib.tryAcquire(kib, remainingNanos.getAsLong(), TimeUnit.NANOSECONDS);
         };
-        return Uninterruptibly.await(wait, waitMillis * 1_000_000);
+        return Uninterruptibly.awaitSteps(wait, waitMillis * 1_000_000);
     }
 
     /** Releases the capacity of an operation that has left the queue. */

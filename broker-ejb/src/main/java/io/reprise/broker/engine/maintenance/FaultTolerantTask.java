@@ -4,12 +4,12 @@ import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a background task so that a failure does not cancel its schedule. Each cause is logged once, except for a
+ * Wraps a background task so that a failure does not cancel its schedule. Each cause is logged once a minute, except for a
  * database outage, which fails every task and has its own alarm. Runs must not overlap.
  */
 public final class FaultTolerantTask implements Runnable, BackgroundTask {
@@ -21,8 +21,9 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
     private final String name;
     private final BackgroundTask task;
     private final Supplier<String> databaseFault;
+    private final RepeatedFailures failures = new RepeatedFailures();
     private volatile String lastFailure = "";
-    private String loggedFailure = "";
+
     private long storeFailures;
 
     public FaultTolerantTask(String name, BackgroundTask task) {
@@ -42,7 +43,7 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
             runOnce();
         } catch (Error e) {
             lastFailure = describe(e);
-            logOnce(System.Logger.Level.ERROR, e);
+            log(System.Logger.Level.ERROR, e);
         }
     }
 
@@ -52,7 +53,6 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
         try {
             task.runOnce();
             lastFailure = "";
-            loggedFailure = "";
             storeFailures = 0;
         } catch (StoreUnavailableException | FencedException | BrokerException e) {
             lastFailure = describe(e);
@@ -60,11 +60,11 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
                     || (e instanceof BrokerException refused && refused.code() == ErrorCode.DATABASE_UNAVAILABLE);
             boolean early = unavailable && ++storeFailures <= UNLOGGED_STORE_FAILURES;
             if (!early && databaseFault.get().isEmpty()) {
-                logOnce(System.Logger.Level.WARNING, null);
+                log(System.Logger.Level.WARNING, e);
             }
         } catch (RuntimeException e) {
             lastFailure = describe(e);
-            logOnce(System.Logger.Level.ERROR, e);
+            log(System.Logger.Level.ERROR, e);
         }
     }
 
@@ -77,10 +77,11 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
         return e.getClass().getName() + ": " + e.getMessage();
     }
 
-    private void logOnce(System.Logger.Level level, @Nullable Throwable trace) {
-        if (!lastFailure.equals(loggedFailure)) {
-            loggedFailure = lastFailure;
-            LOG.log(level, name + " failed and will be retried: " + loggedFailure, trace);
-        }
+    /** Only an unexpected failure gets its stack trace. */
+    private void log(System.Logger.Level level, Throwable failure) {
+        LOG.log(
+                failures.levelFor(level, failure),
+                name + " failed and will be retried: " + lastFailure,
+                level == System.Logger.Level.ERROR ? failure : null);
     }
 }

@@ -5,26 +5,31 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps a failure that every consumer meets at every retry from flooding the log. Thread-safe. */
+/** Keeps a failure that recurs at every retry from flooding the log. Thread-safe. */
 public final class RepeatedFailures {
+    private static final RepeatedFailures CONSUMERS = new RepeatedFailures();
+
     /** Keyed by the root cause's class and origin, because its text names a message or a connection. */
-    private static final Map<String, Long> LOGGED_NANOS = new HashMap<>();
+    private final Map<String, Long> loggedNanos = new HashMap<>(0);
 
-    private RepeatedFailures() {}
-
-    /** Returns the given level once a minute for each root cause, and {@code DEBUG} in between. */
+    /** As {@link #levelFor}, for the failures that all consumers meet together. */
     public static Level level(Level level, Throwable failure) {
-        return level(level, failure, System.nanoTime());
+        return CONSUMERS.levelFor(level, failure);
     }
 
-    static synchronized Level level(Level level, Throwable failure, long nowNanos) {
+    /** Returns the given level once a minute for each root cause, and {@code DEBUG} in between. */
+    public Level levelFor(Level level, Throwable failure) {
+        return levelFor(level, failure, System.nanoTime());
+    }
+
+    synchronized Level levelFor(Level level, Throwable failure, long nowNanos) {
         Throwable root = failure;
         for (int depth = 0; depth < 20 && root.getCause() != null; depth++) {
             root = root.getCause();
         }
         StackTraceElement[] trace = root.getStackTrace();
         String key = root.getClass().getName() + (trace.length == 0 ? "" : trace[0]);
-        LOGGED_NANOS.values().removeIf(loggedNanos -> nowNanos - loggedNanos >= TimeUnit.MINUTES.toNanos(1));
-        return LOGGED_NANOS.putIfAbsent(key, nowNanos) == null ? level : Level.DEBUG;
+        loggedNanos.values().removeIf(nanos -> nowNanos - nanos >= TimeUnit.MINUTES.toNanos(1));
+        return loggedNanos.putIfAbsent(key, nowNanos) == null ? level : Level.DEBUG;
     }
 }

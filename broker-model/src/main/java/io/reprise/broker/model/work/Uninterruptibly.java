@@ -5,6 +5,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Waits that an interrupt does not end, because a stopping server interrupts its threads before their work is drained [LOG.md L29].
@@ -16,16 +17,26 @@ public final class Uninterruptibly {
         boolean await(long timeout, TimeUnit unit) throws InterruptedException;
     }
 
+    /** A wait of several steps, which asks before each how much time is left. */
+    public interface SteppedWait {
+        boolean await(LongSupplier remainingNanos) throws InterruptedException;
+    }
+
     private Uninterruptibly() {}
 
     /** Returns the result of the wait, which is repeated with the remaining time after each interrupt. */
     public static boolean await(TimedWait wait, long timeoutNanos) {
+        return awaitSteps(remainingNanos -> wait.await(remainingNanos.getAsLong(), TimeUnit.NANOSECONDS), timeoutNanos);
+    }
+
+    /** Returns the result of the wait, which is started again after each interrupt. */
+    public static boolean awaitSteps(SteppedWait wait, long timeoutNanos) {
         long deadlineNanos = System.nanoTime() + timeoutNanos;
         boolean interrupted = false;
         try {
             while (true) {
                 try {
-                    return wait.await(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                    return wait.await(() -> deadlineNanos - System.nanoTime());
                 } catch (InterruptedException e) {
                     interrupted = true;
                 }
@@ -39,14 +50,13 @@ public final class Uninterruptibly {
 
     /** Waits on a monitor that the caller holds, and returns whether the condition became true in time. */
     public static boolean awaitCondition(Object monitor, BooleanSupplier condition, long timeoutNanos) {
-        long deadlineNanos = System.nanoTime() + timeoutNanos;
-        TimedWait wait = (timeout, unit) -> {
-            while (!condition.getAsBoolean() && deadlineNanos - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(monitor, deadlineNanos - System.nanoTime());
+        SteppedWait wait = remainingNanos -> {
+            while (!condition.getAsBoolean() && remainingNanos.getAsLong() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(monitor, remainingNanos.getAsLong());
             }
             return condition.getAsBoolean();
         };
-        return await(wait, timeoutNanos);
+        return awaitSteps(wait, timeoutNanos);
     }
 
     /**

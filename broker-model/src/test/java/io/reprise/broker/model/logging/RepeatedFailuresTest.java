@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class RepeatedFailuresTest {
+    private final RepeatedFailures failures = new RepeatedFailures();
     private final long startNanos = System.nanoTime();
 
     @Test
@@ -22,7 +23,7 @@ class RepeatedFailuresTest {
     }
 
     private System.Logger.Level levelAt(int seconds, Throwable failure) {
-        return RepeatedFailures.level(WARNING, failure, startNanos + TimeUnit.SECONDS.toNanos(seconds));
+        return failures.levelFor(WARNING, failure, startNanos + TimeUnit.SECONDS.toNanos(seconds));
     }
 
     private static Throwable unreadable(int id) {
