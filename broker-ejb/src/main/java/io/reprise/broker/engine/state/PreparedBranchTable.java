@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class PreparedBranchTable {
     private final Map<Long, EndpointState> endpoints;
     private final Map<BranchId, BranchState> branches = new LinkedHashMap<>();
+
+    /** How many of the branches each entry prepared. */
+    private final TreeMap<Long, Integer> countsByCommitNo = new TreeMap<>();
+
     private final Set<PublisherAccepted> publishers = new HashSet<>();
     private final Set<KeyDigest> duplicateIds = new HashSet<>();
     private final Set<AckRef> inDoubt = new HashSet<>();
@@ -40,11 +45,24 @@ final class PreparedBranchTable {
     }
 
     void put(BranchState branch) {
-        branches.put(branch.branch(), branch);
+        uncount(branches.put(branch.branch(), branch));
+        countsByCommitNo.merge(branch.prepareCommitNo(), 1, Integer::sum);
     }
 
     void remove(BranchState branch) {
-        branches.remove(branch.branch());
+        uncount(branches.remove(branch.branch()));
+    }
+
+    private void uncount(@Nullable BranchState removed) {
+        if (removed != null) {
+            countsByCommitNo.computeIfPresent(
+                    removed.prepareCommitNo(), (commitNo, count) -> count == 1 ? null : count - 1);
+        }
+    }
+
+    /** Returns the entry that prepared the oldest branch, or 0. */
+    long oldestCommitNo() {
+        return countsByCommitNo.isEmpty() ? 0 : countsByCommitNo.firstKey();
     }
 
     void hold(BranchState branch) {

@@ -345,6 +345,10 @@ public final class VpnState {
         return branches.get(branch);
     }
 
+    long oldestPreparedCommitNo() {
+        return branches.oldestCommitNo();
+    }
+
     public Collection<BranchState> branches() {
         return branches.all();
     }

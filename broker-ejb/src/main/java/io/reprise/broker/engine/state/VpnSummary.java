@@ -40,17 +40,9 @@ public record VpnSummary(
                 state.reservedLogBytes(),
                 state.entries().entries(),
                 state.branches().size(),
-                oldestPrepared(state),
+                state.oldestPreparedCommitNo(),
                 state.replays(),
                 ReplayLogSummary.of(state));
-    }
-
-    private static long oldestPrepared(VpnState state) {
-        long oldest = 0;
-        for (BranchState branch : state.branches()) {
-            oldest = oldest == 0 ? branch.prepareCommitNo() : Math.min(oldest, branch.prepareCommitNo());
-        }
-        return oldest;
     }
 
     public int runningReplays() {
