@@ -7,8 +7,6 @@ import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.management.ReplayLogAttributes;
-import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
@@ -22,32 +20,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The disk bound holds when large content goes without being consumed. A small message in each entry stays [LOG.md L16]. */
-class DiskBoundAfterRemovalTest {
-    private static final int INLINE = 200_000;
-    private static final int UPLOADED = 400_000;
-    private static final int ROUNDS = 10;
-
-    private TestVpn broker = TestVpn.start().withoutHistory();
-
-    @BeforeEach
-    void createQueues() {
-        broker.createQueue("documents", "documents");
-        broker.createQueue("notes", "notes");
-    }
-
-    @AfterEach
-    void close() {
-        broker.close();
-    }
-
+class DiskBoundAfterRemovalTest extends DiskBoundFixture {
     @ParameterizedTest
     @ValueSource(ints = {INLINE, UPLOADED})
     void expiredMessages(int size) {
@@ -116,12 +95,7 @@ class DiskBoundAfterRemovalTest {
     @ParameterizedTest
     @ValueSource(ints = {INLINE, UPLOADED})
     void replayedCopiesAndTheirDeletedLog(int size) {
-        broker.administration.createReplayLog(
-                "log",
-                ReplayLogSettings.DEFAULTS
-                        .with(ReplayLogAttributes.MAX_SPOOL_USAGE, 100L)
-                        .with(ReplayLogAttributes.INGRESS_ENABLED, true)
-                        .with(ReplayLogAttributes.EGRESS_ENABLED, true));
+        broker.administration.createReplayLog("log", replayLog());
         commitWithNotes(i -> WorkUnit.publishing(large("documents", size).build()));
         broker.administration
                 .replays()
@@ -161,9 +135,7 @@ class DiskBoundAfterRemovalTest {
     }
 
     private void commitWithNotes(IntFunction<WorkUnit> unit) {
-        for (int i = 0; i < ROUNDS; i++) {
-            broker.vpn.commit(unit.apply(i).publish(message("notes", "note"))).orThrow();
-        }
+        commitRounds(i -> unit.apply(i).publish(message("notes", "note")));
     }
 
     private void assertOnlyNotesRemain() {

@@ -19,7 +19,6 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.ReplayLogAttributes;
-import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.message.WireWriter;
@@ -37,10 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,28 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The database holds at most twice the bytes of the messages that are still needed, plus a constant, however the others were
  * removed [LOG.md L16]. An entry is one commit's row, and an upload holds a large transaction's bodies in separate rows.
  */
-class DiskBoundTest {
-    /** A body size that is stored in the entry itself. */
-    private static final int INLINE = 200_000;
-
-    /** A body size that is uploaded, together with the rest of its transaction. */
-    private static final int UPLOADED = 400_000;
-
-    private static final int ROUNDS = 10;
-
-    private TestVpn broker = TestVpn.start().withoutHistory();
-
-    @BeforeEach
-    void createQueues() {
-        broker.createQueue("documents", "documents");
-        broker.createQueue("notes", "notes");
-    }
-
-    @AfterEach
-    void close() {
-        broker.close();
-    }
-
+class DiskBoundTest extends DiskBoundFixture {
     @ParameterizedTest
     @CsvSource({"200000,false", "400000,false", "200000,true", "400000,true"})
     void aSmallMessageDoesNotKeepTheLargeOneOfItsTransactionOnDisk(int size, boolean restart) {
@@ -191,13 +166,7 @@ class DiskBoundTest {
 
     @Test
     void aFilteredReplayLogKeepsOnlyItsTopics() {
-        broker.administration.createReplayLog(
-                "log",
-                ReplayLogSettings.DEFAULTS
-                        .with(ReplayLogAttributes.MAX_SPOOL_USAGE, 100L)
-                        .with(ReplayLogAttributes.INGRESS_ENABLED, true)
-                        .with(ReplayLogAttributes.EGRESS_ENABLED, true)
-                        .with(ReplayLogAttributes.TOPIC_FILTER_ENABLED, true));
+        broker.administration.createReplayLog("log", replayLog().with(ReplayLogAttributes.TOPIC_FILTER_ENABLED, true));
         broker.administration.addReplayLogFilter("log", TopicFilter.of("notes"));
         commitRounds(i -> documentAndNote(UPLOADED, i));
         broker.drain(broker.consume("documents"));
@@ -335,12 +304,6 @@ class DiskBoundTest {
         gate.open();
         publishing.await().orThrow();
         assertThat(preparing).succeedsWithin(TestVpn.SOON);
-    }
-
-    private void commitRounds(IntFunction<WorkUnit> unit) {
-        for (int i = 0; i < ROUNDS; i++) {
-            broker.vpn.commit(unit.apply(i)).orThrow();
-        }
     }
 
     private DiskBound assertBound() {
