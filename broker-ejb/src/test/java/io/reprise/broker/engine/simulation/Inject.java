@@ -2,7 +2,9 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.error.ErrorCode;
 import java.util.List;
+import java.util.Set;
 
 /** Injects a fault. The consumers and subscribers that it ends start again afterwards. */
 record Inject(Deployment.Fault fault, int node) implements Step {
@@ -55,12 +57,19 @@ record Inject(Deployment.Fault fault, int node) implements Step {
         world.awaitEngine();
 
         world.locks.values().forEach(LockSteps.Held::checkNotified);
-        running.forEach(held ->
-                SendSteps.commitExpectingRejection(world, held.client, List.of(held), "lost delivery committed"));
+        running.forEach(held -> SendSteps.commitExpectingRejection(
+                world, held.client, List.of(held), rejections(), "lost delivery committed"));
         ended.forEach(client -> ConsumerSteps.close(world, client));
         world.awaitEngine();
         ended.forEach(client -> client.binding.request.apply(world));
         recoveries.forEach(recovery -> recovery.apply(world));
+    }
+
+    /** A consumer whose own server was stopped still commits through that server. */
+    private Set<ErrorCode> rejections() {
+        return fault == Deployment.Fault.CRASH || fault == Deployment.Fault.RESTART
+                ? Set.of(ErrorCode.DELIVERY_LOST, ErrorCode.VPN_DOWN)
+                : Set.of(ErrorCode.DELIVERY_LOST);
     }
 
     /** Settles the open deliveries, because a handover would wait for them. */

@@ -74,6 +74,29 @@ final class ReplaySteps {
         return found.id();
     }
 
+    /** Asks for a start that is not in the log. {@link Conservation} detects any effect, also on a running replay. */
+    record RefusedReplay(String name) implements Step {
+        static RefusedReplay draw(RandomChoices choices) {
+            return new RefusedReplay(choices.endpoint());
+        }
+
+        @Override
+        public void apply(World world) {
+            world.ledger.endpoint(name).ifPresent(endpoint -> {
+                ReplicationGroupMsgId unknown =
+                        new ReplicationGroupMsgId(world.monitor().vpn().origin() + 1, 1);
+                try {
+                    world.administration()
+                            .replays()
+                            .start(endpoint.kind(), name, ReplayRequest.from(new ReplayStart.AfterMessage(unknown)));
+                } catch (BrokerException e) {
+                    return;
+                }
+                throw new Violation("forbidden replay", this + " was accepted", null);
+            });
+        }
+    }
+
     record CancelReplay(String name) implements Step {
         static CancelReplay draw(RandomChoices choices) {
             return new CancelReplay(choices.endpoint());

@@ -1,10 +1,12 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
+import java.util.Set;
 
 /** Sends and transactions. */
 final class SendSteps {
@@ -126,7 +128,8 @@ final class SendSteps {
                 // These would be rejected before they reach the database, or change state when they are enlisted.
                 if (world.ledger.mayPublish && !client.isRemote()) {
                     world.deployment.store().refuseNextAppend("refused by the simulation");
-                    commitExpectingRejection(world, client, client.oldest(2), "refused commit");
+                    commitExpectingRejection(
+                            world, client, client.oldest(2), Set.of(ErrorCode.NOT_STORED), "refused commit");
                 }
             });
         }
@@ -136,9 +139,15 @@ final class SendSteps {
      * Commits acknowledgements together with a send that must be rejected. {@link Conservation} detects any part that
      * is stored.
      */
-    static void commitExpectingRejection(World world, Client client, List<OpenDelivery> held, String rule) {
+    static void commitExpectingRejection(
+            World world, Client client, List<OpenDelivery> held, Set<ErrorCode> codes, String rule) {
         CommitOutcome outcome = client.binding.vpn.commit(new Transaction(world, List.of(Send.plain(0)), held).unit);
-        Violation.check(outcome instanceof CommitOutcome.Rejected, rule, "%s got %s", client, outcome);
+        Violation.check(
+                outcome instanceof CommitOutcome.Rejected rejected && codes.contains(rejected.code()),
+                rule,
+                "%s got %s",
+                client,
+                outcome);
     }
 
     /** Like {@link Commit}, as the first phase of an XA transaction. Remote consumers have no XA. */

@@ -46,6 +46,7 @@ final class StepCatalog {
             new Kind("dead message queues", 3, EndpointSteps.Retry::draw),
             new Kind("replay", 4, ReplaySteps.StartReplay::draw),
             new Kind("replay", 1, ReplaySteps.CancelReplay::draw),
+            new Kind("replay", 1, ReplaySteps.RefusedReplay::draw),
             new Kind("trimming", 1, ReplaySteps.Trim::draw),
             new Kind("trimming", 1, ReplaySteps.SetLogging::draw),
             new Kind("access rules", 3, AccessSteps::draw),
