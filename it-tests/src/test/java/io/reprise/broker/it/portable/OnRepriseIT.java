@@ -118,6 +118,38 @@ class OnRepriseIT extends PortableApplications {
                 .untilAsserted(() -> assertThat(splitAlarms()).isEmpty());
     }
 
+    @Test
+    @Tag("campaign")
+    void aBridgeByDestinationNameClearsTheAlarmsAndRefusesUnclearOptions() throws Exception {
+        String name = BRIDGE[0];
+        String destination = "-Dreprise.bridge.destination=Parcels";
+        deployer.deploy("factory");
+        try {
+            await().atMost(ALARM_TIMEOUT).until(() -> !splitAlarms().isEmpty());
+            assertThat(installation
+                            .online("reprise-bridge.cli", name, destination, BRIDGE[1])
+                            .output())
+                    .contains("but not both");
+            assertThat(installation
+                            .online("reprise-bridge.cli", name, "-Dreprise.bridge.queue=java:app/parcels")
+                            .output())
+                    .contains("Refused: only its application");
+
+            installation.online("reprise-bridge.cli", name, destination).assertSuccess();
+
+            await().atMost(ALARM_TIMEOUT).until(() -> splitAlarms().isEmpty());
+            ShippedServer.reload();
+            sendAndExpect("/factory/send", "");
+            assertThat(installation.online("reprise-bridge-undo.cli", name).output())
+                    .contains("Refused: set reprise.bridge.destination");
+            installation.online("reprise-bridge-undo.cli", name, destination).assertSuccess();
+            installation.online("reprise-bridge.cli", BRIDGE).assertSuccess();
+            installation.online("reprise-bridge-undo.cli", name).assertSuccess();
+        } finally {
+            deployer.undeploy("factory");
+        }
+    }
+
     private static List<String> splitAlarms() {
         return Installation.client().alarms("destination-split");
     }
