@@ -48,6 +48,8 @@ final class FinalDrain implements Step {
     }
 
     private static void bindAll(World world) {
+        // A streamed message can exceed the whole quota, and would then be held for ever.
+        new EndpointSteps.Configure(Ledger.DEAD, Map.of("maxMsgSpoolUsage", 5_000)).apply(world);
         for (EndpointLedger endpoint : world.ledger.endpoints()) {
             new EndpointSteps.Configure(endpoint.name, OPEN).apply(world);
             new ConsumerSteps.Bind(

@@ -46,19 +46,22 @@ record Send(
         String topic = choices.sometimes("queue sends", 15)
                 ? TopicName.QUEUE_PREFIX + choices.pick("a", "b")
                 : choices.pick("t/0", "t/0", "t/1");
-        int largest = topic.startsWith(TopicName.QUEUE_PREFIX) ? LargeBody.CHUNK_BYTES + 50_000 : 400_000;
+        int number = choices.nextNumber();
+        boolean streamed = topic.startsWith(TopicName.QUEUE_PREFIX) && number % 3 == 0;
         KeyUse keyUse = choices.sometimes("schedule keys", 30)
                 ? KeyUse.SCHEDULE
                 : choices.percent(60) ? KeyUse.LAST_VALUE : KeyUse.NONE;
         boolean delayed = keyUse == KeyUse.SCHEDULE ? choices.percent(80) : choices.sometimes("delivery times", 20);
         return new Send(
-                choices.nextNumber(),
+                number,
                 topic,
                 choices.below(KEYS),
                 choices.sometimes("priorities", 40) ? choices.pick(1, 7) : Message.DEFAULT_PRIORITY,
                 choices.sometimes("time to live", 25) ? choices.pick(500, 2_000, 10_000) : 0,
                 delayed ? choices.pick(500, 3_000, 20_000) : 0,
-                choices.sometimes("large bodies", 40) ? choices.pick(2_000, 100_000, 200_000, largest) : 8,
+                Math.max(
+                        streamed ? LargeBody.CHUNK_BYTES + 50_000 : 0,
+                        choices.sometimes("large bodies", 40) ? choices.pick(2_000, 100_000, 200_000, 400_000) : 8),
                 choices.sometimes("retained", 40),
                 DeliveryMode.PERSISTENT,
                 keyUse);

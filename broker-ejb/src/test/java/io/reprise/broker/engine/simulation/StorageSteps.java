@@ -22,6 +22,8 @@ final class StorageSteps {
     static List<Step> drawEnding(RandomChoices choices, boolean clustered) {
         List<Step> steps = new ArrayList<>();
         if (choices.percent(15)) {
+            // After an earlier excess, the alarm would take the garbage for recent traffic and begin its minute later.
+            steps.addAll(Collections.nCopies(2, new TimeSteps.Idle()));
             steps.add(new BlockReclaiming());
             steps.addAll(Collections.nCopies(3, new TimeSteps.Idle()));
             steps.add(new AllowReclaiming());
