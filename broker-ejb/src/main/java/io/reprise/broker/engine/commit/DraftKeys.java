@@ -16,6 +16,7 @@ import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.model.message.LargeBody;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -107,7 +108,9 @@ public final class DraftKeys {
     private void recordSchedule(MessageSlot slot, AckRef ref) {
         KeyDigest key = slot.keys().schedule();
         if (key != null && slot.deliveryTimeMillis() > draft.nowMillis()) {
-            add(new Replaceable(ref, key, slot.deliveryTimeMillis(), slot.logged()), StoredKeys.ANYWHERE);
+            add(
+                    new Replaceable(ref, key, slot.deliveryTimeMillis(), slot.logged(), slot.rootMsgId()),
+                    StoredKeys.ANYWHERE);
         }
     }
 
@@ -117,7 +120,7 @@ public final class DraftKeys {
         if (key != null && slot.deliveryTimeMillis() <= draft.nowMillis() && slot.deadLetter() == null) {
             replaceable(key, endpoint.id()).forEach(old -> remove(old.ref()));
             added.remove(new Scope(key, endpoint.id()));
-            add(new Replaceable(ref, key, 0, false), endpoint.id());
+            add(new Replaceable(ref, key, 0, false, slot.rootMsgId()), endpoint.id());
         }
     }
 
@@ -141,21 +144,22 @@ public final class DraftKeys {
     private void remove(AckRef ref) {
         if (ref.endpointId() == VpnState.SNAPSHOTS) {
             draft.remove(ref, DelayedSlots.DROPPED);
-        } else if (reserveIfOrdered(ref)) {
+        } else if (reserveIfNeeded(ref)) {
             draft.remove(ref, Removal.REPLACED);
         }
     }
 
     /**
-     * Returns false if the message must stay, because it is in flight in an ordered group or a partition. Removing it
-     * would let the next message start before its consumer has finished.
+     * Returns false if the message must stay, because it is in flight. Removing it would let the next message of its
+     * ordered group or partition start early, or delete a large body that its consumer is reading.
      */
-    private boolean reserveIfOrdered(AckRef ref) {
+    private boolean reserveIfNeeded(AckRef ref) {
         EndpointDispatch endpoint = dispatch.endpoint(ref.endpointId());
         if (endpoint == null || !draft.isOnEndpoint(ref)) {
             return true; // it is new in this draft, or a replay keeps it from consumers
         }
-        if (endpoint.config().settings().partitionCount() == 0
+        if (ref.sizeBytes() <= LargeBody.CHUNK_BYTES
+                && endpoint.config().settings().partitionCount() == 0
                 && draft.state().keys().group(ref.endpointId(), ref.generation(), ref.msgId()) == 0) {
             return true;
         }

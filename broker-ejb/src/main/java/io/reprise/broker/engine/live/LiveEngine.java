@@ -42,8 +42,6 @@ import org.jspecify.annotations.Nullable;
  * each subscriber's own thread reads the resulting messages. Thread-safe.
  */
 public final class LiveEngine implements LiveFeed {
-    /** The largest message that any endpoint accepts. */
-
     /** The maximum number of attempts to read a snapshot that keeps being replaced during the read. */
     private static final int SNAPSHOT_ATTEMPTS = 10;
 

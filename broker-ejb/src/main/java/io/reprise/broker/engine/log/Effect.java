@@ -179,8 +179,10 @@ public sealed interface Effect {
      *
      * @param untilMillis the delivery time at which a schedule key ends; 0 for a last-value key
      * @param logged whether its removal must be recorded as {@link Withdrawn}
+     * @param rootMsgId the id under which it was published, which is lower than its own if it was retried or copied
      */
-    record Replaceable(AckRef ref, KeyDigest key, long untilMillis, boolean logged) implements KeyChange {}
+    record Replaceable(AckRef ref, KeyDigest key, long untilMillis, boolean logged, long rootMsgId)
+            implements KeyChange {}
 
     /** A message in the replay log was replaced or cancelled before its delivery time, so replays skip it. */
     record Withdrawn(long msgId) implements KeyChange {}

@@ -77,11 +77,13 @@ final class KeyCodec {
         out.writeVarLong(ref.msgId()).writeVarInt(ref.sizeBytes());
         write(out, replaceable.key());
         out.writeVarLong(replaceable.untilMillis()).writeByte(replaceable.logged() ? 1 : 0);
+        out.writeVarLong(ref.msgId() - replaceable.rootMsgId());
     }
 
     static Replaceable readReplaceable(WireReader in) {
         AckRef ref = new AckRef(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt());
-        return new Replaceable(ref, readDigest(in), in.readVarLong(), EntryCodec.readBoolean(in));
+        return new Replaceable(
+                ref, readDigest(in), in.readVarLong(), EntryCodec.readBoolean(in), ref.msgId() - in.readVarLong());
     }
 
     private static void write(WireWriter out, KeyDigest digest) {

@@ -3,7 +3,9 @@ package io.reprise.broker.engine.log;
 import io.reprise.broker.engine.log.KeyDigest.Use;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +27,12 @@ public record MessageKeys(
         Map<Long, KeyDigest> lastValues) {
     public static final MessageKeys NONE = new MessageKeys(0, null, null, false, Map.of());
 
-    /** Returns the keys that do not depend on an endpoint's settings. A direct message can only have a group. */
-    public static MessageKeys of(Message message) {
+    /**
+     * Returns the keys that do not depend on an endpoint's settings. A direct message can only have a group.
+     *
+     * @param queueIds gives the endpoint id for a queue's name, so that a new queue inherits no ids from a deleted one
+     */
+    public static MessageKeys of(Message message, ToLongFunction<String> queueIds) {
         if (message.properties().isEmpty()) {
             return NONE;
         }
@@ -38,18 +44,28 @@ public record MessageKeys(
         if (group == 0 && id == null && schedule == null) {
             return NONE;
         }
-        String destination = message.topic().text();
         return new MessageKeys(
                 group,
-                id == null ? null : KeyDigest.of(Use.DUPLICATE_ID, destination, id),
-                schedule == null ? null : KeyDigest.of(Use.SCHEDULE, destination, schedule),
+                id == null ? null : KeyDigest.of(Use.DUPLICATE_ID, duplicateScope(message.topic(), queueIds), id),
+                schedule == null
+                        ? null
+                        : KeyDigest.of(Use.SCHEDULE, message.topic().text(), schedule),
                 cancelled != null,
                 Map.of());
     }
 
+    private static String duplicateScope(TopicName topic, ToLongFunction<String> queueIds) {
+        return topic.isQueueTopic() ? topic.text() + " " + queueIds.applyAsLong(topic.queueName()) : topic.text();
+    }
+
     /** Returns a message's key on an endpoint whose {@code lastValueKey} is {@code property}, or null if it has none. */
     public static @Nullable KeyDigest lastValue(Message message, String property) {
-        String value = property.isEmpty() ? null : KeyProperties.text(message, property);
+        String value = switch (property) {
+            case "" -> null;
+            case "JMSCorrelationID" -> message.correlationId();
+            case "JMSType" -> message.type();
+            default -> KeyProperties.text(message, property);
+        };
         return value == null ? null : KeyDigest.of(Use.LAST_VALUE, property, value);
     }
 

@@ -231,7 +231,9 @@ final class DeadLetters {
     /** Returns whether a last-value queue holds a message that would have replaced this dead letter. */
     private boolean hasNewerValue(EndpointConfig destination, MessageSlot slot, Draft draft) {
         KeyDigest key = slot.keys().lastValues().get(destination.id());
-        if (key != null && !draft.keys().replaceable(key, destination.id()).isEmpty()) {
+        if (key != null
+                && draft.keys().replaceable(key, destination.id()).stream()
+                        .anyMatch(waiting -> waiting.rootMsgId() >= slot.rootMsgId())) {
             return true;
         }
         EndpointState endpointState = draft.state().endpoint(destination.id());

@@ -24,6 +24,7 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.PublisherWindow;
 import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
@@ -158,12 +159,18 @@ final class PublishPlanner {
                 return duplicate;
             }
         }
-        MessageKeys keys = MessageKeys.of(message);
+        MessageKeys keys = MessageKeys.of(message, this::queueId);
         RoutingDecision duplicate = keys.duplicateId() == null
                 ? null
                 : totals.keys.checkDuplicate(
                         keys.duplicateId(), encoded, directory.vpn().settings());
         return duplicate == null ? route(encoded, publisher, keys, draft, totals) : duplicate;
+    }
+
+    /** Returns 0 if the queue does not exist. */
+    private long queueId(String name) {
+        EndpointConfig queue = directory.byName(EndpointKind.QUEUE, name);
+        return queue == null ? 0 : queue.id();
     }
 
     private RoutingDecision route(

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.log.Effect.Replaceable;
 import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
@@ -74,7 +75,8 @@ final class UnitKeys {
     }
 
     private static String describe(Message message) {
-        return "duplicate id '" + KeyProperties.duplicateId(message) + "' on '" + message.topic() + "'";
+        return "duplicate id '" + ErrorText.truncate(String.valueOf(KeyProperties.duplicateId(message))) + "' on '"
+                + message.topic() + "'";
     }
 
     /**

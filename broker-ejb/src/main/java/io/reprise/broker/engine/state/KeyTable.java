@@ -21,8 +21,8 @@ record KeyTable(Kind kind, long endpointId, int generation) {
     enum Kind {
         /** Id and group. */
         GROUP(2, 1024, false),
-        /** Id, digest (two columns), size, the time until which it can be replaced, and whether it is logged. */
-        REPLACEABLE(6, 256, true),
+        /** Id, digest (two columns), size, until when it can be replaced, whether it is logged, and id minus root id. */
+        REPLACEABLE(7, 256, true),
         /** Id, digest (two columns) and time of arrival. */
         DUPLICATE_ID(4, 1024, true),
         /** Id. */

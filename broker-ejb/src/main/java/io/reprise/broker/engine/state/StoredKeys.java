@@ -56,7 +56,7 @@ public final class StoredKeys {
         List<Replaceable> found = new ArrayList<>(2);
         index.forNewest(key, endpointId, (table, row) -> {
             AckRef ref = new AckRef(table.endpointId(), table.generation(), row[0], (int) row[3]);
-            found.add(new Replaceable(ref, key, row[4], row[5] != 0));
+            found.add(new Replaceable(ref, key, row[4], row[5] != 0, row[0] - row[6]));
         });
         return found;
     }
@@ -105,7 +105,8 @@ public final class StoredKeys {
                     replaceable.key().low(),
                     ref.sizeBytes(),
                     replaceable.untilMillis(),
-                    replaceable.logged() ? 1 : 0);
+                    replaceable.logged() ? 1 : 0,
+                    ref.msgId() - replaceable.rootMsgId());
         } else if (change instanceof Effect.Withdrawn withdrawn) {
             index.put(KeyTable.WITHDRAWN, withdrawn.msgId());
         } else if (change instanceof Effect.DuplicateIdsForgotten forgotten) {

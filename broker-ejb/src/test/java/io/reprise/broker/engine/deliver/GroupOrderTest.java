@@ -17,8 +17,11 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -230,6 +233,20 @@ class GroupOrderTest extends KeyFixture {
         assertThat(nextText(broker.consume("q"))).isEqualTo("a0");
         assertThat(drain()).isEmpty();
         assertThat(keyRows()).hasSize(1);
+    }
+
+    @Test
+    void aMessageThatAConsumerCannotCarryHoldsUpOnlyItsGroup() {
+        publish("a0", "a1", "b0");
+        ConsumerSession session = broker.bindFlow("q").openSession();
+
+        session.apply(Objects.requireNonNull(session.take(Duration.ZERO)), DeliveryAction.WITHHOLD);
+
+        assertThat(Objects.requireNonNull(session.take(Duration.ZERO)).message().body())
+                .asString()
+                .isEqualTo("b0");
+        assertThat(session.take(Duration.ZERO)).isNull();
+        assertThat(drain()).containsExactly("a0", "a1");
     }
 
     @Test

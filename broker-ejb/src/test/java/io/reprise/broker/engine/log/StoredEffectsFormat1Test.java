@@ -44,7 +44,7 @@ class StoredEffectsFormat1Test {
                 Arguments.of(
                         61,
                         List.of(new Effect.Replaceable(
-                                new AckRef(300, 2, 900_000, 70_000), new KeyDigest(-2, 3), TIME, true))),
+                                new AckRef(300, 2, 900_000, 70_000), new KeyDigest(-2, 3), TIME, true, 899_995))),
                 Arguments.of(62, List.of(new Effect.Withdrawn(900_000))),
                 Arguments.of(63, List.of(new Effect.DuplicateIdsForgotten(900_000))),
                 Arguments.of(50, List.of(new Effect.PublisherForgotten("sensor-ü"))));
@@ -69,7 +69,7 @@ class StoredEffectsFormat1Test {
                 .property(KeyProperties.CANCEL_SCHEDULED, "s")
                 .property("symbol", 42)
                 .build();
-        MessageKeys keys = MessageKeys.of(message)
+        MessageKeys keys = MessageKeys.of(message, queue -> 0)
                 .withLastValues(Map.of(300L, Objects.requireNonNull(MessageKeys.lastValue(message, "symbol"))));
         MessageSlot slot = TestSlots.published(7, "t", 5, 4, true, false, TIME, 0, List.of(), BodyLocation.NOT_STORED);
 

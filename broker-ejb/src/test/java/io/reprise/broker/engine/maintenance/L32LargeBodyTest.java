@@ -17,6 +17,7 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
@@ -201,6 +202,66 @@ class L32LargeBodyTest {
         }
 
         assertStoredChunks(CHUNKED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {KeyProperties.DUPLICATE_ID, KeyProperties.SCHEDULE_KEY, "symbol"})
+    void thatAKeyDropsOrReplacesInAnXaTransactionIsDeleted(String key) {
+        broker.change("q", EndpointAttributes.LAST_VALUE_KEY, "symbol");
+        Message headers = Message.to(TopicName.queueTopic("q"))
+                .property(key, "a")
+                .deliveryTimeMillis(key.equals(KeyProperties.SCHEDULE_KEY) ? broker.clock.millis() + 60_000 : 0)
+                .build();
+        broker.publish(LargeMessages.upload(broker.spi(), headers, CHUNKED)).orThrow();
+
+        broker.vpn
+                .prepare(BRANCH, WorkUnit.publishing(LargeMessages.upload(broker.spi(), headers, CHUNKED)))
+                .orThrow();
+        broker.vpn.commitPrepared(BRANCH).orThrow();
+
+        assertStoredChunks(CHUNKED);
+        broker.clock.advance(Duration.ofMinutes(1));
+        consumeAndExpectNoChunks("q", CHUNKED);
+    }
+
+    @Test
+    void staysReadableForItsConsumerWhenANewerValueArrives() {
+        broker.change("q", EndpointAttributes.LAST_VALUE_KEY, "symbol");
+        Message headers =
+                Message.to(TopicName.queueTopic("q")).property("symbol", "a").build();
+        broker.publish(LargeMessages.upload(broker.spi(), headers, CHUNKED)).orThrow();
+        Delivery running = TestVpn.next(broker.consume("q"));
+
+        broker.publish(headers).orThrow();
+        Storage.assertBound(broker);
+
+        assertThat(verify(running.message().openBody())).isEqualTo(CHUNKED);
+        broker.acknowledge(running);
+        assertStoredChunks(0);
+    }
+
+    @Test
+    void isSharedWithACopyThatOutlivesTheOriginal() {
+        broker.createQueue("copies");
+        LargeMessages.publish(broker.spi(), "q", CHUNKED);
+        Delivery original = TestVpn.next(broker.consume("q"));
+
+        broker.administration.messages(EndpointKind.QUEUE, "copies").copyFrom("q", original.replicationGroupMsgId());
+        broker.acknowledge(original);
+
+        assertStoredChunks(CHUNKED);
+        broker = broker.restarted();
+        assertStoredChunks(CHUNKED);
+        consumeAndExpectNoChunks("copies", CHUNKED);
+    }
+
+    @Test
+    void isDeletedWhileASmallMessageKeepsItsEntry() {
+        broker.createQueue("other");
+        Message small = Message.to(TopicName.queueTopic("other")).text("stays").build();
+        broker.vpn.commit(WorkUnit.publishing(small).publish(upload())).orThrow();
+
+        consumeAndExpectNoChunks("q", CHUNKED);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.KeyFixture;
 import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnAttributes;
@@ -53,6 +54,26 @@ class DuplicateIdTest extends KeyFixture {
 
         assertThat(send(Message.to(TopicName.queueTopic("q")).property(DUPLICATE_ID, "a")))
                 .isOne();
+    }
+
+    @Test
+    void aQueueThatIsCreatedAgainHasNoIds() {
+        MessageBuilder message = Message.to(TopicName.queueTopic("q")).property(DUPLICATE_ID, "a");
+        send(message);
+        assertThat(send(message)).isZero();
+
+        broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q", -1);
+        assertRejected(unit(message), ErrorCode.NO_SUCH_QUEUE);
+        broker.createQueue("q");
+
+        assertThat(send(message)).isOne();
+    }
+
+    @Test
+    void longAndNonAsciiIdsAreComparedWhole() {
+        String prefix = "ü😀".repeat(20_000);
+
+        assertThat(send(id(prefix + "é"), id(prefix + "è"), id(prefix + "é"))).isEqualTo(2);
     }
 
     @Test

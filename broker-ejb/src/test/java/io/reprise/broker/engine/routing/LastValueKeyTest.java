@@ -147,6 +147,33 @@ class LastValueKeyTest extends KeyFixture {
         assertThat(drain()).containsExactly("a1", "b1");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void retryingSeveralValuesOfAKeyLeavesTheNewest(boolean fromCheckpoint) {
+        for (int version = 0; version < 4; version++) {
+            send(value("a" + version).property("version", version));
+            messages("q").deadLetter("");
+        }
+        messages(EndpointName.DEAD_MESSAGE_QUEUE.text()).retry("version = 1");
+        restart(fromCheckpoint);
+
+        RetryResult result = messages(EndpointName.DEAD_MESSAGE_QUEUE.text()).retry("");
+
+        assertThat(drain()).containsExactly("a3");
+        assertThat(result.stayed()).containsOnlyKeys(RetryObstacle.REPLACED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JMSCorrelationID", "JMSType"})
+    void aHeaderCanBeTheKey(String header) {
+        broker.change("q", EndpointAttributes.LAST_VALUE_KEY, header);
+
+        send(message("a0").correlationId("a").type("a"), message("plain"));
+        send(message("a1").correlationId("a").type("a"));
+
+        assertThat(drain()).containsExactly("plain", "a1");
+    }
+
     @Test
     void aRetriedCopyFromAReplayDoesNotFollowANewerValue() {
         send(value("a0"));

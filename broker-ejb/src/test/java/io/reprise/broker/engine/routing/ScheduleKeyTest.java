@@ -76,6 +76,17 @@ class ScheduleKeyTest extends KeyFixture {
         assertThat(broker.spooled("q") + broker.spooled("other")).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2})
+    void aMessageOfAGroupOrPartitionIsCancelled(long partitions) {
+        broker.change("q", EndpointAttributes.PARTITION_COUNT, partitions);
+        send(reminder("a0", 1).property("JMSXGroupID", "g"), reminder("b0", 1).property("JMSXGroupID", "g"));
+
+        send(cancel("a"));
+
+        assertThat(drainAfterAnHour()).containsExactly("b0");
+    }
+
     @Test
     void aFullQueueAcceptsAReplacement() {
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);

@@ -7,6 +7,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Steps that administrators perform on endpoints and their messages. */
@@ -213,11 +214,19 @@ final class EndpointSteps {
             EndpointLedger origin = world.ledger
                     .endpoint(copy.origins.get(copy.origins.size() - 1))
                     .orElseThrow();
-            boolean outdated = KeySteps.currentValue(origin, copy.sent).isPresent();
+            Optional<ConfirmedMessage> value =
+                    KeySteps.currentValue(origin, copy.sent).map(current -> current.sent);
+            // The ledger does not know the ids of direct messages.
+            boolean unordered = value.filter(
+                            sent -> sent.send().isDirect() || copy.sent.send().isDirect())
+                    .isPresent();
+            boolean outdated = !unordered
+                    && value.filter(sent -> sent.msgId() >= copy.sent.msgId()).isPresent();
             try {
                 world.administration().messages(queue.kind(), name).retryOne(copy.msgId);
             } catch (BrokerException e) {
-                Violation.check(outdated || !origin.mustAccept(copy), "retry", "%s: %s", copy, e.getMessage());
+                Violation.check(
+                        outdated || unordered || !origin.mustAccept(copy), "retry", "%s: %s", copy, e.getMessage());
                 return;
             }
             queue.remove(copy);

@@ -48,9 +48,10 @@ record Send(
                 : choices.pick("t/0", "t/0", "t/1");
         int number = choices.nextNumber();
         boolean streamed = topic.startsWith(TopicName.QUEUE_PREFIX) && number % 3 == 0;
+        // A streamed value is replaced only if no session has claimed it, which the ledger cannot know.
         KeyUse keyUse = choices.sometimes("schedule keys", 30)
                 ? KeyUse.SCHEDULE
-                : choices.percent(60) ? KeyUse.LAST_VALUE : KeyUse.NONE;
+                : choices.percent(60) && !streamed ? KeyUse.LAST_VALUE : KeyUse.NONE;
         boolean delayed = keyUse == KeyUse.SCHEDULE ? choices.percent(80) : choices.sometimes("delivery times", 20);
         return new Send(
                 number,

@@ -54,7 +54,6 @@ public final class OutboundMessages {
     }
 
     private static void apply(MessageBuilder builder, MessageProperties properties) {
-
         if (DeliveryMode.DIRECT.name().equals(explicitMode(properties))) {
             builder.deliveryMode(DeliveryMode.DIRECT);
         }
