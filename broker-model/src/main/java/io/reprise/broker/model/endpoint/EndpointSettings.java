@@ -41,13 +41,15 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
 
     /**
      * Returns the Jakarta Messaging defaults, used for destinations declared in the application server. Any client may consume, a
-     * queue is non-exclusive and keeps groups in order, and {@link #withStandardDelivery} applies.
+     * queue is non-exclusive, keeps groups in order and accepts large messages, and {@link #withStandardDelivery} applies.
      */
     public static EndpointSettings standard(EndpointKind kind) {
         EndpointSettings settings =
                 clientCreated(kind).withStandardDelivery().with(EndpointAttributes.PERMISSION, Permission.CONSUME);
         return kind == EndpointKind.QUEUE
-                ? settings.shared().with(EndpointAttributes.GROUP_ORDER_ENABLED, true)
+                ? settings.shared()
+                        .with(EndpointAttributes.GROUP_ORDER_ENABLED, true)
+                        .with(EndpointAttributes.MAX_MSG_SIZE, (long) LargeBody.MAX_BYTES)
                 : settings;
     }
 

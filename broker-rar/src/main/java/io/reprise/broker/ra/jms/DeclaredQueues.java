@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -8,7 +7,6 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
-import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
@@ -104,11 +102,7 @@ public final class DeclaredQueues {
     private void create(String name) {
         Idempotent.create(() -> {
             endpoints.createEndpoint(
-                    EndpointKind.QUEUE,
-                    name,
-                    EndpointSettings.standard(EndpointKind.QUEUE)
-                            .with(EndpointAttributes.MAX_MSG_SIZE, (long) LargeBody.MAX_BYTES),
-                    List.of());
+                    EndpointKind.QUEUE, name, EndpointSettings.standard(EndpointKind.QUEUE), List.of());
             LOG.log(Level.INFO, "Created the declared queue ''{0}'' in VPN ''{1}''", name, vpn.name());
         });
     }
