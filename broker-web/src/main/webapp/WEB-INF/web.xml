@@ -30,6 +30,9 @@
   <listener>
     <listener-class>io.reprise.broker.web.undertow.UnavailableFilter</listener-class>
   </listener>
+  <listener>
+    <listener-class>io.reprise.broker.web.undertow.CoreUpgrade</listener-class>
+  </listener>
 
   <!-- Starts the servlet and WebSocket of live streams, on the server's executors. -->
   <listener>

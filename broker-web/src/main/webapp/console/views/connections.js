@@ -20,7 +20,7 @@ export function Connections() {
   );
   return h(
     Card,
-    { title: "AMQP and MQTT connections", actions: h(Search, { label: "Search (case-sensitive)" }) },
+    { title: "AMQP, MQTT and core connections", actions: h(Search, { label: "Search (case-sensitive)" }) },
     listeners && hint(listeners.length > 0 ? `Listening for ${listeners.join(", ")}` : "No listener is enabled."),
     h(PagedTable, {
       page: usePagedList(inVpn("connections"), { where: containing("clientName", route.value.query.search) }),

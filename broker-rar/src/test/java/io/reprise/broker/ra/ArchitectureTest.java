@@ -44,6 +44,7 @@ class ArchitectureTest {
                     "org.jspecify..",
                     "org.apache.qpid.jms..",
                     "org.apache.qpid.protonj2..",
+                    "org.apache.activemq.artemis..",
                     "io.netty..",
                     "javax.net.ssl..",
                     "org.jboss.tm..",
@@ -72,6 +73,14 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.apache.qpid.jms..");
+
+    @ArchTest
+    static final ArchRule artemisCodecIsUsedOnlyInCore = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.reprise.broker.ra.core..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.apache.activemq..");
 
     @ArchTest
     static final ArchRule jbossClassesAreUsedOnlyInXa = noClasses()

@@ -49,6 +49,7 @@ class ArchitectureTest {
                     "jakarta.servlet..",
                     "io.undertow..",
                     "org.xnio",
+                    "org.xnio.conduits",
                     "org.jboss.msc..",
                     "jakarta.websocket..",
                     "jakarta.annotation",

@@ -12,20 +12,20 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The metrics of the AMQP and MQTT listeners. They have no VPN label, because a socket has no VPN before login. */
+/** The metrics of the AMQP, MQTT and core listeners. They have no VPN label, because a socket has no VPN before login. */
 record WireMetrics(PrometheusRegistry registry, WireRegistry wire) {
 
     void register() {
         GaugeWithCallback.builder()
                 .name("reprise_wire_connections")
-                .help("Open AMQP and MQTT connections that have logged in.")
+                .help("Open AMQP, MQTT and core connections that have logged in.")
                 .labelNames("protocol")
                 .callback(
                         callback -> eachProtocol(protocol -> callback.call(openConnections(protocol), protocol.slug())))
                 .register(registry);
         CounterWithCallback.builder()
                 .name("reprise_wire_disconnects_total")
-                .help("Closed AMQP and MQTT sockets by reason; see docs/listeners.md.")
+                .help("Closed AMQP, MQTT and core sockets by reason; see docs/listeners.md.")
                 .labelNames("protocol", "reason")
                 .callback(callback -> eachProtocol(protocol -> {
                     for (CloseReason reason : CloseReason.values()) {
@@ -35,16 +35,19 @@ record WireMetrics(PrometheusRegistry registry, WireRegistry wire) {
                 .register(registry);
         traffic(
                 "reprise_wire_received_messages_total",
-                "Messages received from AMQP and MQTT clients.",
+                "Messages received from AMQP, MQTT and core clients.",
                 Traffic::receivedMessages);
-        traffic("reprise_wire_sent_messages_total", "Messages sent to AMQP and MQTT clients.", Traffic::sentMessages);
+        traffic(
+                "reprise_wire_sent_messages_total",
+                "Messages sent to AMQP, MQTT and core clients.",
+                Traffic::sentMessages);
         traffic(
                 "reprise_wire_received_bytes_total",
-                "Bytes received from AMQP and MQTT clients, after decryption.",
+                "Bytes received from AMQP, MQTT and core clients, after decryption.",
                 Traffic::receivedBytes);
         traffic(
                 "reprise_wire_sent_bytes_total",
-                "Bytes sent to AMQP and MQTT clients, before encryption.",
+                "Bytes sent to AMQP, MQTT and core clients, before encryption.",
                 Traffic::sentBytes);
     }
 

@@ -35,7 +35,8 @@ final class SchemaMigration {
             "V12__owner_heartbeats.sql",
             "V13__history_floor.sql",
             "V14__message_keys.sql",
-            "V15__large_bodies.sql");
+            "V15__large_bodies.sql",
+            "V16__branches_of_remote_clients.sql");
 
     private SchemaMigration() {}
 

@@ -114,7 +114,7 @@ public final class EndpointAttributes {
                     new AttributeType.Flag(),
                     "",
                     true,
-                    "Whether repeatedly losing an AMQP or MQTT connection counts as a failed attempt at the message that was sent alone."));
+                    "Whether repeatedly losing an AMQP, MQTT or core connection counts as a failed attempt at the message that was sent alone."));
     public static final EndpointAttribute<Boolean> RESPECT_DMQ_ELIGIBLE_ENABLED = declare(flag(
             "respectDmqEligibleEnabled",
             "Whether messages marked as ineligible are deleted instead of dead-lettered."));

@@ -134,7 +134,7 @@ public enum AlarmCode {
     /** Reported in the default VPN, because listeners belong to the server. */
     LISTENER_DOWN(
             "listener",
-            "An AMQP or MQTT port cannot be opened.",
+            "A listener's port cannot be opened.",
             "Free the port or create the TLS context that the detail names. The broker retries every second."),
     CONSUMERS_LOST(
             "endpoint",

@@ -9,7 +9,8 @@ public record Envelope(Protocol protocol, byte[] bytes) {
     public enum Protocol {
         AMQP,
         MQTT,
-        HTTP;
+        HTTP,
+        CORE;
 
         static Protocol ofOrdinal(int ordinal) {
             Protocol[] known = values();

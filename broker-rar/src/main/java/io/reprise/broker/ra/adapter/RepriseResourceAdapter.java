@@ -64,7 +64,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                     environment, ServerNaming::lookup, ArtemisAdapter.isRedirected() ? ArtemisAdapter::activate : null);
             running = new Running(
                     executor, environment, inbound, new ActivationWatch(inbound, environment, ArtemisServer::snapshot));
-            if (!wire.listeners().isEmpty()) {
+            if (wire.isEnabled()) {
                 engine.whenAvailable(shared -> executor.execute(() ->
                         shared.startListeners(() -> WireProtocols.start(engine.broker(), wire, WildFlyHost.find()))));
             }

@@ -3,6 +3,8 @@ package io.reprise.broker.ra.adapter;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.ra.amqp.AmqpTransport;
+import io.reprise.broker.ra.artemis.SecuritySettings;
+import io.reprise.broker.ra.core.CoreProtocol;
 import io.reprise.broker.ra.mqtt.MqttProtocol;
 import io.reprise.broker.ra.wire.WireContext;
 import io.reprise.broker.ra.wire.WireHost;
@@ -21,6 +23,7 @@ public final class WireProtocols {
         Map<Protocol, Function<WireContext, WireProtocol>> protocols = new EnumMap<>(Protocol.class);
         protocols.put(Protocol.MQTT, MqttProtocol::new);
         protocols.put(Protocol.AMQP, context -> AmqpTransport::accept);
+        protocols.put(Protocol.CORE, context -> new CoreProtocol(SecuritySettings::read));
         return WireServer.start(broker, settings, host, protocols);
     }
 }

@@ -24,9 +24,14 @@ public final class SubscriptionEndpoint {
 
     /** Throws INVALID_PARAMETER if the result is empty or reserved. */
     public static String nameOf(@Nullable String clientId, String subscriptionName) {
-        String name = clientId == null || clientId.isEmpty()
-                ? escaped(subscriptionName)
-                : escaped(clientId) + "." + escaped(subscriptionName);
+        return ofEscaped(
+                clientId == null || clientId.isEmpty()
+                        ? escaped(subscriptionName)
+                        : escaped(clientId) + "." + escaped(subscriptionName));
+    }
+
+    /** Like {@link #nameOf}, for a name whose parts are escaped and joined already, as Artemis's client does. */
+    public static String ofEscaped(String name) {
         String plain = shortened(name);
         return EndpointName.ofNew(ILLEGAL.matcher(plain).find() ? shortened(legal(name)) : plain)
                 .text();

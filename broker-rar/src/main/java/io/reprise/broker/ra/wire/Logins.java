@@ -12,7 +12,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -35,22 +37,27 @@ final class Logins {
     }
 
     /** Authenticates before it looks up the VPN, so that unauthenticated clients cannot discover VPN names. */
-    WireClient login(String name, @Nullable String password, String address) {
+    WireClient login(String name, @Nullable String password, Predicate<Set<String>> otherRoles, String address) {
         if (suspended) {
             refreshServerState();
         }
         requireRunning();
         Matcher parts = WITH_VPN.matcher(name);
         boolean withVpn = parts.matches();
-        ClientIdentity identity = authenticate(withVpn ? parts.group(2) : name, password, address);
+        ClientIdentity identity = authenticate(
+                withVpn ? parts.group(2) : name, password, roles -> !withVpn && otherRoles.test(roles), address);
         return admit(withVpn ? parts.group(1) : Broker.DEFAULT_VPN, identity);
     }
 
-    private ClientIdentity authenticate(String user, @Nullable String password, String address) {
+    private ClientIdentity authenticate(
+            String user, @Nullable String password, Predicate<Set<String>> otherRoles, String address) {
         if (!user.isEmpty()) {
             Credentials credentials = broker.shared(Credentials.class, Credentials::new);
             ClientIdentity known = throttle.check(
-                    user, password == null ? "" : password, address, () -> credentials.login(user, password));
+                    user,
+                    password == null ? "" : password,
+                    address,
+                    () -> credentials.login(user, password, otherRoles));
             return new ClientIdentity(known.username(), address, known.administrator());
         }
         if (anonymousUsername.isEmpty()) {

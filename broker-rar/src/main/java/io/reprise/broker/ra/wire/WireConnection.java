@@ -25,6 +25,7 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -33,6 +34,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,7 @@ public final class WireConnection {
     private volatile @Nullable WireClient client;
     private volatile @Nullable CloseReason closeReason;
     private volatile long unreadBytes;
+    private CloseReason expectedReason = CloseReason.CONNECTION_LOST;
     private boolean paused;
     private boolean loggingIn;
     private boolean unregistered;
@@ -138,10 +141,20 @@ public final class WireConnection {
             @Nullable String password,
             Consumer<WireClient> onSuccess,
             Consumer<BrokerException> refused) {
+        login(user, password, roles -> false, onSuccess, refused);
+    }
+
+    /** Also admits to the default VPN a user who is not a client of the broker, if {@code otherRoles} accepts the user's roles. It may block. */
+    public void login(
+            @Nullable String user,
+            @Nullable String password,
+            Predicate<Set<String>> otherRoles,
+            Consumer<WireClient> onSuccess,
+            Consumer<BrokerException> refused) {
         loggingIn = true;
         calls.add(
                 context.threads().logins(),
-                () -> context.logins().login(user == null ? "" : user, password, address),
+                () -> context.logins().login(user == null ? "" : user, password, otherRoles, address),
                 admitted -> afterLogin(() -> {
                     client = admitted;
                     onSuccess.accept(admitted);
@@ -314,9 +327,14 @@ public final class WireConnection {
         return closeReason == null && channel.isOpen();
     }
 
-    /** Returns the reason given to {@link #disconnect}, or otherwise {@code CONNECTION_LOST}. */
+    /** Sets the reason to record if the client closes the socket, for a protocol without a closing handshake. */
+    public void expectClose(CloseReason reason) {
+        expectedReason = reason;
+    }
+
+    /** Returns the reason given to {@link #disconnect} or {@link #expectClose}, or otherwise {@code CONNECTION_LOST}. */
     public CloseReason closeReason() {
-        return Objects.requireNonNullElse(closeReason, CloseReason.CONNECTION_LOST);
+        return Objects.requireNonNullElse(closeReason, expectedReason);
     }
 
     /** Completes when the socket is closed and its clean-up has run. */
@@ -338,7 +356,8 @@ public final class WireConnection {
         }
     }
 
-    private void log(Level level, String event) {
+    /** Logs an event after the connection's id and address. */
+    public void log(Level level, String event) {
         LOG.log(
                 level,
                 () -> listener.protocol() + " connection " + id + " from " + address + " "

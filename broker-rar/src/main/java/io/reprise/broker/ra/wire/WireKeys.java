@@ -18,7 +18,9 @@ final class WireKeys {
             port(Protocol.MQTT, false, 1883),
             port(Protocol.MQTT, true, 8883),
             port(Protocol.MQTT, false, true, 8083),
-            port(Protocol.MQTT, true, true, 8084));
+            port(Protocol.MQTT, true, true, 8084),
+            port(Protocol.CORE, false, 61616),
+            port(Protocol.CORE, true, 61617));
     static final Attribute<String> ADDRESS = text("address", "127.0.0.1", "Address to listen on; `0.0.0.0` for all.");
     static final Attribute<Boolean> ALLOW_PLAIN_TEXT =
             flag("allowPlainText", "Allows listeners without TLS on an address other than loopback.");
@@ -46,10 +48,20 @@ final class WireKeys {
             "ms",
             60_000,
             "How long an AMQP client may be silent, and how long any client may stop reading.");
-    static final Attribute<Long> MAX_LINKS =
-            number("maxLinks", 1, 65_535, "", 256, "AMQP links, AMQP sessions or MQTT subscriptions per connection.");
-    static final Attribute<Long> MAX_UNCONFIRMED =
-            number("maxUnconfirmed", 1, 65_535, "", 256, "Unconfirmed publishes per AMQP link or MQTT connection.");
+    static final Attribute<Long> MAX_LINKS = number(
+            "maxLinks",
+            1,
+            65_535,
+            "",
+            256,
+            "Sessions, and AMQP links, MQTT subscriptions, or core consumers and open XA branches, per connection.");
+    static final Attribute<Long> MAX_UNCONFIRMED = number(
+            "maxUnconfirmed",
+            1,
+            65_535,
+            "",
+            256,
+            "Unconfirmed publishes per AMQP link, or per MQTT or core connection.");
     static final Attribute<Long> MAX_MESSAGE_SIZE = number(
             "maxMessageSize",
             1_024,
@@ -89,6 +101,11 @@ final class WireKeys {
             "s",
             604_800,
             "Longest time for which an offline MQTT session is kept.");
+
+    static final Attribute<String> HTTP_ENDPOINTS = text(
+            "core.httpEndpoints",
+            "",
+            "The `endpoint`s of Artemis's `http-connector`s that the broker serves on the server's HTTP ports, separated by commas.");
 
     record Port(
             Protocol protocol, boolean tls, boolean webSocket, Attribute<Boolean> enabled, Attribute<Long> number) {}

@@ -6,6 +6,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.HttpUpgrades;
 import io.reprise.broker.model.spi.wire.ListenerView;
 import io.reprise.broker.model.spi.wire.Protocol;
 import java.util.ArrayList;
@@ -58,6 +59,9 @@ public final class WireServer implements AutoCloseable {
         }
         try {
             settings.listeners().forEach(server::listen);
+            if (!settings.httpEndpoints().isEmpty()) {
+                server.acceptUpgrades();
+            }
         } catch (RuntimeException e) {
             server.close();
             throw e;
@@ -70,13 +74,28 @@ public final class WireServer implements AutoCloseable {
         if (closed) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "The broker has stopped");
         }
-        WireProtocol protocol = protocols.computeIfAbsent(
-                configured.protocol(),
-                first -> Objects.requireNonNull(factories.get(first), first.name())
-                        .apply(context));
+        WireProtocol protocol = protocol(configured.protocol());
         Listener listener = new Listener(context, configured, (channel, view) -> accept(channel, view, protocol));
         listeners.add(listener);
         listener.open();
+    }
+
+    private WireProtocol protocol(Protocol wanted) {
+        return protocols.computeIfAbsent(
+                wanted,
+                first -> Objects.requireNonNull(factories.get(first), first.name())
+                        .apply(context));
+    }
+
+    /** Serves the core protocol on the sockets that the server's HTTP listeners hand over. */
+    private synchronized void acceptUpgrades() {
+        WireProtocol protocol = protocol(Protocol.CORE);
+        context.registry()
+                .upgrades()
+                .setAcceptor(new HttpUpgrades.Acceptor(
+                        context.settings().httpEndpoints(),
+                        (socket, port) -> UpgradedChannel.open(
+                                socket, context.threads().loops(), channel -> accept(channel, port, protocol))));
     }
 
     /** Returns the first open listener of a protocol that is not a WebSocket listener. */
@@ -135,6 +154,7 @@ public final class WireServer implements AutoCloseable {
             }
             closed = true;
             listeners.forEach(Listener::close);
+            context.registry().upgrades().setAcceptor(null);
         }
         connections.forEach(WireServer::shutDown);
         awaitConnections();

@@ -11,6 +11,9 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The validated values of {@link WireKeys}. Immutable. */
 public final class WireSettings {
@@ -65,6 +68,18 @@ public final class WireSettings {
                         address().getHostAddress(),
                         number(port.number())))
                 .toList();
+    }
+
+    /** Whether any listener is enabled, on a port of its own or on the server's. */
+    public boolean isEnabled() {
+        return !listeners().isEmpty() || !httpEndpoints().isEmpty();
+    }
+
+    Set<String> httpEndpoints() {
+        return Stream.of(values.get(WireKeys.HTTP_ENDPOINTS).split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
     }
 
     String sslContext() {

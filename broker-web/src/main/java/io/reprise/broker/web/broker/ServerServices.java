@@ -1,7 +1,13 @@
 package io.reprise.broker.web.broker;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jboss.msc.service.ServiceActivator;
 import org.jboss.msc.service.ServiceActivatorContext;
+import org.jboss.msc.service.ServiceBuilder;
 import org.jboss.msc.service.ServiceController;
 import org.jboss.msc.service.ServiceName;
 import org.jboss.msc.service.ServiceRegistry;
@@ -9,11 +15,40 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds optional services of WildFly, which activates this class when it deploys the web module. */
 public final class ServerServices implements ServiceActivator {
+    public static final List<String> HTTP_LISTENERS = List.of("default", "https");
+
+    /** Followed by the name of one of the {@link #HTTP_LISTENERS}. */
+    public static final String UPGRADE_HANDLER = "org.wildfly.undertow.listener.http-upgrade-registry.";
+
+    public static final String LISTENER_REGISTRY = "jboss.http.listener.registry";
+
+    /** The services that give their value only to a dependent service. */
+    private static volatile Map<String, Supplier<?>> injected = Map.of();
+
     private static volatile @Nullable ServiceRegistry registry;
 
     @Override
     public void activate(ServiceActivatorContext context) {
         registry = context.getServiceRegistry();
+        Map<String, Supplier<?>> values = new HashMap<>();
+        Stream.concat(HTTP_LISTENERS.stream().map(UPGRADE_HANDLER::concat), Stream.of(LISTENER_REGISTRY))
+                .filter(name -> context.getServiceRegistry().getService(ServiceName.parse(name)) != null)
+                .forEach(name -> {
+                    ServiceBuilder<?> dependent = context.getServiceTarget().addService();
+                    values.put(name, dependent.requires(ServiceName.parse(name)));
+                    dependent.install();
+                });
+        injected = Map.copyOf(values);
+    }
+
+    /**
+     * Returns the value of {@link #LISTENER_REGISTRY} or an {@link #UPGRADE_HANDLER}, or null if the server has no such service.
+     *
+     * @throws IllegalStateException while the service is starting
+     */
+    public static @Nullable Object injected(String name) {
+        Supplier<?> value = injected.get(name);
+        return value == null ? null : value.get();
     }
 
     /** Returns the value of a running service, or null. */

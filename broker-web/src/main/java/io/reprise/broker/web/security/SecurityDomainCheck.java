@@ -4,27 +4,31 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.spi.access.CredentialCheck;
+import io.reprise.broker.model.spi.access.AccountCheck;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.wildfly.security.auth.server.RealmUnavailableException;
 import org.wildfly.security.auth.server.SecurityDomain;
 import org.wildfly.security.auth.server.SecurityIdentity;
 import org.wildfly.security.evidence.PasswordGuessEvidence;
 
 /** Checks credentials in an Elytron security domain, without changing the thread's identity. Thread-safe. */
-record SecurityDomainCheck(SecurityDomain domain) implements CredentialCheck {
+record SecurityDomainCheck(SecurityDomain domain) implements AccountCheck {
     private static final System.Logger LOG = SafeLogger.of(SecurityDomainCheck.class);
 
     @Override
-    public Optional<ClientIdentity> check(String username, String password) {
+    public Optional<Account> find(String username, String password) {
         PasswordGuessEvidence evidence = new PasswordGuessEvidence(password.toCharArray());
         try {
             SecurityIdentity identity = domain.authenticate(username, evidence);
+            Set<String> roles = new HashSet<>();
+            identity.getRoles().forEach(roles::add);
             boolean administrator = identity.getRoles().contains(Roles.ADMIN);
-            return administrator || identity.getRoles().contains(Roles.CLIENT)
-                    ? Optional.of(new ClientIdentity(
-                            identity.getPrincipal().getName(), ClientIdentity.IN_SERVER, administrator))
-                    : Optional.empty();
+            return Optional.of(new Account(
+                    new ClientIdentity(identity.getPrincipal().getName(), ClientIdentity.IN_SERVER, administrator),
+                    roles,
+                    administrator || identity.getRoles().contains(Roles.CLIENT)));
         } catch (SecurityException denied) {
             LOG.log(System.Logger.Level.DEBUG, "user '" + username + "' was denied access", denied);
             return Optional.empty();

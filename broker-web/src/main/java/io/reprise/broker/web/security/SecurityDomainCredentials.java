@@ -2,7 +2,7 @@ package io.reprise.broker.web.security;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.spi.access.CredentialCheck;
+import io.reprise.broker.model.spi.access.AccountCheck;
 import io.reprise.broker.model.spi.access.Credentials;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.broker.WebThreads;
@@ -37,12 +37,12 @@ public final class SecurityDomainCredentials implements ServletContextListener {
     }
 
     /** Retries until the engine is available, because it may start after the web module. */
-    private void register(CredentialCheck check, ScheduledExecutorService timer) {
+    private void register(AccountCheck check, ScheduledExecutorService timer) {
         try {
             new JndiBrokerSource()
                     .broker()
                     .shared(Credentials.class, Credentials::new)
-                    .setCheck(check);
+                    .setAccountCheck(check);
         } catch (BrokerException notStarted) {
             if (!stopped) {
                 timer.schedule(() -> register(check, timer), RETRY_MILLIS, TimeUnit.MILLISECONDS);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.access.AccountCheck;
 import io.reprise.broker.model.spi.access.Credentials;
 import java.util.List;
 import java.util.Locale;
@@ -52,13 +53,14 @@ class SecurityDomainCheckTest {
 
     @Test
     void clientOrAdminWithTheRightPasswordIsAccepted() {
-        assertThat(check.check("shopper", "secret")).contains(ClientIdentity.inServer("shopper"));
-        assertThat(check.check("root", "secret")).contains(new ClientIdentity("root", ClientIdentity.IN_SERVER, true));
+        assertThat(client(check, "shopper", "secret")).contains(ClientIdentity.inServer("shopper"));
+        assertThat(client(check, "root", "secret"))
+                .contains(new ClientIdentity("root", ClientIdentity.IN_SERVER, true));
     }
 
     @Test
     void identityUsesTheNameAsRewrittenByTheDomain() {
-        assertThat(check.check("SHOPPER", "secret")).contains(ClientIdentity.inServer("shopper"));
+        assertThat(client(check, "SHOPPER", "secret")).contains(ClientIdentity.inServer("shopper"));
     }
 
     @ParameterizedTest
@@ -77,12 +79,13 @@ class SecurityDomainCheckTest {
             " ", secret
             """)
     void wrongCredentialsOrMissingRoleAreRejected(String username, String password) {
-        assertThat(check.check(username, password)).isEmpty();
+        assertThat(client(check, username, password)).isEmpty();
     }
 
     @Test
     void userWithoutLoginPermissionIsRejected() {
-        assertThat(new SecurityDomainCheck(domain()).check("shopper", "secret")).isEmpty();
+        assertThat(client(new SecurityDomainCheck(domain()), "shopper", "secret"))
+                .isEmpty();
     }
 
     static Stream<Supplier<Exception>> faults() {
@@ -96,7 +99,7 @@ class SecurityDomainCheckTest {
     void unavailableRealmIsNotReportedAsAWrongPassword(Supplier<Exception> fault) {
         realm.failWith(fault);
         Credentials credentials = new Credentials();
-        credentials.setCheck(check);
+        credentials.setAccountCheck(check);
 
         assertThatThrownBy(() -> credentials.login("shopper", "secret"))
                 .isInstanceOfSatisfying(
@@ -126,9 +129,9 @@ class SecurityDomainCheckTest {
     private List<String> namesAroundLogins() {
         String before = currentIdentity();
         String accepted =
-                check.check("shopper", "secret").map(ClientIdentity::username).orElse("");
+                client(check, "shopper", "secret").map(ClientIdentity::username).orElse("");
         String refused = Optional.of("shopper")
-                .flatMap(name -> check.check(name, "wrong"))
+                .flatMap(name -> client(check, name, "wrong"))
                 .map(ClientIdentity::username)
                 .orElse("");
         return List.of(before, accepted, refused, currentIdentity());
@@ -138,5 +141,11 @@ class SecurityDomainCheckTest {
         return domain.getCurrentSecurityIdentity().getPrincipal() instanceof NamePrincipal name
                 ? name.getName()
                 : "anonymous";
+    }
+
+    private static Optional<ClientIdentity> client(AccountCheck check, String username, String password) {
+        return check.find(username, password)
+                .filter(AccountCheck.Account::client)
+                .map(AccountCheck.Account::identity);
     }
 }

@@ -3,17 +3,25 @@ package io.reprise.broker.model.spi.access;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates clients by username and password. There is one instance per broker ({@link
  * io.reprise.broker.model.vpn.Broker#shared}). The web module, which belongs to a security domain, supplies the {@link
- * CredentialCheck}. Thread-safe.
+ * AccountCheck}. Thread-safe.
  */
 public final class Credentials {
-    private volatile @Nullable CredentialCheck check;
+    private volatile @Nullable AccountCheck check;
 
+    /** Sets a check that knows only the broker's clients. */
     public void setCheck(CredentialCheck newCheck) {
+        check = (username, password) ->
+                newCheck.check(username, password).map(client -> new AccountCheck.Account(client, Set.of(), true));
+    }
+
+    public void setAccountCheck(AccountCheck newCheck) {
         check = newCheck;
     }
 
@@ -26,17 +34,25 @@ public final class Credentials {
      *     because that would lock the user out
      */
     public ClientIdentity login(@Nullable String username, @Nullable String password) {
+        return login(username, password, roles -> false);
+    }
+
+    /** Also accepts a user who is not allowed to be a client, if {@code otherRoles} accepts the user's roles. */
+    public ClientIdentity login(
+            @Nullable String username, @Nullable String password, Predicate<Set<String>> otherRoles) {
         if (username == null || username.isEmpty()) {
             return ClientIdentity.DEFAULT;
         }
-        CredentialCheck currentCheck = check;
+        AccountCheck currentCheck = check;
         if (currentCheck == null) {
             throw new BrokerException(
                     ErrorCode.VPN_STARTING,
                     "user '" + username + "' can't be checked yet: broker-web.war of the broker has not started");
         }
         return currentCheck
-                .check(username, password == null ? "" : password)
+                .find(username, password == null ? "" : password)
+                .filter(account -> account.client() || otherRoles.test(account.roles()))
+                .map(AccountCheck.Account::identity)
                 .orElseThrow(() -> BrokerException.refused(
                         ErrorCode.UNAUTHORIZED,
                         "connecting as user '" + username + "'",

@@ -2,7 +2,7 @@ package io.reprise.broker.model.spi.wire;
 
 import java.util.Locale;
 
-/** Why an AMQP or MQTT connection ended. */
+/** Why a listener's connection ended. */
 public enum CloseReason {
     CLIENT_CLOSED,
     /** The socket closed without the protocol's closing handshake. */

@@ -7,7 +7,7 @@ import java.time.Instant;
  * A connection that has completed its handshake.
  *
  * @param id unique until the broker restarts
- * @param clientName the AMQP container id or MQTT client id, under which it also appears among the VPN's clients
+ * @param clientName the AMQP container id, or the MQTT or Jakarta Messaging client id, under which it also appears among the VPN's clients
  * @param traffic counters that keep rising while the connection is open
  */
 public record ConnectionView(

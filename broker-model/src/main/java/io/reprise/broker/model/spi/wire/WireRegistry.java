@@ -13,6 +13,7 @@ public final class WireRegistry {
     private final Map<Long, Registered> connections = new ConcurrentSkipListMap<>();
     private final Map<Protocol, Traffic> traffic = new ConcurrentHashMap<>();
     private final Map<Cause, Long> closed = new ConcurrentHashMap<>();
+    private final HttpUpgrades upgrades = new HttpUpgrades();
 
     private record Registered(ConnectionView view, Runnable disconnect) {}
 
@@ -27,7 +28,11 @@ public final class WireRegistry {
     }
 
     public List<ListenerView> listeners() {
-        return List.copyOf(listeners);
+        return Stream.concat(listeners.stream(), upgrades.ports().stream()).toList();
+    }
+
+    public HttpUpgrades upgrades() {
+        return upgrades;
     }
 
     /** Registers a connection, with the non-blocking action by which an administrator closes it. */

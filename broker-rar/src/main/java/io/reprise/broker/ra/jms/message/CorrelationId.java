@@ -17,6 +17,11 @@ public final class CorrelationId {
         return bytes == null ? null : BINARY_PREFIX + HexFormat.of().formatHex(bytes);
     }
 
+    /** Whether the id was set as bytes. */
+    public static boolean isBinary(String text) {
+        return text.startsWith(BINARY_PREFIX) && text.equals(ofBytes(toBytes(text)));
+    }
+
     public static byte @Nullable [] toBytes(@Nullable String text) {
         if (text == null) {
             return null;

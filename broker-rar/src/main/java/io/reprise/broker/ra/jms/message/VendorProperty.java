@@ -59,7 +59,7 @@ public enum VendorProperty {
         this.reader = reader;
     }
 
-    String propertyName() {
+    public String propertyName() {
         return propertyName;
     }
 

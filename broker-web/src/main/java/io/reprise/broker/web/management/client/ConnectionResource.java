@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The AMQP and MQTT listeners of this server, and a VPN's connections to them. Times are Unix seconds. */
+/** The network listeners of this server, and a VPN's connections to them. Times are Unix seconds. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class ConnectionResource extends EngineResource {

@@ -1,0 +1,112 @@
+package io.reprise.broker.ra.artemis;
+
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.topic.TopicName;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * What Artemis's security settings allow one user. As there, only the most specific pattern that matches an address applies. The VPN's
+ * access rules apply as well. Immutable.
+ */
+public record Rights(Map<String, Set<Right>> byMatch) {
+    /** For a user who is a client of the broker. */
+    public static final Rights ALL = new Rights(Map.of("#", EnumSet.allOf(Right.class)));
+
+    private static final Comparator<String> MOST_SPECIFIC_FIRST = Comparator.<String, Boolean>comparing(
+                    match -> match.contains("#"))
+            .thenComparing(match -> match.contains("#") ? -match.length() : 0)
+            .thenComparing(match -> match.contains("*"))
+            .thenComparing(match -> -match.indexOf('*'))
+            .thenComparing(match -> -match.length());
+
+    /** The attributes of a role that have a meaning here. */
+    public enum Right {
+        SEND("send"),
+        CONSUME("consume"),
+        CREATE_DURABLE_QUEUE("createDurableQueue"),
+        DELETE_DURABLE_QUEUE("deleteDurableQueue"),
+        CREATE_NON_DURABLE_QUEUE("createNonDurableQueue");
+
+        private final String attribute;
+
+        Right(String attribute) {
+            this.attribute = attribute;
+        }
+
+        String attribute() {
+            return attribute;
+        }
+    }
+
+    public boolean isEmpty() {
+        return byMatch.values().stream().allMatch(Set::isEmpty);
+    }
+
+    /** Checks a destination under the address that WildFly gives it, however the client has spelled it. */
+    public void require(Right right, TopicName destination) {
+        if (!destination.isQueueTopic()) {
+            require(right, topicAddress(destination.text()));
+        } else if (destination.queueName().equals(EndpointName.DEAD_MESSAGE_QUEUE.text())) {
+            require(right, "jms.queue." + ArtemisNames.DEAD_LETTER_QUEUE);
+        } else {
+            require(right, "jms.queue." + ArtemisNames.withoutPrefix(destination.queueName()));
+        }
+    }
+
+    /** A filter with wildcards needs the right under every pattern. */
+    public void requireOnTopics(Right right, String filter) {
+        require(right, topicAddress(filter));
+        if (filter.chars().anyMatch(c -> c == '*' || c == '>' || c == '#')
+                && !(byMatch.containsKey("#")
+                        && byMatch.values().stream().allMatch(rights -> rights.contains(right)))) {
+            throw denied(right, filter);
+        }
+    }
+
+    private static String topicAddress(String topic) {
+        return "jms.topic." + ArtemisNames.withoutPrefix(topic);
+    }
+
+    /** Throws {@code ACCESS_DENIED} unless the user has the right on the address. */
+    public void require(Right right, String address) {
+        List<String> words = List.of(address.split("\\.", -1));
+        boolean granted = byMatch.keySet().stream()
+                .filter(match -> matches(List.of(match.split("\\.", -1)), words))
+                .min(MOST_SPECIFIC_FIRST)
+                .filter(match -> byMatch.getOrDefault(match, Set.of()).contains(right))
+                .isPresent();
+        if (!granted) {
+            throw denied(right, address);
+        }
+    }
+
+    /** {@code *} matches one word, and {@code #} any number. */
+    private static boolean matches(List<String> pattern, List<String> words) {
+        if (pattern.isEmpty()) {
+            return words.isEmpty();
+        }
+        List<String> rest = pattern.subList(1, pattern.size());
+        if (pattern.get(0).equals("#")) {
+            return IntStream.rangeClosed(0, words.size())
+                    .anyMatch(skipped -> matches(rest, words.subList(skipped, words.size())));
+        }
+        return !words.isEmpty()
+                && (pattern.get(0).equals("*") || pattern.get(0).equals(words.get(0)))
+                && matches(rest, words.subList(1, words.size()));
+    }
+
+    private static BrokerException denied(Right right, String address) {
+        return new BrokerException(
+                ErrorCode.ACCESS_DENIED,
+                "No security-setting gives this user the right '"
+                        + right.name().toLowerCase(Locale.ROOT).replace('_', '-') + "' on '" + address + "'");
+    }
+}

@@ -1,0 +1,34 @@
+package io.reprise.broker.ra.core;
+
+import io.reprise.broker.ra.artemis.SecuritySettings;
+import io.reprise.broker.ra.core.message.MessageIdAliases;
+import io.reprise.broker.ra.core.message.TemporaryNames;
+import io.reprise.broker.ra.wire.WireConnection;
+import io.reprise.broker.ra.wire.WireHandler;
+import io.reprise.broker.ra.wire.WireProtocol;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** What the core connections of one server share. Thread-safe. */
+public final class CoreProtocol implements WireProtocol {
+    final TemporaryNames temporaryNames = new TemporaryNames();
+    final MessageIdAliases messageIds = new MessageIdAliases();
+
+    /** The XA branches that are not prepared yet. A transaction manager may join one from several connections. */
+    final Map<XaBranch.Key, XaBranch> branches = new ConcurrentHashMap<>();
+
+    final Supplier<SecuritySettings> securitySettings;
+
+    /** @param securitySettings reads Artemis's current settings, and may block */
+    public CoreProtocol(Supplier<SecuritySettings> securitySettings) {
+        this.securitySettings = securitySettings;
+    }
+
+    @Override
+    public WireHandler accept(WireConnection wire) {
+        CoreTransport transport = new CoreTransport(this, wire);
+        wire.channel().pipeline().addLast(transport.reader(), transport);
+        return transport;
+    }
+}

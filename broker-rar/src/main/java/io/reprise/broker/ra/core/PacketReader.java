@@ -1,0 +1,102 @@
+package io.reprise.broker.ra.core;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.reprise.broker.model.spi.wire.CloseReason;
+import io.reprise.broker.ra.wire.WireConnection;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.activemq.artemis.core.protocol.core.Packet;
+import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
+
+/** Passes on packets one at a time, and can stop between any two. That keeps a client's requests in order while one of them waits. */
+final class PacketReader extends ByteToMessageDecoder {
+    /** A client may send this first, to tell a port that serves several protocols which one it speaks. */
+    private static final ByteBuf GREETING = Unpooled.wrappedBuffer("ARTEMIS".getBytes(US_ASCII));
+
+    private static final int MIN_FRAME_BYTES = PacketImpl.PACKET_HEADERS_SIZE;
+
+    /** Room for a packet's own fields, and for one chunk of a large message if the limit is small. */
+    private static final int OVERHEAD_BYTES = 128 * 1024;
+
+    private final WireConnection wire;
+    private final Consumer<Packet> packets;
+    private boolean greeted;
+    private int holds;
+    private int reservedBytes;
+
+    PacketReader(WireConnection wire, Consumer<Packet> packets) {
+        this.wire = wire;
+        this.packets = packets;
+    }
+
+    /** Stops reading until the matching {@link #resume}. */
+    void hold() {
+        holds++;
+        wire.pauseReading(true);
+    }
+
+    void resume() {
+        wire.execute(() -> {
+            if (--holds == 0 && wire.isOpen()) {
+                wire.pauseReading(false);
+                wire.channel().pipeline().fireChannelRead(Unpooled.EMPTY_BUFFER).fireChannelReadComplete();
+            }
+        });
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> unused) {
+        if (holds > 0 || !wire.isOpen() || in.readableBytes() < GREETING.capacity()) {
+            return;
+        }
+        if (!greeted) {
+            greeted = true;
+            if (ByteBufUtil.equals(in, in.readerIndex(), GREETING, 0, GREETING.capacity())) {
+                in.skipBytes(GREETING.capacity());
+                return;
+            }
+        }
+        long size = in.getUnsignedInt(in.readerIndex()) + Integer.BYTES;
+        long limit = (long) wire.context().settings().maxMessageBytes() + OVERHEAD_BYTES;
+        if (size < MIN_FRAME_BYTES || size > limit) {
+            wire.disconnect(
+                    CloseReason.PROTOCOL_ERROR,
+                    "Not the core protocol, or a packet of " + size + " bytes; allowed: " + MIN_FRAME_BYTES + " to "
+                            + limit);
+        } else if (in.readableBytes() >= size) {
+            byte[] frame = new byte[(int) size];
+            in.readBytes(frame);
+            pass(frame);
+        }
+    }
+
+    private void pass(byte[] frame) {
+        Packet packet;
+        try {
+            packet = Packets.decode(frame);
+        } catch (RuntimeException e) {
+            wire.disconnect(CloseReason.PROTOCOL_ERROR, "Invalid packet: " + e.getMessage());
+            return;
+        }
+        packets.accept(packet);
+    }
+
+    /** Unlike the superclass, never asks for more data while reading is paused. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        discardSomeReadBytes();
+        if (actualReadableBytes() != reservedBytes) {
+            wire.release(reservedBytes);
+            reservedBytes = actualReadableBytes();
+            if (!wire.reserve(reservedBytes)) {
+                wire.disconnectOverBudget();
+            }
+        }
+    }
+}

@@ -1,0 +1,267 @@
+package io.reprise.broker.ra.core;
+
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.RepeatedFailures;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.NetworkReceiver;
+import io.reprise.broker.model.spi.wire.CloseReason;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Delivers from a queue or a subscription, and keeps the deliveries that the client has not acknowledged. */
+final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
+    private static final System.Logger LOG = SafeLogger.of(QueueConsumer.class);
+
+    /** Turns the window into the engine's credit, which counts messages. The rest is revoked when the window is full. */
+    private static final int TYPICAL_MESSAGE_BYTES = 1024;
+
+    /** The tokens by delivery id, oldest first. */
+    private final Map<Long, Long> open = new LinkedHashMap<>();
+
+    private final List<Runnable> afterDrain = new ArrayList<>(0);
+    private volatile @Nullable NetworkReceiver receiver;
+
+    /** The delivery whose body is being read from the store, which deletes it soon after the acknowledgement. */
+    private long streamedId = NONE;
+
+    private final List<Runnable> afterStream = new ArrayList<>(0);
+    private boolean hurried;
+    private boolean draining;
+    private boolean ended;
+
+    QueueConsumer(CoreSession session, long id, SessionQueues.Bound<ConsumerFlow> bound) {
+        super(session, id, bound.encoder());
+        receiver = session.connection.receivers.attach(bound.source(), this);
+    }
+
+    NetworkReceiver receiver() {
+        return Objects.requireNonNull(receiver);
+    }
+
+    /** A question waits while the window is closed: the client has then got a message, or is about to return credit. */
+    @Override
+    void fetch() {
+        if (draining) {
+            return;
+        }
+        synchronized (this) {
+            long roomBytes = roomBytes();
+            if (roomBytes <= 0) {
+                receiver().revokeCredit();
+                return;
+            }
+            int wanted = (int) Math.max(1, roomBytes / TYPICAL_MESSAGE_BYTES);
+            int credit = receiver().credit();
+            if (credit <= wanted / 2) {
+                receiver().addCredit(wanted - credit);
+            }
+        }
+        long question = takeQuestion();
+        if (question != NONE) {
+            drain(() -> searched(question));
+        }
+    }
+
+    /** Runs the action after every message that the engine passes on within the current credit has arrived here. */
+    private void drain(Runnable then) {
+        afterDrain.add(then);
+        if (ended) {
+            drained();
+        } else if (!draining) {
+            draining = true;
+            receiver().drain(unused -> wire.execute(this::drained));
+        }
+    }
+
+    private void drained() {
+        draining = false;
+        runAll(afterDrain);
+    }
+
+    private static void runAll(List<Runnable> waiting) {
+        List<Runnable> actions = List.copyOf(waiting);
+        waiting.clear();
+        actions.forEach(Runnable::run);
+    }
+
+    @Override
+    public void onDelivery(Delivery delivery) {
+        BrokerException unreadable =
+                Transfer.canStream(delivery.message()) ? null : receiver().loadBody(delivery);
+        if (unreadable != null) {
+            wire.execute(() -> fail(unreadable));
+            return;
+        }
+        try {
+            Transfer transfer = encode(delivery);
+            synchronized (this) {
+                if (!hasRoom()) {
+                    receiver().revokeCredit();
+                }
+            }
+            wire.execute(() -> send(transfer));
+        } catch (RuntimeException | Error e) {
+            onEnd(new FlowEnd(ErrorCode.INTERNAL_ERROR, "Message " + delivery.msgId() + " cannot be encoded: " + e));
+            throw e;
+        }
+    }
+
+    @Override
+    public void onIdle() {}
+
+    @Override
+    public void onError(RuntimeException cause) {
+        LOG.log(RepeatedFailures.level(System.Logger.Level.WARNING, cause), "Delivery will be retried: " + cause);
+    }
+
+    @Override
+    public void onEnd(FlowEnd end) {
+        wire.execute(() -> fail(new BrokerException(end.code(), end.reason())));
+    }
+
+    @Override
+    boolean releaseIfStale(Transfer transfer) {
+        boolean stale = transfer.token != Delivery.NO_TOKEN && !receiver().present(transfer.token);
+        if (stale) {
+            receiver().settle(transfer.token, Outcome.RELEASE);
+        }
+        return stale;
+    }
+
+    @Override
+    void sending(long deliveryId, Transfer transfer) {
+        streamedId = transfer.isStreamed() ? deliveryId : NONE;
+        if (!session.options.isPreAcknowledge()) {
+            open.put(deliveryId, transfer.token);
+        }
+    }
+
+    @Override
+    void sent(Transfer transfer) {
+        if (session.options.isPreAcknowledge()) {
+            accept(transfer.token);
+        }
+        endStream();
+    }
+
+    private void endStream() {
+        streamedId = NONE;
+        hurried = false;
+        runAll(afterStream);
+    }
+
+    boolean streamsAcknowledgedBody() {
+        return streamedId != NONE && !open.containsKey(streamedId);
+    }
+
+    /** Runs the action once no acknowledged body is being streamed. The client then waits for an answer, and returns no credit. */
+    void whenBodyIsSent(Runnable action) {
+        if (!streamsAcknowledgedBody()) {
+            action.run();
+        } else {
+            hurried = true;
+            afterStream.add(action);
+            resume();
+        }
+    }
+
+    @Override
+    boolean isHurried() {
+        return hurried;
+    }
+
+    /** Acknowledges a delivery, alone or with all before it. Returns false if the delivery is not open. */
+    boolean acknowledge(long deliveryId, boolean alone, @Nullable Transaction transaction) {
+        if (!open.containsKey(deliveryId)) {
+            return false;
+        }
+        List<Long> ids = alone
+                ? List.of(deliveryId)
+                : open.keySet().stream().takeWhile(id -> id <= deliveryId).toList();
+        for (long acknowledged : ids) {
+            long token = Objects.requireNonNull(open.remove(acknowledged));
+            if (transaction == null && acknowledged == streamedId) {
+                afterStream.add(() -> accept(token));
+            } else if (transaction == null) {
+                accept(token);
+            } else {
+                transaction.acknowledge(receiver(), token);
+            }
+        }
+        return true;
+    }
+
+    /** Disconnects if an acknowledgement was not stored. The message is requeued, marked as possibly seen. */
+    private void accept(long token) {
+        session.connection.order.track(receiver().settle(token, Outcome.ACCEPT), 0, failure -> {
+            if (failure != null) {
+                wire.disconnect(
+                        CloseReason.UNAVAILABLE, "An acknowledgement was not stored: " + CoreErrors.text(failure));
+            }
+        });
+    }
+
+    /** The engine decides by its own clock. Until then this consumer does not get the message again. */
+    void expire(long deliveryId) {
+        Long token = open.remove(deliveryId);
+        if (token != null) {
+            receiver().apply(token, DeliveryAction.WITHHOLD);
+        }
+    }
+
+    /** Returns the id of the oldest open delivery, or {@link Long#MAX_VALUE}. */
+    long oldestOpen() {
+        return open.isEmpty() ? Long.MAX_VALUE : open.keySet().iterator().next();
+    }
+
+    @Override
+    void pause() {
+        super.pause();
+        receiver().revokeCredit();
+    }
+
+    /** Pauses, and runs the action once no further message can arrive from the engine. */
+    void whenStill(Runnable action) {
+        pause();
+        drain(action);
+    }
+
+    /** Returns all unacknowledged messages to their endpoint. Only the given delivery counts as an attempt. */
+    void returnOpen(long failedId) {
+        endStream();
+        open.forEach((deliveryId, token) -> {
+            if (deliveryId == failedId) {
+                session.connection.order.track(receiver().settle(token, Outcome.FAIL));
+            } else {
+                receiver().settle(token, Outcome.RELEASE);
+            }
+        });
+        open.clear();
+        dropQueue().stream()
+                .filter(transfer -> !transfer.isStarted() || session.options.isPreAcknowledge())
+                .forEach(transfer -> receiver().settle(transfer.token, Outcome.RELEASE));
+    }
+
+    @Override
+    void close() {
+        super.close();
+        if (wire.isOpen()) {
+            endStream();
+        }
+        receiver().close();
+        open.clear();
+        ended = true;
+        drained();
+    }
+}

@@ -1,0 +1,195 @@
+package io.reprise.broker.ra.core;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.activemq.artemis.core.protocol.core.Packet;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionAcknowledgeMessage;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionConsumerCloseMessage;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionConsumerFlowCreditMessage;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionCreateConsumerMessage;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionExpireMessage;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionForceConsumerDelivery;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionIndividualAcknowledgeMessage;
+
+/** A session's consumers and browsers. */
+final class SessionConsumers {
+    private final CoreSession session;
+    private final RequestOrder order;
+    private final Map<Long, CoreConsumer> consumers = new HashMap<>();
+    private boolean started;
+
+    SessionConsumers(CoreSession session) {
+        this.session = session;
+        order = session.connection.order;
+    }
+
+    int size() {
+        return consumers.size();
+    }
+
+    void create(SessionCreateConsumerMessage request) {
+        long id = request.getID();
+        session.connection.requireRoom("consumers", session.connection.consumerCount());
+        if (consumers.containsKey(id)) {
+            throw new BrokerException(ErrorCode.ALREADY_EXISTS, "The session already has consumer " + id);
+        }
+        if (request.isBrowseOnly()) {
+            open(request, () -> session.queues.browse(request), bound -> new BrowsingConsumer(session, id, bound));
+        } else {
+            open(request, () -> session.queues.bind(request), bound -> new QueueConsumer(session, id, bound));
+        }
+    }
+
+    private <T> void open(
+            SessionCreateConsumerMessage request,
+            Supplier<SessionQueues.Bound<T>> bind,
+            Function<SessionQueues.Bound<T>, CoreConsumer> create) {
+        order.runBlocking(
+                bind,
+                bound -> {
+                    try {
+                        CoreConsumer consumer = create.apply(bound);
+                        consumers.put(consumer.id, consumer);
+                        if (!started) {
+                            consumer.pause();
+                        }
+                        session.answer(request, bound.description());
+                    } catch (BrokerException e) {
+                        order.wire().runBlocking(() -> session.queues.closeFlow(request.getID()));
+                        session.refuse(request, e);
+                    }
+                },
+                cause -> session.refuse(request, cause));
+    }
+
+    void close(SessionConsumerCloseMessage request) {
+        CoreConsumer consumer = consumers.remove(request.getConsumerID());
+        if (consumer != null) {
+            consumer.close();
+        }
+        session.run(request, () -> session.queues.closeFlow(request.getConsumerID()));
+    }
+
+    /** A client may still send credit for a consumer that it has closed. */
+    void credit(SessionConsumerFlowCreditMessage request) {
+        CoreConsumer consumer = consumers.get(request.getConsumerID());
+        if (consumer != null) {
+            consumer.credit(request.getCredits());
+        }
+    }
+
+    /** Waits for the connection's earlier sends, so that the client finds them. */
+    void force(SessionForceConsumerDelivery request) {
+        CoreConsumer consumer = consumers.get(request.getConsumerID());
+        if (consumer != null) {
+            order.afterAll(() -> consumer.force(request.getSequence()));
+        }
+    }
+
+    void acknowledge(SessionAcknowledgeMessage request) {
+        acknowledge(request, request.getConsumerID(), request.getMessageID(), false);
+    }
+
+    void acknowledge(SessionIndividualAcknowledgeMessage request) {
+        acknowledge(request, request.getConsumerID(), request.getMessageID(), true);
+    }
+
+    /** A message that is no longer open is delivered again, so a transaction that has processed it must not commit. */
+    private void acknowledge(Packet request, long consumerId, long deliveryId, boolean alone) {
+        Transaction transaction = session.transactions.forAcknowledgement();
+        boolean open = consumers.get(consumerId) instanceof QueueConsumer consumer
+                && consumer.acknowledge(deliveryId, alone, transaction);
+        if (!open && transaction != null && !session.options.isAutoCommitSends()) {
+            transaction.refuse(
+                    new BrokerException(ErrorCode.DELIVERY_LOST, "A received message has gone back to its endpoint"));
+        }
+        if (session.awaitsAnswer(request)) {
+            order.afterAll(() -> session.done(request));
+        }
+    }
+
+    void expire(SessionExpireMessage request) {
+        if (consumers.get(request.getConsumerID()) instanceof QueueConsumer consumer) {
+            consumer.expire(request.getMessageID());
+        }
+    }
+
+    void start() {
+        started = true;
+        consumers.values().forEach(CoreConsumer::start);
+    }
+
+    void pause() {
+        started = false;
+        consumers.values().forEach(CoreConsumer::pause);
+    }
+
+    void resume() {
+        consumers.values().forEach(CoreConsumer::resume);
+    }
+
+    /**
+     * Takes back the messages that the client has dropped from its buffers.
+     *
+     * @param oldestFailed whether the application was processing the oldest, which then counts as an attempt
+     * @param rollBack returns the acknowledged messages, while no consumer of the session can take any
+     * @param then runs when all are requeued
+     */
+    void recall(boolean oldestFailed, Runnable rollBack, Runnable then) {
+        List<QueueConsumer> all = queueConsumers();
+        Runnable resumeReading = order.hold();
+        inTurn(all.iterator(), QueueConsumer::whenStill, () -> {
+            rollBack.run();
+            long oldest =
+                    all.stream().mapToLong(QueueConsumer::oldestOpen).min().orElse(CoreConsumer.NONE);
+            all.forEach(consumer -> consumer.returnOpen(oldestFailed ? oldest : CoreConsumer.NONE));
+            order.afterAll(() -> {
+                then.run();
+                if (started) {
+                    start();
+                }
+                resumeReading.run();
+            });
+        });
+    }
+
+    /** Runs an action that may commit acknowledgements, once the client has the whole of each acknowledged message. */
+    void whenBodiesAreSent(Runnable action) {
+        List<QueueConsumer> streaming = queueConsumers().stream()
+                .filter(QueueConsumer::streamsAcknowledgedBody)
+                .toList();
+        Runnable resumeReading = streaming.isEmpty() ? () -> {} : order.hold();
+        inTurn(streaming.iterator(), QueueConsumer::whenBodyIsSent, () -> {
+            action.run();
+            resumeReading.run();
+        });
+    }
+
+    private List<QueueConsumer> queueConsumers() {
+        return consumers.values().stream()
+                .filter(QueueConsumer.class::isInstance)
+                .map(QueueConsumer.class::cast)
+                .toList();
+    }
+
+    private static void inTurn(
+            Iterator<QueueConsumer> rest, BiConsumer<QueueConsumer, Runnable> wait, Runnable action) {
+        if (rest.hasNext()) {
+            wait.accept(rest.next(), () -> inTurn(rest, wait, action));
+        } else {
+            action.run();
+        }
+    }
+
+    void stopAll() {
+        List.copyOf(consumers.values()).forEach(CoreConsumer::close);
+        consumers.clear();
+    }
+}
