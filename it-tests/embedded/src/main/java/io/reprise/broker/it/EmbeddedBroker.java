@@ -220,14 +220,14 @@ public final class EmbeddedBroker implements AutoCloseable {
      * Returns the URI at which remote clients connect, opening a free loopback port unless the {@code reprise.wire.*} system
      * properties have opened one. Clients must give a user name; see {@link #addUser}.
      *
-     * @param protocol {@code amqp} or {@code mqtt}
+     * @param protocol {@code amqp}, {@code mqtt} or {@code core}
      */
     public synchronized URI listen(String protocol) {
         Protocol requested = Arrays.stream(Protocol.values())
                 .filter(known -> known.slug().equalsIgnoreCase(protocol))
                 .findFirst()
-                .orElseThrow(
-                        () -> BrokerException.refused(ErrorCode.INVALID_PARAMETER, "protocol", protocol, "amqp, mqtt"));
+                .orElseThrow(() ->
+                        BrokerException.refused(ErrorCode.INVALID_PARAMETER, "protocol", protocol, "amqp, mqtt, core"));
         broker.requireStarted(Broker.DEFAULT_VPN);
         if (listeners().listener(requested).isEmpty()) {
             listeners().listen(new ListenerView(requested, false, "127.0.0.1", 0));

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.access;
 
 import static io.reprise.broker.it.access.AccessProtocol.AMQP;
+import static io.reprise.broker.it.access.AccessProtocol.CORE;
 import static io.reprise.broker.it.access.AccessProtocol.HTTP;
 import static io.reprise.broker.it.access.AccessProtocol.IN_SERVER;
 import static io.reprise.broker.it.access.AccessProtocol.MQTT;
@@ -45,16 +46,16 @@ class AccessMatrixIT {
     private static final RepriseClient admin = SharedBroker.client();
 
     private static final List<Row> TABLE = List.of(
-            new Row(AccessOperation.PUBLISH, Right.PUBLISH, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
-            new Row(AccessOperation.SEND_TO_QUEUE, Right.PUBLISH, List.of(IN_SERVER, AMQP, HTTP)),
-            new Row(AccessOperation.CONSUME, Right.PERMISSION, List.of(IN_SERVER, AMQP, HTTP)),
-            new Row(AccessOperation.BROWSE, Right.PERMISSION, List.of(IN_SERVER, AMQP)),
-            new Row(AccessOperation.DEAD_LETTERS, Right.PERMISSION, List.of(IN_SERVER, AMQP, HTTP)),
-            new Row(AccessOperation.REPLAY_QUEUE, Right.PERMISSION, List.of(IN_SERVER, AMQP, HTTP)),
-            new Row(AccessOperation.SUBSCRIBE, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
-            new Row(AccessOperation.SNAPSHOT, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
-            new Row(AccessOperation.HISTORY, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, HTTP)),
-            new Row(AccessOperation.RESUME_SUBSCRIPTION, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, MQTT, HTTP)),
+            new Row(AccessOperation.PUBLISH, Right.PUBLISH, List.of(IN_SERVER, AMQP, CORE, MQTT, HTTP)),
+            new Row(AccessOperation.SEND_TO_QUEUE, Right.PUBLISH, List.of(IN_SERVER, AMQP, CORE, HTTP)),
+            new Row(AccessOperation.CONSUME, Right.PERMISSION, List.of(IN_SERVER, AMQP, CORE, HTTP)),
+            new Row(AccessOperation.BROWSE, Right.PERMISSION, List.of(IN_SERVER, AMQP, CORE)),
+            new Row(AccessOperation.DEAD_LETTERS, Right.PERMISSION, List.of(IN_SERVER, AMQP, CORE, HTTP)),
+            new Row(AccessOperation.REPLAY_QUEUE, Right.PERMISSION, List.of(IN_SERVER, AMQP, CORE, HTTP)),
+            new Row(AccessOperation.SUBSCRIBE, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, CORE, MQTT, HTTP)),
+            new Row(AccessOperation.SNAPSHOT, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, CORE, MQTT, HTTP)),
+            new Row(AccessOperation.HISTORY, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, CORE, HTTP)),
+            new Row(AccessOperation.RESUME_SUBSCRIPTION, Right.SUBSCRIBE, List.of(IN_SERVER, AMQP, CORE, MQTT, HTTP)),
             new Row(AccessOperation.REPLAY_SUBSCRIPTION, Right.SUBSCRIBE, List.of(MQTT, HTTP)));
 
     enum Right {
@@ -116,7 +117,10 @@ class AccessMatrixIT {
     void noProfileAllowsReservedTopics(String filter) throws Exception {
         for (AccessOperation operation :
                 List.of(AccessOperation.SUBSCRIBE, AccessOperation.SNAPSHOT, AccessOperation.HISTORY)) {
-            assertThat(List.of(IN_SERVER.attempt(operation, filter), AMQP.attempt(operation, filter)))
+            assertThat(List.of(
+                            IN_SERVER.attempt(operation, filter),
+                            AMQP.attempt(operation, filter),
+                            CORE.attempt(operation, filter)))
                     .as(operation.name())
                     .containsOnly(AccessOperation.DENIED);
         }

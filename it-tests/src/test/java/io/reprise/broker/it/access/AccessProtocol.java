@@ -11,6 +11,7 @@ import io.reprise.broker.it.suite.SubjectClient;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.wire.HiveClient;
 import io.reprise.broker.it.wire.Listeners;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
 
 /**
@@ -32,6 +33,14 @@ enum AccessProtocol {
         @Override
         String attempt(AccessOperation operation, String name) throws Exception {
             return JmsAccessProbe.attempt(new JmsConnectionFactory(Listeners.uri("amqp")), password(), operation, name);
+        }
+    },
+    CORE {
+        @Override
+        String attempt(AccessOperation operation, String name) throws Exception {
+            try (ActiveMQConnectionFactory factory = Listeners.core()) {
+                return JmsAccessProbe.attempt(factory, password(), operation, name, ";");
+            }
         }
     },
     MQTT {

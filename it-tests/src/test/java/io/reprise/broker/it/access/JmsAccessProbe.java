@@ -43,6 +43,13 @@ public class JmsAccessProbe extends HttpServlet {
 
     static String attempt(ConnectionFactory factory, String password, AccessOperation operation, String name)
             throws JMSException {
+        return attempt(factory, password, operation, name, "?");
+    }
+
+    /** @param separator what starts a destination's options */
+    static String attempt(
+            ConnectionFactory factory, String password, AccessOperation operation, String name, String separator)
+            throws JMSException {
         try (JMSContext context = factory.createContext("client", password)) {
             return switch (operation) {
                 case PUBLISH -> send(context, context.createTopic(name));
@@ -54,13 +61,15 @@ public class JmsAccessProbe extends HttpServlet {
                                     .nextElement())
                             .getText();
                 case REPLAY_QUEUE ->
-                    receive(context.createConsumer(context.createQueue(name + "?replayFrom=beginning&replayId=once")));
+                    receive(context.createConsumer(
+                            context.createQueue(name + separator + "replayFrom=beginning&replayId=once")));
                 case SUBSCRIBE -> {
                     context.createConsumer(context.createTopic(name)).close();
                     yield AccessOperation.REACHED;
                 }
-                case SNAPSHOT -> receive(context.createConsumer(context.createTopic(name + "?snapshot=true")));
-                case HISTORY -> receive(context.createConsumer(context.createTopic(name + "?history=1")));
+                case SNAPSHOT ->
+                    receive(context.createConsumer(context.createTopic(name + separator + "snapshot=true")));
+                case HISTORY -> receive(context.createConsumer(context.createTopic(name + separator + "history=1")));
                 case RESUME_SUBSCRIPTION ->
                     receive(context.createSharedDurableConsumer(context.createTopic(name), name));
                 case REPLAY_SUBSCRIPTION ->

@@ -29,9 +29,9 @@ public final class NamedAdapters {
     /** Adds the application's factories, queue and user to the unpacked server, before any setup script. */
     public static void configureServer() throws IOException {
         ShippedServer.editConfiguration("entries=\"java:/JmsXA ", "entries=\"java:/jms/OwnName java:/JmsXA ");
-        insertBefore(
-                "<in-vm-connector ",
-                "<http-connector name=\"far\" socket-binding=\"far\" endpoint=\"http-acceptor\"/>");
+        insertBefore("<in-vm-connector ", "<http-connector name=\"far\" socket-binding=\"far\" endpoint=\"far\"/>");
+        ShippedServer.editConfiguration(
+                "<in-vm-acceptor ", "<http-acceptor name=\"far\" http-listener=\"default\"/>\n<in-vm-acceptor ");
         insertBefore("<jms-queue name=\"DLQ\"", "<jms-queue name=\"Far\" entries=\"java:/jms/far\"/>");
         insertBefore("<connection-factory name=\"InVm", """
                 <connection-factory name="Orders" entries="java:/jms/OrdersFactory java:jboss/OrdersFactory" connectors="in-vm"/>
@@ -61,7 +61,7 @@ public final class NamedAdapters {
                 destinationType=jakarta.jms.Queue
                 consumerWindowSize=0
                 connectorClassName=org.apache.activemq.artemis.core.remoting.impl.netty.NettyConnectorFactory
-                connectionParameters=host=127.0.0.1;port=%d;httpUpgradeEnabled=true;httpUpgradeEndpoint=http-acceptor
+                connectionParameters=host=127.0.0.1;port=%d;httpUpgradeEnabled=true;httpUpgradeEndpoint=far
                 """.formatted(HTTP_PORT);
         String beans = bean("Cards", "destinationLookup=java:app/queue/cards")
                 + bean(

@@ -73,6 +73,11 @@ class OnRepriseIT extends PortableApplications {
     }
 
     @Test
+    void aRemoteClientUpgradesAnHttpsConnection() {
+        RemoteClient.assertHttpsWorks();
+    }
+
+    @Test
     void applicationsSurviveABrokerUpgrade() throws Exception {
         try (ServerManagement management = ShippedServer.management()) {
             management.deploy(BrokerEar.file());

@@ -17,6 +17,8 @@ import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The applications and assertions that both brokers share. A subclass prepares the server's directory before the first test. */
 abstract class PortableApplications {
@@ -80,6 +82,7 @@ abstract class PortableApplications {
         controller.start(CONTAINER);
         try (ServerManagement management = ShippedServer.management()) {
             serverStarted(management);
+            RemoteClient.configure(management);
             ModelNode add = Operations.createAddOperation(Operations.createAddress(
                     "subsystem", "messaging-activemq", "server", "default", "jms-queue", "jobs"));
             add.get("entries").add("java:/jms/queue/jobs");
@@ -127,6 +130,13 @@ abstract class PortableApplications {
 
         await().until(() -> messageCount("Mail") >= 3);
         assertThat(ShippedServer.artemisCounter("Far", "consumer-count")).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRemoteClientWithTheRoleGuestWorks(RemoteClient client) throws Exception {
+        client.assertProgramWorks();
+        await().until(() -> messageCount(RemoteProgram.QUEUE) > 0);
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.reprise.broker.it.run;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.portable.RemoteClient;
+import io.reprise.broker.it.portable.RemoteProgram;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.process.JavaProcess;
@@ -55,6 +57,7 @@ class RunRepriseIT {
         List<String> priceLines = prices.inputReader(UTF_8).lines().toList();
         try {
             assertAcceptsUnescapedUrls(second.outputLines());
+            assertServesARemoteClient(second.outputLines());
         } finally {
             interrupt(second);
         }
@@ -64,6 +67,14 @@ class RunRepriseIT {
         assertThat(second.outputLines())
                 .contains("messages from earlier runs replayed to the late joiner: 1708")
                 .anyMatch(line -> line.startsWith("Reprise is running. User admin, password "));
+    }
+
+    private static void assertServesARemoteClient(List<String> output) throws Exception {
+        Matcher server = Pattern.compile("(?s)REPRISE_PASSWORD=(\\S+).*remote JNDI (\\S+),")
+                .matcher(String.join("\n", output));
+        assertThat(server.find()).isTrue();
+        assertThat(RemoteClient.CURRENT.run(server.group(2), "admin", server.group(1), RemoteProgram.TOPIC_ONLY))
+                .containsExactly("topics: [wanted]");
     }
 
     private static void assertAcceptsUnescapedUrls(List<String> output) throws IOException {

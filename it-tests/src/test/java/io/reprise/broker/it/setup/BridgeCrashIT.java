@@ -77,6 +77,8 @@ class BridgeCrashIT {
         Path script = Files.writeString(ShippedServer.HOME.resolve("orders.cli"), """
                 embed-server --server-config=standalone-full.xml
                 jms-queue add --queue-address=orders --entries=java:/jms/orders,java:jboss/exported/jms/orders
+                /system-property=reprise.wire.core.httpEndpoints:remove
+                /subsystem=messaging-activemq/server=default/http-acceptor=http-acceptor:add(http-listener=default)
                 /system-property=RecoveryEnvironmentBean.periodicRecoveryPeriod:add(value=1)
                 /system-property=RecoveryEnvironmentBean.recoveryBackoffPeriod:add(value=1)
                 stop-embedded-server

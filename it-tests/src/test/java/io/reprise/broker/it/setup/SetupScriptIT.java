@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.it.portable.ApplicationClient;
 import io.reprise.broker.it.portable.Archives;
 import io.reprise.broker.it.portable.NamedAdapters;
+import io.reprise.broker.it.portable.RemoteClient;
+import io.reprise.broker.it.portable.RemoteProgram;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
 import io.reprise.broker.it.suite.BrokerEar;
@@ -66,6 +68,12 @@ class SetupScriptIT {
 
         greet();
         assertThat(ShippedServer.artemisCounter("Greetings", "messages-added")).isZero();
+        assertThat(RemoteClient.CURRENT.run(
+                        "remote+" + ShippedServer.HTTP_URI,
+                        Installation.USER,
+                        Installation.PASSWORD,
+                        RemoteProgram.TOPIC_ONLY))
+                .containsExactly("topics: [wanted]");
         NamedAdapters.assertWorks();
         assertThat(Installation.client().depth(UNREAD)).isOne();
         drainAQueueOfTheApplication();
@@ -170,6 +178,21 @@ class SetupScriptIT {
         installation.offline("reprise-undo.cli").assertSuccess();
         assertThat(server.configuration()).isEqualTo(stockConfiguration);
         assertRefused("reprise-undo.cli", "reprise");
+    }
+
+    @Test
+    void redirectsOnlyTheRemoteFactoryIfArtemisHasOtherAcceptors() throws Exception {
+        ShippedServer.editConfiguration(
+                "<in-vm-acceptor ", "<http-acceptor name=\"own\" http-listener=\"https\"/>\n<in-vm-acceptor ");
+        List<String> before = server.configuration();
+
+        installation.offline("reprise-setup.cli").assertSuccess();
+        assertThat(String.join("\n", server.configuration()))
+                .contains("RemoteConnectionFactory\" connectors=\"reprise\"", "<http-acceptor name=\"http-acceptor\"")
+                .contains("httpEndpoints\" value=\"reprise\"");
+
+        installation.offline("reprise-undo.cli").assertSuccess();
+        assertThat(server.configuration()).isEqualTo(before);
     }
 
     @Test

@@ -28,6 +28,7 @@ public final class SuiteServer {
                 // Recovery otherwise waits 20 seconds before it rolls back a branch that has no commit record.
                 .withProperty("JTAEnvironmentBean.orphanSafetyInterval", "3000")
                 .withProperties(Listeners.onFreePort("amqp"))
+                .withProperty("reprise.wire.core.httpEndpoints", "http-acceptor")
                 .withMdbPool(30)
                 .withRecoveryEvery(1);
         for (ApplicationUser user : SuiteUsers.ALL) {

@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.JmsQueue;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -136,6 +137,7 @@ class AmqpSystemIT extends AmqpSuite {
         Map<String, String> properties = new HashMap<>(Listeners.onFreePort("amqps"));
         properties.putAll(Listeners.onFreePort("mqtts"));
         properties.putAll(Listeners.onFreePort("wss"));
+        properties.putAll(Listeners.onFreePort("cores"));
         properties.put("reprise.wire.sslContext", "amqp");
         properties.forEach((name, value) -> add(Map.of("value", value), "system-property", name));
         try (JMSContext before = factory("amqp", "").createContext()) {
@@ -165,6 +167,14 @@ class AmqpSystemIT extends AmqpSuite {
             assertThat(text(consumer)).isEqualTo("hello");
             publishOverWss(store, "secure/topic", "from a page");
             assertThat(text(consumer)).isEqualTo("from a page");
+
+            try (var artemis = new ActiveMQConnectionFactory("tcp://"
+                            + Listeners.uri("cores").getAuthority() + "?useEpoll=false&sslEnabled=true&trustStorePath="
+                            + store + "&trustStorePassword=" + STORE_PASSWORD);
+                    JMSContext core = artemis.createContext(USER, SuiteUsers.password(USER))) {
+                core.createProducer().send(core.createTopic("secure/topic"), "from Artemis's client");
+            }
+            assertThat(text(consumer)).isEqualTo("from Artemis's client");
         }
         JmsConnectionFactory plainText =
                 new JmsConnectionFactory("amqp://" + Listeners.uri("amqps").getAuthority());

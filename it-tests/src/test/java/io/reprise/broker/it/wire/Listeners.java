@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 
 /** Finds a server's listeners, which tests open on free ports. */
 public final class Listeners {
@@ -29,6 +30,12 @@ public final class Listeners {
     /** Waits for a listener of the shared server. */
     public static URI uri(String scheme) {
         return SharedBroker.client().awaitListener(scheme, Duration.ofMinutes(1));
+    }
+
+    /** Returns Artemis's client for the shared server's HTTP port. Close it after use. */
+    public static ActiveMQConnectionFactory core() {
+        return new ActiveMQConnectionFactory(
+                "tcp://" + uri("core").getAuthority() + "?httpUpgradeEnabled=true&useEpoll=false");
     }
 
     /** Calls the shared server's HTTP API and returns the body of a successful response. */

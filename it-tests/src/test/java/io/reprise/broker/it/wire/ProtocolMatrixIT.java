@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -35,7 +36,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 
-/** Publishes by Jakarta Messaging, HTTP, AMQP and MQTT, and receives each message by a bean, HTTP, AMQP and MQTT. */
+/** Publishes by Jakarta Messaging, HTTP, AMQP, MQTT and the core protocol, and receives each message by a bean and those protocols. */
 @ArquillianTest
 @ServerSetup(SharedBroker.class)
 @RunAsClient
@@ -60,29 +61,37 @@ class ProtocolMatrixIT {
         RepriseClient broker = SharedBroker.client();
         broker.createReplayLog("matrix", Map.of("maxSpoolUsage", 10));
         broker.awaitConsumers(MatrixBean.QUEUE, 1, WAIT);
-        List.of("matrix-http", "matrix-amqp").forEach(queue -> broker.createQueue(queue, Map.of("owner", "client")));
-        List.of("matrix-http", "matrix-amqp", MatrixBean.QUEUE).forEach(queue -> broker.subscribe(queue, "matrix/>"));
+        List.of("matrix-http", "matrix-amqp", "matrix-core")
+                .forEach(queue -> broker.createQueue(queue, Map.of("owner", "client")));
+        List.of("matrix-http", "matrix-amqp", "matrix-core", MatrixBean.QUEUE)
+                .forEach(queue -> broker.subscribe(queue, "matrix/>"));
         String consumers = "rest/v1/default/QUEUE/matrix-http/consumers";
         String httpConsumer = consumers + "/"
                 + Api.as("client").json("POST", consumers, "{}").json().getString("consumerId");
         try (HiveClient mqtt = HiveClient.connect("matrix");
+                ActiveMQConnectionFactory artemis = Listeners.core();
+                JMSContext core = artemis.createContext("client", SuiteUsers.password("client"));
                 JMSContext amqp = new JmsConnectionFactory(
                                 "client", SuiteUsers.password("client"), Listeners.uri("amqp"))
                         .createContext()) {
             mqtt.subscribe("matrix/#");
             JMSConsumer amqpConsumer = amqp.createConsumer(amqp.createQueue("matrix-amqp"));
+            JMSConsumer coreConsumer = core.createConsumer(core.createQueue("matrix-core"));
             Recipient session = new Recipient(HiveClient.queueOf("matrix"), false, () -> describe(mqtt.next()));
 
             callApplication("POST");
             BODIES.forEach(ProtocolMatrixIT::publishByHttp);
             MatrixMessages.publish(amqp, "amqp");
             BODIES.forEach(body -> publishByMqtt(mqtt, body));
+            MatrixMessages.publish(core, "core");
 
             for (Recipient recipient : List.of(
                     new Recipient(MatrixBean.QUEUE, true, () -> callApplication("GET")),
                     new Recipient("matrix-http", true, () -> receiveByHttp(httpConsumer)),
                     new Recipient(
                             "matrix-amqp", true, () -> MatrixMessages.describe(amqpConsumer.receive(WAIT.toMillis()))),
+                    new Recipient(
+                            "matrix-core", true, () -> MatrixMessages.describe(coreConsumer.receive(WAIT.toMillis()))),
                     session)) {
                 assertReceivesAll(recipient, "live");
                 broker.startReplay(recipient.queue(), Map.of());
@@ -96,7 +105,7 @@ class ProtocolMatrixIT {
     }
 
     private static void assertReceivesAll(Recipient recipient, String how) throws Exception {
-        for (String sender : List.of("jms", "http", "amqp", "mqtt")) {
+        for (String sender : List.of("jms", "http", "amqp", "mqtt", "core")) {
             Object amount = recipient.typed() && !sender.equals("mqtt") ? 42 : "42";
             for (Object body : BODIES) {
                 assertThat(recipient.next().call())

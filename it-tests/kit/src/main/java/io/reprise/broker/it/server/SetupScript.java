@@ -25,7 +25,9 @@ public final class SetupScript {
         Stream<String> limits = lines.stream().filter(line -> line.contains(":write-attribute(name=max-post-size"));
         List<String> common = lines.subList(lines.lastIndexOf("batch reprise") + 1, lines.indexOf("run-batch"));
         this.commands = Stream.concat(limits, common.stream()).toList();
-        this.replaceCommands = lines.subList(lines.indexOf("batch") + 1, lines.indexOf("holdback-batch reprise"));
+        List<String> local = lines.subList(lines.indexOf("batch") + 1, lines.indexOf("holdback-batch reprise"));
+        Stream<String> remote = lines.stream().filter(line -> line.startsWith("/") && line.contains("http-acceptor"));
+        this.replaceCommands = Stream.concat(local.stream(), remote).toList();
     }
 
     /** Reads the script from the class path. */

@@ -102,6 +102,7 @@ final class DemonstrationStack {
         URI mqtt = Objects.requireNonNull(listeners.get(Protocol.MQTT));
         out.println("  prices      mosquitto_sub -h " + mqtt.getHost() + " -p " + mqtt.getPort() + " -u " + ADMIN.name()
                 + " -P " + ADMIN.password() + " -v -t '/Stocks/#'");
+        out.println("  remote JNDI remote+" + running.httpUri() + ", jms/RemoteConnectionFactory");
         out.println("  rerun demo  curl -X POST " + running.httpUri() + "/demo/run");
         out.println("  server log  " + running.log());
         out.println("  database    " + runningDatabase.jdbcUrl() + ", user " + runningDatabase.user() + ", password "

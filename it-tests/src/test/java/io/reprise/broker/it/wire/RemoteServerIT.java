@@ -1,0 +1,189 @@
+package io.reprise.broker.it.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.server.ApplicationUser;
+import io.reprise.broker.it.server.ServerConfiguration;
+import io.reprise.broker.it.server.ServerSettings;
+import io.reprise.broker.it.server.WildFlyServer;
+import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.SuiteUsers;
+import io.reprise.broker.it.suite.TestSchema;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.TextMessage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Map;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Beans on a second WildFly consume and send through an ordinary pooled-connection-factory, while each server is killed between a prepare
+ * and its commit. Both servers have WildFly's default node identifier.
+ */
+@Tag("campaign")
+class RemoteServerIT {
+    private static final Duration WAIT = Duration.ofMinutes(2);
+    private static final Path FOLDER = Path.of("target", "it", "remote-server").toAbsolutePath();
+    private static final ApplicationUser ADMIN = SuiteUsers.SUITE;
+    private static final ApplicationUser SHOP = ApplicationUser.withGeneratedPassword("shop", "reprise-client");
+
+    private final List<String> sent = new ArrayList<>();
+
+    @TempDir
+    Path holds;
+
+    @Test
+    void everyMessageIsRelayedExactlyOnce() throws Exception {
+        TestSchema schema = TestSchema.create();
+        try (WildFlyServer broker = WildFlyServer.create(settings("broker", ServerConfiguration.replacingArtemis())
+                        .withDatabase(
+                                schema.jdbcUrl() + "?" + ServerSettings.JDBC_OPTIONS, schema.user(), schema.password())
+                        .withUser(ADMIN)
+                        .withUser(SHOP));
+                WildFlyServer shop = WildFlyServer.create(settings("shop", ServerConfiguration.unprepared())
+                        .withProperty(RemoteRelayBean.HOLDS, holds.toString()))) {
+            RepriseClient client = start(broker, shop);
+            send(client, 0);
+            awaitRelayed(client);
+
+            Path hold = holdAfterPrepare(client, "killsTheBroker", 100);
+            broker.kill();
+            Files.delete(hold);
+            broker.start();
+            client.awaitReady(WAIT);
+            awaitRelayed(client);
+
+            hold = holdAfterPrepare(client, "killsTheClient", 200);
+            shop.kill();
+            Files.delete(hold);
+            client.publish("news", "missed");
+            sent.add("missed");
+            shop.start();
+            awaitRelayed(client);
+
+            assertThat(browseOut(broker)).containsExactlyInAnyOrderElementsOf(sent);
+        }
+    }
+
+    private static ServerSettings settings(String name, ServerConfiguration configuration) {
+        return ServerSettings.in(FOLDER.resolve(name))
+                .withConfiguration(configuration)
+                .withJavaOptions(JavaProcess.serverOptions())
+                .withProperty("jboss.tx.node.id", "1")
+                .withProperty("JTAEnvironmentBean.orphanSafetyInterval", "2000")
+                .withRecoveryEvery(1);
+    }
+
+    private static RepriseClient start(WildFlyServer broker, WildFlyServer shop) {
+        broker.start();
+        broker.management().deploy(BrokerEar.file());
+        RepriseClient client = new RepriseClient(broker.httpUri(), ADMIN.name(), ADMIN.password());
+        client.awaitReady(WAIT);
+        client.awaitListener("core", WAIT);
+        List.of("in", "out")
+                .forEach(queue ->
+                        client.createQueue(queue, Map.of("permission", "consume", "accessType", "non-exclusive")));
+        shop.start();
+        add(
+                shop,
+                Map.of("host", "127.0.0.1", "port", broker.httpUri().getPort()),
+                "socket-binding-group",
+                "standard-sockets",
+                "remote-destination-outbound-socket-binding",
+                "remote");
+        add(
+                shop,
+                Map.of("socket-binding", "remote", "endpoint", "http-acceptor"),
+                "subsystem",
+                "messaging-activemq",
+                "http-connector",
+                "remote");
+        add(
+                shop,
+                Map.of(
+                        "connectors",
+                        List.of("remote"),
+                        "entries",
+                        List.of("java:/jms/remote"),
+                        "user",
+                        SHOP.name(),
+                        "password",
+                        SHOP.password()),
+                "subsystem",
+                "messaging-activemq",
+                "pooled-connection-factory",
+                "remote");
+        shop.management()
+                .deploy(ShrinkWrap.create(WebArchive.class, "shop.war")
+                        .addClasses(RemoteRelayBean.class, RemoteSubscriberBean.class));
+        client.awaitConsumers("in", 15, WAIT);
+        return client;
+    }
+
+    private static void add(WildFlyServer server, Map<String, Object> attributes, String... address) {
+        ModelNode operation = Operations.createAddOperation(Operations.createAddress(address));
+        attributes.forEach((name, value) -> {
+            if (value instanceof List<?> items) {
+                items.forEach(item -> operation.get(name).add(item.toString()));
+            } else {
+                operation.get(name).set(value.toString());
+            }
+        });
+        server.management().call(operation);
+    }
+
+    private void send(RepriseClient client, int first) {
+        for (int i = first; i < first + 100; i++) {
+            sent.add("m" + i);
+            client.sendToQueue("in", "m" + i);
+        }
+    }
+
+    /** Returns the file that keeps one transaction prepared, while others are still running. */
+    private Path holdAfterPrepare(RepriseClient client, String text, int first) throws IOException {
+        Path hold = Files.createFile(holds.resolve(text));
+        sent.add(text);
+        client.sendToQueue("in", text);
+        await().atMost(WAIT).until(() -> Files.size(hold) > 0);
+        assertThat(client.preparedBranches()).isPositive();
+        send(client, first);
+        return hold;
+    }
+
+    private void awaitRelayed(RepriseClient client) {
+        await().atMost(WAIT)
+                .untilAsserted(() -> assertThat(
+                                List.of(client.depth("in"), client.depth("out"), (long) client.preparedBranches()))
+                        .containsExactly(0L, (long) sent.size(), 0L));
+    }
+
+    private static List<String> browseOut(WildFlyServer broker) throws JMSException {
+        try (var factory = new ActiveMQConnectionFactory(
+                        "tcp://" + broker.httpUri().getAuthority() + "?httpUpgradeEnabled=true&useEpoll=false");
+                JMSContext context = factory.createContext(SHOP.name(), SHOP.password())) {
+            List<String> texts = new ArrayList<>();
+            for (Enumeration<?> all =
+                            context.createBrowser(context.createQueue("out")).getEnumeration();
+                    all.hasMoreElements(); ) {
+                texts.add(((TextMessage) all.nextElement()).getText());
+            }
+            return texts;
+        }
+    }
+}
