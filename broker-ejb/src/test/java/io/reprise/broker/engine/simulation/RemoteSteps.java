@@ -27,11 +27,11 @@ final class RemoteSteps {
         steps.add(new ConsumerSteps.Bind(
                 0, endpoints.get(0), Client.Kind.REMOTE, Selection.ALL, 3, choices.node(), false));
         steps.add(new AddLink(1, endpoints.get(1), 3));
-        steps.addAll(Collections.nCopies(choices.pick(1, 1, 2, 3, 10), new Reconnect(false)));
+        steps.addAll(Collections.nCopies(choices.pick(1, 1, 2, 3, 9, 10), new Reconnect(false)));
         for (int i = 0; i < 3; i++) {
             steps.add(choices.pick(
                     new ConsumerSteps.Settle(0, 0, Outcome.ACCEPT),
-                    new TimeSteps.Advance(choices.pick(999, 1_000, 2_000, 8_000), false)));
+                    new TimeSteps.Advance(choices.pick(999, 1_000, 2_000, 8_000), true)));
         }
         return new Step.Series(steps);
     }
