@@ -136,12 +136,13 @@ final class SendSteps {
     }
 
     /**
-     * Commits acknowledgements together with a send that must be rejected. {@link Conservation} detects any part that
+     * Commits acknowledgements together with a send, if that is allowed, and expects a rejection. {@link Conservation} detects any part that
      * is stored.
      */
     static void commitExpectingRejection(
             World world, Client client, List<OpenDelivery> held, Set<ErrorCode> codes, String rule) {
-        CommitOutcome outcome = client.binding.vpn.commit(new Transaction(world, List.of(Send.plain(0)), held).unit);
+        List<Send> sends = world.ledger.mayPublish ? List.of(Send.plain(0)) : List.of();
+CommitOutcome outcome = client.binding.vpn.commit(new Transaction(world, sends, held).unit);
         Violation.check(
                 outcome instanceof CommitOutcome.Rejected rejected && codes.contains(rejected.code()),
                 rule,
