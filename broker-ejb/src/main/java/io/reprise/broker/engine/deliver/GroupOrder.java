@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Only the first message of a queue can start, and only in the session that {@linkplain GroupHolders holds} the group, if
  * one does.
  *
- * <p>Has at most two packed rows per grouped message, and is rebuilt after a restart. Guarded by the {@link DispatchMonitor}.
+ * <p>Has at most two packed rows per grouped message and one per waiting group, and is rebuilt after a restart. Guarded by the {@link DispatchMonitor}.
  */
 final class GroupOrder {
     private static final long BEFORE_ALL = -1;
@@ -33,6 +33,9 @@ final class GroupOrder {
 
     /** Rows of group, rank and id, so that each queue is in delivery order. */
     private final PackedTable queues = new PackedTable(3);
+
+    /** Rows of group, and the highest id and lowest priority of its messages that were {@linkplain #blockRecovered recovered} as started. */
+    private final PackedTable recovered = new PackedTable(1);
 
     private final Map<EngineSession, Long> examined = new HashMap<>(0);
 
@@ -77,6 +80,23 @@ final class GroupOrder {
             holders.remove(row[GROUP], msgId);
             enqueue(row, true, false);
             advance(row[GROUP]);
+        }
+    }
+
+    /**
+     * As {@link #block}, while the state is rebuilt. The log does not show which earlier messages of the group had started
+     * too, so all that would have been delivered before this one stay ahead of it.
+     */
+    void blockRecovered(long msgId) {
+        long[] row = row(msgId);
+        if (row != null) {
+            long[] known = recovered.get(row[GROUP]);
+            int priority = Lanes.priority(free.lane(msgId));
+            recovered.put(
+                    row[GROUP],
+                    known == null ? msgId : Math.max(msgId, known[1]),
+                    known == null ? priority : Math.min(priority, known[2]));
+            block(msgId);
         }
     }
 
@@ -136,7 +156,10 @@ final class GroupOrder {
     /** A message that has started ranks before all that have not, whatever their priority. */
     private void enqueue(long[] row, boolean hasStarted, boolean isTentative) {
         if (row[RANK] == NOT_QUEUED) {
-            row[RANK] = (hasStarted ? 1 : 2) * Lanes.PRIORITIES - Lanes.priority(free.lane(row[ID]));
+            int priority = Lanes.priority(free.lane(row[ID]));
+            long[] started = recovered.isEmpty() ? null : recovered.get(row[GROUP]);
+            boolean mayHaveStarted = started != null && row[ID] < started[1] && priority >= started[2];
+            row[RANK] = (hasStarted || mayHaveStarted ? 1 : 2) * Lanes.PRIORITIES - priority;
             queues.put(row[GROUP], row[RANK], row[ID]);
         }
         row[TENTATIVE] = isTentative ? 1 : 0;
@@ -146,6 +169,9 @@ final class GroupOrder {
     private void dequeue(long[] row) {
         queues.remove(row[GROUP], row[RANK], row[ID]);
         byId.put(row[ID], row[GROUP], NOT_QUEUED, 0);
+        if (!recovered.isEmpty() && first(row[GROUP]) == NONE) {
+            recovered.remove(row[GROUP]);
+        }
     }
 
     private long first(long group) {

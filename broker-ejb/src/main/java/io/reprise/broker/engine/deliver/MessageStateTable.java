@@ -97,12 +97,12 @@ final class MessageStateTable {
         if (inDoubt) {
             free.addTaken(effectiveLane(lane), msgId);
             undeliverable.markInDoubt(msgId);
-            block(msgId);
+            blockRecovered(msgId);
         } else if (untilMillis > nowMillis) {
             free.addTaken(effectiveLane(lane), msgId);
             delays.add(msgId, untilMillis);
             if (countedAttempts > 0) {
-                block(msgId);
+                blockRecovered(msgId);
             }
         } else {
             free.add(effectiveLane(lane), msgId);
@@ -520,6 +520,11 @@ final class MessageStateTable {
     private void block(long msgId) {
         blockedKeys.block(msgId);
         groups.block(msgId);
+    }
+
+    private void blockRecovered(long msgId) {
+        blockedKeys.block(msgId);
+        groups.blockRecovered(msgId);
     }
 
     private void unblock(long msgId) {

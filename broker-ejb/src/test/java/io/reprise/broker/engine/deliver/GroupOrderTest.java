@@ -108,6 +108,21 @@ class GroupOrderTest extends KeyFixture {
         assertThat(drain()).containsExactly("a0", "a1");
     }
 
+    @Test
+    void aFailedMessageDoesNotOvertakeEarlierOnesThatARestartInterrupted() {
+        broker.change("q", EndpointAttributes.REDELIVERY_DELAY_ENABLED, true);
+        publish("a0", "a1", "a2", "a3", "a4");
+        DeliverySession session = broker.consume("q");
+        List<Delivery> running = Stream.generate(() -> next(session)).limit(4).toList();
+        fail(running.get(1));
+        fail(running.get(3));
+
+        restart(false);
+        broker.clock.advance(HOUR);
+
+        assertThat(drain()).containsExactly("a0", "a1", "a2", "a3", "a4");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aPreparedTransactionHoldsUpItsGroupWhateverThePriority(boolean commits) {

@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.message.DeliveryMode;
-import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
@@ -19,13 +19,23 @@ final class LiveSteps {
     private LiveSteps() {}
 
     /** A retained direct message is still unwritten only just after it was sent. */
-static Step drawSnapshotBeforeFault(RandomChoices choices) {
-Send retained = new Send(choices.nextNumber(), "d/0", 0, Message.DEFAULT_PRIORITY, 0, 0, 8, true, DeliveryMode.DIRECT, Send.KeyUse.NONE);
-Step burst = new Burst(choices.node(), List.of(retained));
-return choices.sometimes("faults", 60) ? new Step.Series(List.of(burst, Inject.draw(choices))) : burst;
-}
+    static Step drawSnapshotBeforeFault(RandomChoices choices) {
+        Send retained = new Send(
+                choices.nextNumber(),
+                "d/0",
+                0,
+                Message.DEFAULT_PRIORITY,
+                0,
+                0,
+                8,
+                true,
+                DeliveryMode.DIRECT,
+                Send.KeyUse.NONE);
+        Step burst = new Burst(choices.node(), List.of(retained));
+        return choices.sometimes("faults", 60) ? new Step.Series(List.of(burst, Inject.draw(choices))) : burst;
+    }
 
-enum Buffer {
+    enum Buffer {
         LARGE,
         /** Overflows within one step. */
         SMALL,

@@ -73,7 +73,7 @@ final class RemoteClient extends ReceiverClient {
     /**
      * Records the loss of the connection. The attempt counts only for an unsettled probe that already had a strike.
      *
-     * @param blamed whether the oldest delivery gets a strike. It is open whether a voided one takes it
+     * @param blamed whether the oldest delivery gets a strike. The guarantees do not say whether a voided one takes it
      */
     void lost(boolean blamed) {
         binding.endpoint.mayHaveSuspectMessages = true;

@@ -142,7 +142,7 @@ final class SendSteps {
     static void commitExpectingRejection(
             World world, Client client, List<OpenDelivery> held, Set<ErrorCode> codes, String rule) {
         List<Send> sends = world.ledger.mayPublish ? List.of(Send.plain(0)) : List.of();
-CommitOutcome outcome = client.binding.vpn.commit(new Transaction(world, sends, held).unit);
+        CommitOutcome outcome = client.binding.vpn.commit(new Transaction(world, sends, held).unit);
         Violation.check(
                 outcome instanceof CommitOutcome.Rejected rejected && codes.contains(rejected.code()),
                 rule,

@@ -55,7 +55,7 @@ final class StepCatalog {
             new Kind("live", 1, LiveSteps.Recover::draw),
             new Kind("direct", 5, LiveSteps.Burst::draw),
             new Kind("direct", 1, LiveSteps.Subscribe::draw),
-new Kind("direct snapshots", 1, LiveSteps::drawSnapshotBeforeFault),
+            new Kind("direct snapshots", 1, LiveSteps::drawSnapshotBeforeFault),
             new Kind("promotion", 2, Promote::draw),
             new Kind("temporaries", 2, TemporarySteps.Create::draw),
             new Kind("temporaries", 3, TemporarySteps.Use::draw),

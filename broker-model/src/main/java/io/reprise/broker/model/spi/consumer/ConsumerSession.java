@@ -34,7 +34,8 @@ public interface ConsumerSession extends AutoCloseable {
     /**
      * Records that application code gets the message now, so that a failure or crash counts as an attempt. May wait for a database write.
      *
-     * @return false if the message was removed, the session was closed, or the message has expired since a {@link RemoteSession} gave it out; release the delivery without showing it
+     * @return false if the message was removed, the session was closed, or the message has expired since a
+     *     {@link RemoteSession} gave it out; release the delivery without showing it
      * @throws io.reprise.broker.model.error.BrokerException if the attempt cannot be recorded; release the delivery
      */
     boolean present(Delivery taken);
