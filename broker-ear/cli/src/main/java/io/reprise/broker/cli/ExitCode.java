@@ -10,7 +10,8 @@ enum ExitCode {
     DENIED(3, "Wrong credentials or a missing permission"),
     UNAVAILABLE(4, "The broker is unreachable, not ready or full"),
     NOT_FOUND(5, "The object does not exist"),
-    UNKNOWN(6, "The request may or may not have taken effect");
+    UNKNOWN(6, "The request may or may not have taken effect"),
+    UNSAFE(7, "migrate check found something that will not carry over");
 
     private final int value;
     private final String description;

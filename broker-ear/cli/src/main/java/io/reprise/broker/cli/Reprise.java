@@ -78,6 +78,7 @@ public final class Reprise {
                 .addSubcommand(new LogCommands(session))
                 .addSubcommand(new DeadLetterCommands(session))
                 .addSubcommand(new DefinitionCommands(session))
+                .addSubcommand(new MigrateCommands(session))
                 .addSubcommand(new ConfigureCommand(session))
                 .addSubcommand(new Completion(root));
         root.getCommandSpec()

@@ -38,7 +38,7 @@ public final class DeadMessageQueues {
     }
 
     /**
-     * Checks that an endpoint's dead message queue exists, and that dead message queues do not form a cycle.
+     * Checks that an endpoint's dead message queue and expiry queue exist, and that dead message queues do not form a cycle.
      *
      * @param queues looks up a queue by name, as it will be after the change
      * @param before the previous settings; null for a new endpoint. An unchanged target is not checked, because that
@@ -46,6 +46,29 @@ public final class DeadMessageQueues {
      * @throws BrokerException {@code INVALID_PARAMETER} with the reason
      */
     static void check(
+            Function<String, @Nullable EndpointConfig> queues,
+            EndpointKind kind,
+            String name,
+            @Nullable EndpointSettings before,
+            EndpointSettings settings) {
+        checkChain(queues, kind, name, before, settings);
+        Optional<EndpointName> expiry = settings.expiryMsgQueue();
+        if (expiry.isEmpty()
+                || expiry.equals(settings.deadMsgQueue())
+                || before != null && expiry.equals(before.expiryMsgQueue())) {
+            return;
+        }
+        EndpointConfig target = queues.apply(expiry.get().text());
+        if (target == null || kind == EndpointKind.QUEUE && target.name().equals(name)) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "expiryMsgQueue of " + EndpointConfig.label(kind, name),
+                    "'" + expiry.get() + (target == null ? "', which does not exist" : "', the queue itself"),
+                    "another queue, or empty");
+        }
+    }
+
+    private static void checkChain(
             Function<String, @Nullable EndpointConfig> queues,
             EndpointKind kind,
             String name,

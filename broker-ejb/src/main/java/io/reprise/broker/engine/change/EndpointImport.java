@@ -2,6 +2,7 @@ package io.reprise.broker.engine.change;
 
 import io.reprise.broker.engine.change.ImportPlanBuilder.ChangeTarget;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.SettingSources;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.definition.AttributeChange;
 import io.reprise.broker.model.definition.DefinitionNames;
@@ -67,16 +68,19 @@ record EndpointImport(
         ChangeTarget target = changeTarget(kind, endpoint.name());
         if (existing == null) {
             planBuilder.addChange(target, PlannedAction.CREATE);
-            planBuilder.tryStep(
-                    () -> steps().create(kind, endpoint.name(), endpoint.settings(), endpoint.subscriptions()));
+            planBuilder.tryStep(() -> steps().createAsAdministrator(
+                            kind, endpoint.name(), endpoint.settings(), endpoint.subscriptions()));
             planSubscriptions(endpoint, Set.of());
             return;
         }
         boolean hasInitialSettings =
-                isDeadMessageQueue(existing) && existing.settings().equals(DeadMessageQueues.defaultSettings());
+                isDeadMessageQueue(existing) && existing.settings().equals(DeadMessageQueues.defaultSettings())
+                        || kind == EndpointKind.QUEUE
+                                && existing.sources().declared()
+                                && !existing.sources().hasOverrides();
         boolean topicChanged = isTopicChanged(endpoint, existing);
         planBuilder.reconcile(target, hasInitialSettings, differences(endpoint, existing, topicChanged), () -> {
-            steps().change(kind, endpoint.name(), endpoint.settings(), -1);
+            steps().change(kind, endpoint.name(), endpoint.settings(), -1, SettingSources.ADMINISTRATOR);
             if (topicChanged) {
                 resubscribe(endpoint, new TreeSet<>(endpoint.subscriptions()));
             }

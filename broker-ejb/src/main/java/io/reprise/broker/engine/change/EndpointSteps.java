@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.change;
 
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.SettingSources;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -9,9 +10,11 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.settings.FirstVersion;
+import io.reprise.broker.model.spi.declaration.DeclaredEndpoint;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +54,33 @@ public record EndpointSteps(ConfigurationDraft draft) {
         return endpoint;
     }
 
+    /** Creates an endpoint for an administrator, whose values are overrides. */
+    public EndpointConfig createAsAdministrator(
+            EndpointKind kind, String name, EndpointSettings settings, Collection<TopicFilter> subscriptions) {
+        Set<String> chosen = SettingSources.differences(EndpointSettings.defaults(kind), settings);
+        return create(
+                kind, name, settings, subscriptions, SettingSources.NONE.with(chosen, SettingSources.ADMINISTRATOR));
+    }
+
+    /** Creates an endpoint for a client. A subscription on a declared topic follows that declaration. */
     public EndpointConfig create(
             EndpointKind kind, String name, EndpointSettings settings, Collection<TopicFilter> subscriptions) {
+        DeclaredEndpoint topic = draft.directory().declarations().of(kind, name, subscriptions);
+        if (topic == null || kind == EndpointKind.QUEUE) {
+            return create(kind, name, settings, subscriptions, SettingSources.NONE);
+        }
+        new DeclarationSteps(draft, draft.directory().declarations()).createTargets(topic.settings());
+        EndpointSettings declared =
+                DeclarationSteps.follow(settings.withStandardDelivery(), SettingSources.NONE, topic);
+        return create(kind, name, declared, subscriptions, SettingSources.NONE.following(topic.sources()));
+    }
+
+    EndpointConfig create(
+            EndpointKind kind,
+            String name,
+            EndpointSettings settings,
+            Collection<TopicFilter> subscriptions,
+            SettingSources sources) {
         if (draft.endpoint(kind, name) != null) {
             throw draft.alreadyExists(EndpointConfig.label(kind, name));
         }
@@ -60,7 +88,7 @@ public record EndpointSteps(ConfigurationDraft draft) {
         rejectSecondTopic(kind, name, filters);
         draft.deferCheck(() -> DeadMessageQueues.check(this::queue, kind, name, null, settings));
         return put(new EndpointConfig(
-                draft.newEndpointId(), kind, name, settings, FirstVersion.next(), draft.nowMillis(), filters));
+                draft.newEndpointId(), kind, name, settings, FirstVersion.next(), draft.nowMillis(), filters, sources));
     }
 
     private EndpointConfig put(EndpointConfig after) {
@@ -83,13 +111,29 @@ public record EndpointSteps(ConfigurationDraft draft) {
         }
     }
 
-    public EndpointConfig change(EndpointKind kind, String name, EndpointSettings settings, long expectedVersion) {
+    /** @param source who overrides the values that change: {@link SettingSources#ADMINISTRATOR} or {@link SettingSources#APPLICATION} */
+    public EndpointConfig change(
+            EndpointKind kind, String name, EndpointSettings settings, long expectedVersion, String source) {
         EndpointConfig before = requireAtVersion(kind, name, expectedVersion);
+        return change(
+                before,
+                settings,
+                before.sources().with(SettingSources.differences(before.settings(), settings), source));
+    }
+
+    /** Makes an administrator's overrides of the current values of some attributes. */
+    public void confirm(EndpointKind kind, String name, Set<String> attributes) {
+        EndpointConfig before = require(kind, name);
+        put(before.withSources(before.sources().with(attributes, SettingSources.ADMINISTRATOR)));
+    }
+
+    EndpointConfig change(EndpointConfig before, EndpointSettings settings, SettingSources sources) {
+        EndpointKind kind = before.kind();
         rejectTypeChangeDuringReplay(before, settings, draft.endpointState(before));
         rejectLastValueQueueWithBacklog(before, settings, draft.endpointState(before));
         PartitionedQueues.rejectChangeWithMessages(before, settings, draft.endpointState(before));
         draft.deferCheck(() -> DeadMessageQueues.check(this::queue, kind, before.name(), before.settings(), settings));
-        return put(before.withSettings(settings));
+        return put(before.withSettings(settings).withSources(sources));
     }
 
     /** A replay suspends the old backlog and may restore it, so the queue's type must not change meanwhile. */

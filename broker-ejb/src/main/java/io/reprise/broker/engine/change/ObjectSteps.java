@@ -2,6 +2,8 @@ package io.reprise.broker.engine.change;
 
 import io.reprise.broker.engine.object.ObjectReferences;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.object.DivertAttributes;
+import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.settings.AttributeValues;
@@ -36,7 +38,10 @@ public record ObjectSteps(ConfigurationDraft draft) {
         return put(new ObjectView(name, values, FirstVersion.next(), draft.nowMillis()));
     }
 
-    private ObjectView put(ObjectView object) {
+    ObjectView put(ObjectView object) {
+        if (object.name().kind() == ObjectKind.DIVERT) {
+            DivertAttributes.check(object.name().label(), object.values());
+        }
         draft.deferCheck(
                 () -> ObjectReferences.requireReferencesExist(draft.objects(), object.name(), object.values()));
         draft.objects().put(object.name(), object);
@@ -51,7 +56,12 @@ public record ObjectSteps(ConfigurationDraft draft) {
     }
 
     public ObjectView change(ObjectName name, AttributeValues values, long expectedVersion) {
-        return put(requireAtVersion(name, expectedVersion).with(values));
+        ObjectView before = requireAtVersion(name, expectedVersion);
+        // An administrator's change of a declared divert must outlast the next declaration.
+        boolean overrides = name.kind() == ObjectKind.DIVERT
+                && before.values().get(DivertAttributes.DECLARED)
+                && !values.equals(before.values());
+        return put(before.with(overrides ? values.with(DivertAttributes.DECLARED, false) : values));
     }
 
     /** Deletes an object and its children. */

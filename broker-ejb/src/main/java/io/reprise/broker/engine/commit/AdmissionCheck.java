@@ -149,7 +149,9 @@ public final class AdmissionCheck {
         long expirationMillis = 0;
         if (settings.respectTtlEnabled()) {
             expirationMillis = earlier(
-                    senderExpirationMillis,
+                    senderExpirationMillis == 0
+                            ? deadline(nowMillis, settings.defaultTtl().toMillis())
+                            : senderExpirationMillis,
                     deadline(nowMillis, settings.maxTtl().toMillis()));
         }
         int priority = settings.respectMsgPriorityEnabled() ? messagePriority : Message.DEFAULT_PRIORITY;

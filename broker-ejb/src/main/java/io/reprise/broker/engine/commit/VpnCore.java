@@ -222,7 +222,7 @@ public final class VpnCore {
 
     /** Returns an endpoint, or throws {@code NOT_FOUND}. */
     public EndpointConfig endpoint(EndpointKind kind, String name) {
-        EndpointConfig endpoint = directory.byName(kind, name);
+        EndpointConfig endpoint = directory.resolve(kind, name);
         if (endpoint == null) {
             throw new BrokerException(
                     ErrorCode.NOT_FOUND,

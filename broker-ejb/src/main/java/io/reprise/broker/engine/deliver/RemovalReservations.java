@@ -87,16 +87,16 @@ public final class RemovalReservations {
      * Offers the held messages that can now be dead-lettered or delivered. Those at the delivery limit stay held while
      * there is no consumer, because only a consumer would move them.
      */
-    void releaseHeld(DeadLetterCapacity capacity) {
+    void releaseHeld(DeadLetterCapacity forExpired, DeadLetterCapacity forExhausted) {
         long nowMillis = monitor.context().clock().millis();
         boolean released;
         synchronized (monitor) {
             boolean expires = monitor.config().settings().respectTtlEnabled();
             released = monitor.messages()
-                    .releaseDead(DeathReason.TTL, capacity, expires ? 0 : Integer.MAX_VALUE, nowMillis);
+                    .releaseDead(DeathReason.TTL, forExpired, expires ? 0 : Integer.MAX_VALUE, nowMillis);
             if (monitor.flows().size() > 0) {
                 released |= monitor.messages()
-                        .releaseDead(DeathReason.REDELIVERY, capacity, highestDeliveryLimit(), nowMillis);
+                        .releaseDead(DeathReason.REDELIVERY, forExhausted, highestDeliveryLimit(), nowMillis);
             }
         }
         if (released) {

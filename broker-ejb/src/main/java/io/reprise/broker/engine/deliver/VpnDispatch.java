@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,7 @@ public final class VpnDispatch {
     private final Map<Long, EndpointDispatch> endpoints = new ConcurrentHashMap<>();
 
     /** The endpoints that may hold messages that could not be dead-lettered, by id. */
-    private final Map<Long, Supplier<DeadLetterCapacity>> endpointsWithHeld = new ConcurrentHashMap<>();
+    private final Map<Long, Function<DeathReason, DeadLetterCapacity>> endpointsWithHeld = new ConcurrentHashMap<>();
     /** The summed counters of deleted endpoints. Guarded by its own monitor. */
     private final DispatchCounters deletedCounters = new DispatchCounters();
     /** Held while an entry is applied. Taken before any {@link DispatchMonitor}, and never held across I/O. */
@@ -124,7 +125,7 @@ public final class VpnDispatch {
             EndpointDispatch dispatch,
             List<MessageSlot> messages,
             DeathReason reason,
-            Supplier<DeadLetterCapacity> capacity) {
+            Function<DeathReason, DeadLetterCapacity> capacity) {
         if (!messages.isEmpty()) {
             dispatch.reservations().hold(messages, reason);
             endpointsWithHeld.put(dispatch.config().id(), capacity);
@@ -136,7 +137,8 @@ public final class VpnDispatch {
         endpointsWithHeld.forEach((endpointId, capacity) -> {
             EndpointDispatch dispatch = endpoints.get(endpointId);
             if (dispatch != null) {
-                dispatch.reservations().releaseHeld(capacity.get());
+                dispatch.reservations()
+                        .releaseHeld(capacity.apply(DeathReason.TTL), capacity.apply(DeathReason.REDELIVERY));
             }
             endpointsWithHeld.computeIfPresent(
                     endpointId,

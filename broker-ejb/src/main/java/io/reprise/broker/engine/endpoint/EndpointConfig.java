@@ -24,14 +24,31 @@ public record EndpointConfig(
         EndpointSettings settings,
         long version,
         long createdMillis,
-        List<TopicFilter> subscriptions) {
+        List<TopicFilter> subscriptions,
+        SettingSources sources) {
+
+    public EndpointConfig(
+            long id,
+            EndpointKind kind,
+            String name,
+            EndpointSettings settings,
+            long version,
+            long createdMillis,
+            List<TopicFilter> subscriptions) {
+        this(id, kind, name, settings, version, createdMillis, subscriptions, SettingSources.NONE);
+    }
+
+    /** Keeps the version, which covers only what the configuration API shows. */
+    public EndpointConfig withSources(SettingSources changed) {
+        return new EndpointConfig(id, kind, name, settings, version, createdMillis, subscriptions, changed);
+    }
 
     public EndpointConfig withSettings(EndpointSettings changed) {
-        return new EndpointConfig(id, kind, name, changed, version + 1, createdMillis, subscriptions);
+        return new EndpointConfig(id, kind, name, changed, version + 1, createdMillis, subscriptions, sources);
     }
 
     public EndpointConfig withSubscriptions(List<TopicFilter> changed) {
-        return new EndpointConfig(id, kind, name, settings, version + 1, createdMillis, List.copyOf(changed));
+        return new EndpointConfig(id, kind, name, settings, version + 1, createdMillis, List.copyOf(changed), sources);
     }
 
     /** Returns whether the endpoint is deleted when the connection that owns it closes. */

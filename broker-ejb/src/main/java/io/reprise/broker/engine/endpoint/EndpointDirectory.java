@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.endpoint;
 
+import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.object.ObjectDirectory;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -8,15 +9,19 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.store.Vpn;
+import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EndpointDirectory {
     private static final System.Logger LOG = SafeLogger.of(EndpointDirectory.class);
+    private static final int MAX_REVISIONS = 1_000;
 
     private final Map<Long, EndpointConfig> byId = new ConcurrentHashMap<>();
     /** Compiled selectors by endpoint id. Endpoints without a selector have no entry. */
@@ -35,6 +41,9 @@ public final class EndpointDirectory {
 
     private final Map<String, Integer> countByOwner = new ConcurrentHashMap<>();
     private final ObjectDirectory objects = new ObjectDirectory();
+    private final Set<String> appliedRevisions = ConcurrentHashMap.newKeySet();
+    private volatile Diverts diverts = new Diverts(objects);
+    private volatile Declarations declarations = Declarations.NONE;
     private volatile VpnConfig vpn = VpnConfig.of(new Vpn());
     private volatile @Nullable ReplayLogConfig replayLog;
 
@@ -47,6 +56,33 @@ public final class EndpointDirectory {
     /** Returns the VPN's other configuration objects, such as ACL profiles and client usernames. */
     public ObjectDirectory objects() {
         return objects;
+    }
+
+    public Diverts diverts() {
+        Diverts current = diverts;
+        if (current.generation() != objects.generation()) {
+            current = objects.readConsistently(() -> new Diverts(objects));
+            diverts = current;
+        }
+        return current;
+    }
+
+    /** Returns what an application server last declared in this ownership epoch. It is not stored. */
+    public Declarations declarations() {
+        return declarations;
+    }
+
+    public boolean hasApplied(Declarations offered) {
+        return appliedRevisions.contains(offered.revision());
+    }
+
+    /** Records declarations after their changes are stored. Any thread may call it. */
+    public void put(Declarations applied) {
+        if (appliedRevisions.size() >= MAX_REVISIONS) {
+            appliedRevisions.clear();
+        }
+        declarations = applied;
+        appliedRevisions.add(applied.revision());
     }
 
     public VpnConfig vpn() {
@@ -81,6 +117,37 @@ public final class EndpointDirectory {
     public @Nullable EndpointConfig byName(EndpointKind kind, String name) {
         boolean undelivered = kind == EndpointKind.QUEUE && name.equals(EndpointName.UNDELIVERED);
         return names(kind).get(undelivered ? EndpointName.DEAD_MESSAGE_QUEUE.text() : name);
+    }
+
+    /** Like {@link #byName}, but also finds a queue by a declared alias, unless another queue has that name. */
+    public @Nullable EndpointConfig resolve(EndpointKind kind, String name) {
+        EndpointConfig named = byName(kind, name);
+        String aliased = named == null && kind == EndpointKind.QUEUE
+                ? declarations.aliases().get(name)
+                : null;
+        return aliased == null ? named : byName(kind, aliased);
+    }
+
+    /** Returns the ids of the endpoints that a message is routed to, or null if it is sent to a queue that does not exist. */
+    public long @Nullable [] route(Message message, RoutingTable routing) {
+        TopicName topic = message.topic();
+        if (routing.addressesMissingQueue(topic)) {
+            String aliased = declarations.aliases().get(topic.queueName());
+            if (aliased == null) {
+                return null;
+            }
+            topic = TopicName.queueTopic(aliased);
+        }
+        Diverts current = diverts();
+        if (!current.startAt(topic)) {
+            return routing.match(topic).toArray();
+        }
+        return current.destinations(topic, message, routing).stream()
+                .flatMapToLong(
+                        destination -> LongStream.of(routing.match(destination).toArray()))
+                .distinct()
+                .sorted()
+                .toArray();
     }
 
     /** Returns whether a newly published message passes the endpoint's selector. */

@@ -63,7 +63,7 @@ public final class EndpointEntities {
                 endpoint.id(),
                 endpoint.kind().name(),
                 endpoint.name(),
-                SettingsJson.write(endpoint.settings()),
+                SettingsJson.write(endpoint.settings(), endpoint.sources().toStored()),
                 endpoint.version(),
                 endpoint.createdMillis());
     }
@@ -77,6 +77,7 @@ public final class EndpointEntities {
                 SettingsJson.read(kind, row.settings()),
                 row.version(),
                 row.created(),
-                filters);
+                filters,
+                SettingSources.ofStored(SettingsJson.readSources(row.settings())));
     }
 }

@@ -48,7 +48,7 @@ final class DeadLetters {
     }
 
     /**
-     * Moves a message to its endpoint's dead message queue. The message is deleted instead if the endpoint names no
+     * Moves a message to its endpoint's dead message queue or expiry queue. The message is deleted instead if the endpoint names no
      * such queue. It is also deleted if it is not DMQ-eligible, and the endpoint respects that flag or the queue does
      * not exist.
      *
@@ -60,9 +60,9 @@ final class DeadLetters {
         if (source == null) {
             return false;
         }
-        EndpointConfig target = deadMessageQueueOf(source);
+        EndpointConfig target = targetOf(source, reason);
         // An expired copy for an MQTT subscriber is deleted [MQTT-3.3.2-5].
-        if (shouldDelete(source, target, slot.dmqEligible())
+        if (shouldDelete(source, reason, target, slot.dmqEligible())
                 || (reason == DeathReason.TTL && EndpointName.isMqtt(source.name()))) {
             if (reason == DeathReason.ADMIN) {
                 return false;
@@ -161,16 +161,16 @@ final class DeadLetters {
 
     /** Withholds from delivery the reserved messages for which {@link #deadLetter} returned false. */
     void hold(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason) {
-        dispatch.hold(source, messages, reason, () -> estimateCapacity(source.config()));
+        dispatch.hold(source, messages, reason, held -> estimateCapacity(source.config(), held));
     }
 
     /** Estimates what {@link #deadLetter} would accept. Safe to call from any thread. */
-    DeadLetterCapacity estimateCapacity(EndpointConfig source) {
-        EndpointConfig target = deadMessageQueueOf(source);
-        if (shouldDelete(source, target, true)) {
+    DeadLetterCapacity estimateCapacity(EndpointConfig source, DeathReason reason) {
+        EndpointConfig target = targetOf(source, reason);
+        if (shouldDelete(source, reason, target, true)) {
             return new DeadLetterCapacity(Long.MAX_VALUE, Long.MAX_VALUE, true);
         }
-        boolean deletesIneligible = shouldDelete(source, target, false);
+        boolean deletesIneligible = shouldDelete(source, reason, target, false);
         return target == null || target.id() == source.id()
                 ? new DeadLetterCapacity(-1, 0, deletesIneligible)
                 : new DeadLetterCapacity(freeBytes(target), target.settings().maxDeadLetterBytes(), deletesIneligible);
@@ -195,16 +195,24 @@ final class DeadLetters {
         MessagePlacer.place(moved, draft.state(), directory, draft);
     }
 
-    private @Nullable EndpointConfig deadMessageQueueOf(EndpointConfig source) {
-        Optional<EndpointName> name = source.settings().deadMsgQueue();
+    /** Returns the queue for the messages that are dead-lettered for this reason; empty if they are deleted. */
+    static Optional<EndpointName> targetName(EndpointConfig source, DeathReason reason) {
+        return reason == DeathReason.TTL
+                ? source.settings().expiryMsgQueue()
+                : source.settings().deadMsgQueue();
+    }
+
+    private @Nullable EndpointConfig targetOf(EndpointConfig source, DeathReason reason) {
+        Optional<EndpointName> name = targetName(source, reason);
         return name.isEmpty()
                 ? null
                 : directory.byName(EndpointKind.QUEUE, name.get().text());
     }
 
-    private static boolean shouldDelete(EndpointConfig source, @Nullable EndpointConfig target, boolean eligible) {
+    private static boolean shouldDelete(
+            EndpointConfig source, DeathReason reason, @Nullable EndpointConfig target, boolean eligible) {
         EndpointSettings settings = source.settings();
-        return settings.deadMsgQueue().isEmpty()
+        return targetName(source, reason).isEmpty()
                 || !eligible && (settings.respectDmqEligibleEnabled() || target == null);
     }
 

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.deliver.MessageStatus;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
@@ -91,18 +92,24 @@ record MessageListing(VpnCore core, long originBits, EndpointConfig endpoint, En
                 status.attempts(),
                 status.state(),
                 status.delayedUntilMillis(),
-                status.state() == MessageState.HELD ? heldReason(status) : "",
+                status.state() == MessageState.HELD ? heldReason(slot, status) : "",
                 Optional.ofNullable(slot.deadLetter()),
                 Optional.ofNullable(dispatch.failures().of(slot, status.attempts())));
     }
 
-    private String heldReason(MessageStatus status) {
-        return status.isDead() ? "dead, and " + deadMessageQueue() : "damaged";
+    private String heldReason(MessageSlot slot, MessageStatus status) {
+        if (!status.isDead()) {
+            return "damaged";
+        }
+        long expirationMillis =
+                endpoint.expirationMillis(dispatch.placement(slot).expirationMillis());
+        boolean expired =
+                expirationMillis != 0 && expirationMillis <= core.clock().millis();
+        return "dead, and " + deadMessageQueue(expired ? DeathReason.TTL : DeathReason.REDELIVERY);
     }
 
-    private String deadMessageQueue() {
-        return endpoint.settings()
-                .deadMsgQueue()
+    private String deadMessageQueue(DeathReason reason) {
+        return DeadLetters.targetName(endpoint, reason)
                 .map(name -> core.directory().byName(EndpointKind.QUEUE, name.text()) == null
                         ? "its dead message queue '" + name + "' does not exist"
                         : "its dead message queue '" + name + "' does not accept messages")

@@ -113,7 +113,7 @@ public final class OverflowEvictor implements BackgroundTask {
                 dispatch.storedSummary(),
                 stats.inFlight(),
                 stats.inDoubt(),
-                new DeadLetters(core).estimateCapacity(dispatch.config()));
+                new DeadLetters(core).estimateCapacity(dispatch.config(), DeathReason.OVERFLOW));
     }
 
     private void evictWaiting() {

@@ -2,18 +2,21 @@ package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.StoredContent;
+import io.reprise.broker.engine.endpoint.Diverts;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the logged messages for an endpoint's replay: by topic, and by the endpoint's selector if it has one. */
+/** Selects the logged messages for an endpoint's replay: by topic, by the current diverts, and by the endpoint's selector. */
 final class ReplaySelection {
     private static final System.Logger LOG = SafeLogger.of(ReplaySelection.class);
 
@@ -33,25 +36,42 @@ final class ReplaySelection {
         this.filters.addTopicEndpoint(ENDPOINT_ID, filters);
     }
 
-    /** Returns whether the replay includes a message. Blocks on the database only if there is a selector. */
+    /** Returns whether the replay includes a message. Blocks on the database only if a selector or a divert applies. */
     boolean selects(MessageSlot slot) {
-        return !filters.match(TopicName.of(slot.topic())).isEmpty() && matchesSelector(slot);
+        TopicName topic = TopicName.of(slot.topic());
+        Diverts diverts = core.directory().diverts();
+        if (diverts.startAt(topic)) {
+            return test(
+                    slot,
+                    matches(topic),
+                    message -> diverts.destinations(topic, message, core.routing()).stream()
+                                    .anyMatch(this::matches)
+                            && matchesSelector(message));
+        }
+        return matches(topic)
+                && (endpoint == null
+                        || endpoint.settings().selector().isBlank()
+                        || test(slot, true, this::matchesSelector));
     }
 
-    /** An unreadable message counts as a match, so that delivery reports the damage. */
-    private boolean matchesSelector(MessageSlot slot) {
-        EndpointConfig config = endpoint;
-        if (config == null || config.settings().selector().isBlank()) {
-            return true;
-        }
+    private boolean matches(TopicName topic) {
+        return !filters.match(topic).isEmpty();
+    }
+
+    private boolean matchesSelector(Message message) {
+        return endpoint == null || core.directory().matchesSelector(endpoint, message);
+    }
+
+    /** An unreadable message is judged by its topic alone, so that delivery reports the damage. */
+    private boolean test(MessageSlot slot, boolean topicMatches, Predicate<Message> condition) {
         try {
             StoredContent stored = core.reader().read(slot.msgId());
-            return stored == null || core.directory().matchesSelector(config, MessageCodec.decode(stored.content()));
+            return stored == null ? topicMatches : condition.test(MessageCodec.decode(stored.content()));
         } catch (StoreUnavailableException e) {
             throw e;
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "replayed message " + slot.msgId() + " is damaged", e);
-            return true;
+            return topicMatches;
         }
     }
 }

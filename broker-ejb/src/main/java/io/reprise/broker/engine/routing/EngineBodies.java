@@ -51,7 +51,7 @@ record EngineBodies(CallScope scope, VpnCore core) implements BodyStoreSpi {
     }
 
     private void requireRoom(OpenUploads.Progress progress, int addedBytes) {
-        EndpointConfig queue = core.directory().byName(EndpointKind.QUEUE, progress.queue());
+        EndpointConfig queue = core.directory().resolve(EndpointKind.QUEUE, progress.queue());
         if (queue == null) {
             throw new BrokerException(ErrorCode.NO_SUCH_QUEUE, "queue '" + progress.queue() + "' does not exist");
         }

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.deliver.DispatchCounters;
 import io.reprise.broker.engine.deliver.DispatchMetrics;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.SettingSources;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -41,8 +42,11 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
         EndpointSettings owned =
                 scope.caller().client() == null ? settings : settings.with(EndpointAttributes.OWNER, scope.username());
         EndpointSteps.requireValid(kind, name, owned);
-        requireDeadLetterTarget(owned);
-        return commitAndView(steps -> steps.create(kind, name, owned, subscriptions));
+        requireDeadLetterTarget(owned.deadMsgQueue());
+        requireDeadLetterTarget(owned.expiryMsgQueue());
+        return commitAndView(steps -> scope.caller().client() == null
+                ? steps.createAsAdministrator(kind, name, owned, subscriptions)
+                : steps.create(kind, name, owned, subscriptions));
     }
 
     @Override
@@ -54,15 +58,18 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
         }
         EndpointSteps.requireValid(kind, name, settings);
         if (!settings.deadMsgQueue().equals(current.settings().deadMsgQueue())) {
-            requireDeadLetterTarget(settings);
+            requireDeadLetterTarget(settings.deadMsgQueue());
         }
-        return commitAndView(steps -> steps.change(kind, name, settings, expectedVersion));
+        if (!settings.expiryMsgQueue().equals(current.settings().expiryMsgQueue())) {
+            requireDeadLetterTarget(settings.expiryMsgQueue());
+        }
+        String source = scope.caller().client() == null ? SettingSources.ADMINISTRATOR : SettingSources.APPLICATION;
+        return commitAndView(steps -> steps.change(kind, current.name(), settings, expectedVersion, source));
     }
 
     /** Checks access to the dead message queue, so that dead-lettering cannot put messages on a queue that the caller may not use. */
-    private void requireDeadLetterTarget(EndpointSettings settings) {
-        settings.deadMsgQueue()
-                .filter(name -> !name.equals(EndpointName.DEAD_MESSAGE_QUEUE))
+    private void requireDeadLetterTarget(Optional<EndpointName> target) {
+        target.filter(name -> !name.equals(EndpointName.DEAD_MESSAGE_QUEUE))
                 .map(name -> scope.directory().byName(EndpointKind.QUEUE, name.text()))
                 .ifPresent(queue -> scope.access().requireDeadLetterTarget(scope.directory(), queue));
     }
@@ -123,7 +130,7 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
     @Override
     public Optional<EndpointView> endpoint(EndpointKind kind, String name) {
         scope.access().requireConnect(scope.directory());
-        return Optional.ofNullable(scope.directory().byName(kind, name)).map(EndpointConfig::view);
+        return Optional.ofNullable(scope.directory().resolve(kind, name)).map(EndpointConfig::view);
     }
 
     @Override

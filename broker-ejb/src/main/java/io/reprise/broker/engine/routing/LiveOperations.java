@@ -129,7 +129,8 @@ final class LiveOperations implements LiveStore {
     }
 
     private boolean matchesAnyEndpoint(Message direct) {
-        for (long id : core.routing().match(direct.topic()).toArray()) {
+        long[] routed = core.directory().route(direct, core.routing());
+        for (long id : routed == null ? core.routing().match(direct.topic()).toArray() : routed) {
             EndpointConfig endpoint = core.directory().byId(id);
             if (endpoint != null && endpoint.acceptsDirect()) {
                 return true;

@@ -180,7 +180,7 @@ final class PublishPlanner {
             Draft draft,
             UnitTotals totals) {
         Message message = encoded.message();
-        long[] targets = targets(message);
+        long[] targets = directory.route(message, routing);
         if (targets == null) {
             String queue = message.topic().queueName();
             return new RoutingDecision.Refused(
@@ -253,14 +253,6 @@ final class PublishPlanner {
                         "sequence " + stamp.sequence() + " of publisher '" + stamp.publisherId() + "' is more than "
                                 + PublisherWindow.WIDTH + " below the highest accepted"));
         };
-    }
-
-    /** Returns the matching endpoints, or null if the message is sent to a queue that does not exist. */
-    private long @Nullable [] targets(Message message) {
-        if (routing.addressesMissingQueue(message.topic())) {
-            return null;
-        }
-        return routing.match(message.topic()).toArray();
     }
 
     private @Nullable RoutingDecision place(

@@ -5,6 +5,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.selector.Expression;
+import io.reprise.broker.model.spi.artemis.OriginProperties;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,10 @@ record MessageFields(
 
     @Override
     public @Nullable Object value(String name) {
+        Object origin = deadLetter == null ? null : OriginProperties.value(name, message.topic(), deadLetter);
+        if (origin != null) {
+            return origin;
+        }
         return name.startsWith("JMS")
                 ? reservedField(name)
                 : message.properties().get(name);

@@ -9,6 +9,7 @@ import io.reprise.broker.model.settings.AttributeValues;
 import jakarta.json.Json;
 import jakarta.json.JsonBuilderFactory;
 import jakarta.json.JsonObjectBuilder;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +18,15 @@ public final class SettingsJson {
     /** Created once, because looking up the JSON provider takes longer than writing an object. */
     private static final JsonBuilderFactory BUILDERS = Json.createBuilderFactory(Map.of());
 
+    private static final String SOURCE_PREFIX = "source:";
+
     private SettingsJson() {}
 
-    public static String write(EndpointSettings settings) {
-        return write(settings.toMap());
+    /** @param sources where the values come from, by attribute name */
+    public static String write(EndpointSettings settings, Map<String, String> sources) {
+        Map<String, Object> json = settings.toMap();
+        sources.forEach((attribute, source) -> json.put(SOURCE_PREFIX + attribute, source));
+        return write(json);
     }
 
     public static String write(VpnSettings settings) {
@@ -51,7 +57,22 @@ public final class SettingsJson {
 
     /** Parses an endpoint's settings as stored by any version. Missing attributes get their defaults. */
     public static EndpointSettings read(EndpointKind kind, String json) {
-        return EndpointSettings.defaults(kind).with(parse(json));
+        Map<String, @Nullable Object> settings = parse(json);
+        settings.keySet().removeIf(key -> key.startsWith(SOURCE_PREFIX));
+        return EndpointSettings.defaults(kind).with(settings);
+    }
+
+    /** Returns the sources that are stored with an endpoint's settings, by attribute name. */
+    public static Map<String, String> readSources(String json) {
+        Map<String, String> sources = new HashMap<>();
+        if (json.contains(SOURCE_PREFIX)) {
+            parse(json).forEach((key, value) -> {
+                if (key.startsWith(SOURCE_PREFIX)) {
+                    sources.put(key.substring(SOURCE_PREFIX.length()), String.valueOf(value));
+                }
+            });
+        }
+        return sources;
     }
 
     /** Parses a VPN's settings as stored by any version. Missing attributes get their defaults. */

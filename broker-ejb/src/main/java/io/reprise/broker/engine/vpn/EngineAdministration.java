@@ -1,6 +1,8 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.change.ConfigurationDraft;
+import io.reprise.broker.engine.change.DeclarationUpdate;
+import io.reprise.broker.engine.change.EndpointSteps;
 import io.reprise.broker.engine.change.VpnSteps;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
@@ -33,11 +35,14 @@ import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.declaration.Declarations;
+import io.reprise.broker.model.spi.declaration.Deviation;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Administers one VPN. Thread-safe: reads use concurrent maps, changes use the VPN's commit thread [LOG.md L6]. */
@@ -89,6 +94,37 @@ final class EngineAdministration implements AdministrationSpi {
     @Override
     public VpnTraffic traffic() {
         return new EngineTraffic(supervisor.epoch());
+    }
+
+    @Override
+    public void declare(Declarations declarations, Set<String> required) {
+        new DeclarationUpdate(core(), declarations).run(required);
+    }
+
+    @Override
+    public List<Deviation> deviations(Declarations declarations) {
+        return new DeclarationUpdate(core(), declarations).deviations();
+    }
+
+    @Override
+    public Map<String, String> settingSources(EndpointKind kind, String name) {
+        EndpointConfig endpoint = core().endpoint(kind, name);
+        return endpoint.sources().describe(endpoint.settings());
+    }
+
+    @Override
+    public void confirmSettings(EndpointKind kind, String name, Set<String> attributes) {
+        EndpointConfig endpoint = core().directory().resolve(kind, name);
+        if (endpoint == null || attributes.stream().allMatch(endpoint.sources()::isOverride)) {
+            return;
+        }
+        // An endpoint that no declaration concerns is spared the second commit.
+        boolean isDeclared = endpoint.sources().declared()
+                || core().directory().declarations().of(kind, endpoint.name(), endpoint.subscriptions()) != null;
+        if (isDeclared) {
+            ConfigurationDraft.commit(
+                    core(), draft -> new EndpointSteps(draft).confirm(kind, endpoint.name(), attributes));
+        }
     }
 
     @Override

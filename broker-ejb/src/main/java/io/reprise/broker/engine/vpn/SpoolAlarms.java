@@ -76,6 +76,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         Set<String> names = new HashSet<>();
         for (EndpointConfig endpoint : core.directory().all()) {
             names.add(endpoint.settings().get(EndpointAttributes.DEAD_MSG_QUEUE));
+            names.add(endpoint.settings().get(EndpointAttributes.EXPIRY_MSG_QUEUE));
         }
         return names.stream()
                 .filter(name -> !name.isEmpty())

@@ -52,7 +52,7 @@ final class Conservation {
             endpoint.copies.stream()
                     .filter(this::wasDeadLetteredBeforeFailure)
                     .toList()
-                    .forEach(endpoint::deadLetter);
+                    .forEach(this::deadLetter);
             endpoint.copies.stream().filter(copy -> copy.replayed).forEach(endpoint.withdrawn::add);
             ReplayLedger.fail(endpoint);
         } else if (endpoint.replay != null) {
@@ -68,19 +68,32 @@ final class Conservation {
         if (!copy.replayed || !copy.mayBeDeadLettered()) {
             return false;
         }
-        EndpointLedger queue = copy.endpoint.deadMessageQueue(copy).orElse(null);
-        if (queue == null) {
+        List<EndpointLedger> targets = copy.endpoint.possibleTargets(copy);
+        if (targets.isEmpty()) {
             // Deleting a copy also deletes its original.
             return list(copy.endpoint).stream().noneMatch(view -> view.msgId() == copy.msgId);
         }
-        ExpectedCopy letter = copy.deadLetteredTo(queue);
         // A retried copy of the same message has another id, and can be dead-lettered once the failure restores it.
         List<Long> remaining =
                 list(copy.endpoint).stream().map(MessageView::msgId).toList();
-        Stream<ExpectedCopy> retried = Stream.concat(
+        List<ExpectedCopy> retried = Stream.concat(
                         copy.endpoint.replay.setAside.stream(), copy.endpoint.copies.stream())
                 .filter(other -> !other.replayed && other.msgId != copy.msgId && !remaining.contains(other.msgId))
-                .map(other -> other.deadLetteredTo(queue));
+                .toList();
+        return targets.stream().anyMatch(queue -> hasArrived(copy, queue, retried));
+    }
+
+    /** Records a move that the broker made by itself. Where two queues are possible, their listings decide. */
+    private void deadLetter(ExpectedCopy copy) {
+        List<EndpointLedger> targets = copy.endpoint.possibleTargets(copy);
+        int chosen = targets.size() > 1 && !hasArrived(copy, targets.get(0), List.of()) ? 1 : 0;
+        copy.endpoint.moveTo(targets.stream().skip(chosen).findFirst(), copy);
+    }
+
+    /** @param others copies that may also have moved there, of which the ledger does not know yet */
+    private boolean hasArrived(ExpectedCopy copy, EndpointLedger queue, List<ExpectedCopy> others) {
+        ExpectedCopy letter = copy.deadLetteredTo(queue);
+        Stream<ExpectedCopy> retried = others.stream().map(other -> other.deadLetteredTo(queue));
         // Only new arrivals are compared, because an older copy may have left the queue in the same step.
         return list(queue).stream()
                         .filter(view -> queue.copies.stream().noneMatch(known -> known.msgId == view.msgId()))
@@ -105,7 +118,7 @@ final class Conservation {
         });
     }
 
-    private static void compare(EndpointLedger endpoint, List<MessageView> listing) {
+    private void compare(EndpointLedger endpoint, List<MessageView> listing) {
         Set<ExpectedCopy> missing = new LinkedHashSet<>(endpoint.copies);
         for (MessageView view : listing) {
             ExpectedCopy copy = missing.stream()
@@ -123,7 +136,7 @@ final class Conservation {
         for (ExpectedCopy copy : missing) {
             if (!copy.awaitsReplay()) {
                 Violation.check(copy.mayBeDeadLettered(), "lost message", "%s is gone", copy);
-                endpoint.deadLetter(copy);
+                deadLetter(copy);
             }
         }
     }

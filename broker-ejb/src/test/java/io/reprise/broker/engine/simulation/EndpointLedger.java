@@ -2,6 +2,7 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.endpoint.RedeliveryPolicy;
@@ -95,7 +96,11 @@ final class EndpointLedger {
     }
 
     boolean matches(Send send) {
-        TopicName topic = TopicName.of(send.topic());
+        return DivertLedger.selects(settings.selector(), send)
+                && ledger.diverts.destinations(send).stream().anyMatch(this::matches);
+    }
+
+    private boolean matches(TopicName topic) {
         return topic.isQueueTopic()
                 ? topic.queueName().equals(name)
                 : filters.stream().anyMatch(filter -> filter.matches(topic));
@@ -103,7 +108,21 @@ final class EndpointLedger {
 
     /** Returns empty if the endpoint or the sender asked for the message to be deleted instead. */
     Optional<EndpointLedger> deadMessageQueue(ExpectedCopy copy) {
-        return settings.deadMsgQueue()
+        return target(settings.deadMsgQueue(), copy);
+    }
+
+    /** Returns the queues that the broker may move a message to by itself. An expired one that has also failed has two. */
+    List<EndpointLedger> possibleTargets(ExpectedCopy copy) {
+        boolean mayHaveFailed = !copy.isExpired() || copy.maxAttempts > 0 || copy.rejectedStep >= 0;
+        return Stream.concat(
+                        target(settings.expiryMsgQueue(), copy).filter(queue -> copy.isExpired()).stream(),
+                        deadMessageQueue(copy).filter(queue -> mayHaveFailed).stream())
+                .distinct()
+                .toList();
+    }
+
+    private Optional<EndpointLedger> target(Optional<EndpointName> queueName, ExpectedCopy copy) {
+        return queueName
                 .filter(queue -> copy.sent.send().isDmqEligible() || !settings.respectDmqEligibleEnabled())
                 .flatMap(queue -> ledger.endpoint(queue.text()));
     }
@@ -117,13 +136,17 @@ final class EndpointLedger {
 
     /** Whether the message must leave this endpoint when it is dead-lettered. */
     boolean canDeadLetter(ExpectedCopy copy) {
-        return deadMessageQueue(copy).map(queue -> queue.mustAccept(copy)).orElse(true);
+        return possibleTargets(copy).stream().allMatch(queue -> queue.mustAccept(copy));
     }
 
     /** Moves a message to the dead message queue, or deletes it if there is none. */
     void deadLetter(ExpectedCopy copy) {
+        moveTo(deadMessageQueue(copy), copy);
+    }
+
+    void moveTo(Optional<EndpointLedger> target, ExpectedCopy copy) {
         remove(copy);
-        deadMessageQueue(copy).ifPresent(queue -> queue.copies.add(copy.deadLetteredTo(queue)));
+        target.ifPresent(queue -> queue.copies.add(copy.deadLetteredTo(queue)));
     }
 
     /**

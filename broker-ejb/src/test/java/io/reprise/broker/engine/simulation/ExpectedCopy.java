@@ -138,7 +138,9 @@ final class ExpectedCopy {
 
     /** Returns when a message that arrives now expires, or 0. */
     static long expiry(EndpointLedger endpoint, long ttlMillis) {
-        return Stream.of(ttlMillis, endpoint.settings.maxTtl().toMillis())
+        return Stream.of(
+                        ttlMillis == 0 ? endpoint.settings.defaultTtl().toMillis() : ttlMillis,
+                        endpoint.settings.maxTtl().toMillis())
                 .filter(millis -> millis > 0 && endpoint.settings.respectTtlEnabled())
                 .min(Long::compare)
                 .map(millis -> endpoint.ledger.nowMillis() + millis)

@@ -57,6 +57,8 @@ final class Ledger {
     /** The last step that left the broker idle for long enough to reclaim space. */
     int lastIdleStep = -1;
 
+    final DivertLedger diverts = new DivertLedger(this);
+
     boolean logging = true;
     boolean mayPublish = true;
     boolean maySubscribe = true;

@@ -23,7 +23,10 @@ record Promote(int node, Send send, boolean joinsCommit) implements Step {
     @Override
     public void apply(World world) {
         Transaction copies = new Transaction(world, List.of(send), List.of());
-        if (!copies.mustBeAccepted(false)) {
+        // A copy that only a selector refuses leaves nothing to wait for, and could be routed during a later step.
+        if (!copies.mustBeAccepted(false)
+                || world.ledger.endpoints().stream()
+                        .anyMatch(endpoint -> !endpoint.settings.selector().isEmpty())) {
             return;
         }
         Ledger ledger = world.ledger;

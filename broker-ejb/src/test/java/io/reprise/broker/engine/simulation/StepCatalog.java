@@ -70,6 +70,7 @@ final class StepCatalog {
     static List<Step> draw(long seed, boolean clustered) {
         RandomChoices choices = new RandomChoices(clustered ? ~seed : seed);
         List<Step> steps = new ArrayList<>(EndpointSteps.setUp(choices));
+        steps.addAll(DivertLedger.setUp(new RandomChoices(seed * 0x9E3779B97F4A7C15L), choices.endpoints()));
         List<Kind> weighted = new ArrayList<>();
         for (Kind kind : KINDS) {
             boolean required = kind.feature().equals(ALWAYS)

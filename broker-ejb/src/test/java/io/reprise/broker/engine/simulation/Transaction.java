@@ -63,7 +63,8 @@ final class Transaction {
     private boolean isUnroutable() {
         return sends.stream()
                 .anyMatch(send -> TopicName.of(send.topic()).isQueueTopic()
-                        && routes.get(send).isEmpty());
+                        && ledger.endpoint(TopicName.of(send.topic()).queueName())
+                                .isEmpty());
     }
 
     /** Whether the unit is certain to reach the database. */

@@ -157,6 +157,9 @@ class DefinitionsRoundTripTest {
         if (value instanceof Number number) {
             return List.of(number.longValue() + 1, number.longValue() - 1);
         }
+        if (name.equals("sourceTopic")) {
+            return List.of("source");
+        }
         if (name.equals("selector")) {
             return List.of("a = 1");
         }

@@ -64,10 +64,6 @@ public final class EndpointAttribute<T> {
             return new Declaration<>(name, onQueues, null, defaultValue, unit, text);
         }
 
-        Declaration<T> onTopicEndpointsOnly() {
-            return new Declaration<>(name, null, onTopicEndpoints, defaultValue, unit, text);
-        }
-
         @Nullable
         KindVariant<T> variantFor(EndpointKind kind) {
             return kind == EndpointKind.QUEUE ? onQueues : onTopicEndpoints;
@@ -94,7 +90,7 @@ public final class EndpointAttribute<T> {
         return declaration.text();
     }
 
-    /** Returns the JSON name for queues, or for topic endpoints if only they have the attribute. */
+    /** Returns the JSON name for queues. */
     @Override
     public String toString() {
         return declaration.name();

@@ -19,6 +19,9 @@ import java.util.Objects;
  * setting.
  */
 public final class EndpointAttributes {
+    /** The value of {@code expiryMsgQueue} that refers to {@code deadMsgQueue}. Users cannot create a queue of this name. */
+    static final String SAME_AS_DEAD_MSG_QUEUE = "#deadMsgQueue";
+
     private static final List<EndpointAttribute<?>> DECLARED = new ArrayList<>();
     private static final Map<EndpointKind, AttributeList> LISTS = createLists();
     private static final long UNSIGNED_INT_MAX = 4_294_967_295L;
@@ -48,6 +51,13 @@ public final class EndpointAttributes {
                     5000,
                     "Quota for bodies, properties and topics, in 10^6 bytes. 0 keeps only the newest message.")
             .onTopicEndpoints(new KindVariant<>("maxSpoolUsage", new AttributeType.Whole(0, 6_000_000), 5000L)));
+    public static final EndpointAttribute<Long> MAX_SPOOL_BYTES = declare(wholeNumber(
+            "maxMsgSpoolBytes",
+            "bytes",
+            0,
+            6_000_000_000_000L,
+            0,
+            "An exact quota, which replaces the one in MB until that is set again; 0 means none."));
 
     static final int DEFAULT_MAX_MSG_SIZE = 10_000_000;
 
@@ -100,6 +110,14 @@ public final class EndpointAttributes {
             "deliveryDelay", "s", 0, UNSIGNED_INT_MAX, 0, "How long a message waits before it is first delivered."));
     public static final EndpointAttribute<Long> MAX_TTL = declare(wholeNumber(
             "maxTtl", "s", 0, UNSIGNED_INT_MAX, 0, "Maximum time to live, measured from arrival; 0 means no limit."));
+    public static final EndpointAttribute<Long> DEFAULT_TTL = declare(wholeNumber(
+            "defaultTtl",
+            "ms",
+            0,
+            UNSIGNED_INT_MAX * 1000,
+            0,
+            "Time to live of messages that arrive without one; 0 means none. Requires respectTtlEnabled."));
+
     public static final EndpointAttribute<Boolean> RESPECT_TTL_ENABLED = declare(
             flag("respectTtlEnabled", "Whether messages expire according to the sender's time to live and maxTtl."));
     public static final EndpointAttribute<String> DEAD_MSG_QUEUE = declare(Declaration.of(
@@ -108,6 +126,14 @@ public final class EndpointAttributes {
             "",
             EndpointName.DEAD_MESSAGE_QUEUE.text(),
             "Queue that receives dead messages. If empty, they are deleted."));
+    public static final EndpointAttribute<String> EXPIRY_MSG_QUEUE = declare(
+            Declaration.of(
+                    "expiryMsgQueue",
+                    new QueueNameOrNone(),
+                    "",
+                    SAME_AS_DEAD_MSG_QUEUE,
+                    "Queue that receives expired messages. By default they go where other dead messages go. If empty, they are deleted."));
+
     public static final EndpointAttribute<Boolean> COUNT_LOST_DELIVERIES = declare(
             Declaration.of(
                     "countLostDeliveries",
@@ -168,13 +194,11 @@ public final class EndpointAttributes {
             "Name of a message property, such as _AMQ_LVQ_NAME. A new message replaces the waiting one that "
                     + "has the same value. If empty, nothing is replaced."));
     public static final EndpointAttribute<String> SELECTOR = declare(Declaration.of(
-                    "selector",
-                    new AttributeType.Text(4_000),
-                    "",
-                    "",
-                    "Jakarta Messaging selector applied when messages are published. If empty, all "
-                            + "messages are kept.")
-            .onTopicEndpointsOnly());
+            "selector",
+            new AttributeType.Text(4_000),
+            "",
+            "",
+            "Jakarta Messaging selector applied when messages are published. If empty, all " + "messages are kept."));
 
     /** All endpoint attributes, in the order in which the management API writes them. */
     public static final List<EndpointAttribute<?>> ALL = List.copyOf(DECLARED);

@@ -146,7 +146,8 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
 
     /** Returns the quota; 0 for a last-value queue. */
     public long maxSpoolBytes() {
-        return get(EndpointAttributes.MAX_SPOOL_USAGE) * BYTES_PER_MB;
+        long exact = get(EndpointAttributes.MAX_SPOOL_BYTES);
+        return exact > 0 && !isLastValueQueue() ? exact : get(EndpointAttributes.MAX_SPOOL_USAGE) * BYTES_PER_MB;
     }
 
     /** Returns whether the endpoint keeps only the newest message. */
@@ -206,6 +207,11 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return Duration.ofSeconds(get(EndpointAttributes.MAX_TTL));
     }
 
+    /** Returns the time to live of a message that arrives without one; zero means none. */
+    public Duration defaultTtl() {
+        return Duration.ofMillis(get(EndpointAttributes.DEFAULT_TTL));
+    }
+
     public boolean respectTtlEnabled() {
         return get(EndpointAttributes.RESPECT_TTL_ENABLED);
     }
@@ -213,6 +219,15 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     /** Returns the dead message queue; empty if dead messages are deleted. */
     public Optional<EndpointName> deadMsgQueue() {
         String name = get(EndpointAttributes.DEAD_MSG_QUEUE);
+        return name.isEmpty() ? Optional.empty() : Optional.of(EndpointName.of(name));
+    }
+
+    /** Returns the queue that receives expired messages, which by default is the dead message queue; empty if they are deleted. */
+    public Optional<EndpointName> expiryMsgQueue() {
+        String name = get(EndpointAttributes.EXPIRY_MSG_QUEUE);
+        if (name.equals(EndpointAttributes.SAME_AS_DEAD_MSG_QUEUE)) {
+            return deadMsgQueue();
+        }
         return name.isEmpty() ? Optional.empty() : Optional.of(EndpointName.of(name));
     }
 
@@ -244,7 +259,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return get(EndpointAttributes.OVERFLOW_POLICY);
     }
 
-    /** Returns the selector for the messages that a topic endpoint stores; empty for all. */
+    /** Returns the selector for the published messages that the endpoint stores; empty for all. */
     public String selector() {
         return get(EndpointAttributes.SELECTOR);
     }

@@ -29,6 +29,10 @@ final class SettingsChange {
     AttributeValues applyTo(AttributeValues values) {
         Map<String, @Nullable Object> directAttributes = new LinkedHashMap<>(change);
         directAttributes.keySet().removeIf(RedeliveryView::isDerivedAttribute);
+        if (change.containsKey(EndpointAttributes.MAX_SPOOL_USAGE.required(kind).name())) {
+            // Otherwise an earlier exact quota would hide the new one.
+            directAttributes.putIfAbsent(EndpointAttributes.MAX_SPOOL_BYTES.toString(), 0);
+        }
         AttributeValues changed = withRedeliveryView(values.with(directAttributes, problems));
         if (!problems.isEmpty()) {
             throw new InvalidSettingsException(kind.text(), problems);

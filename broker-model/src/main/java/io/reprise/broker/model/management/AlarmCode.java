@@ -99,6 +99,10 @@ public enum AlarmCode {
             "activation",
             "A message-driven bean is deployed but receives nothing, because its activation properties are invalid.",
             "Correct the properties that the detail names, and redeploy the application."),
+    SETTING_NOT_HONOURED(
+            "Artemis setting",
+            "A setting of WildFly's Artemis applies to a destination in Reprise, but has no effect or a different one.",
+            "The detail gives the destinations, the consequence and the fix. The alarm clears within seconds of the change."),
     DESTINATION_SPLIT(
             "activation, application or connection factory",
             "Senders can reach a destination on Artemis that is consumed from Reprise. In replace mode, a factory that still sends to Artemis raises one alarm, which names the factory or its application.",

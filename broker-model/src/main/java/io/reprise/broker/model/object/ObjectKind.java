@@ -77,7 +77,14 @@ public enum ObjectKind {
             "queueBindingName",
             "",
             QueueBindingAttributes.ALL,
-            text -> new NameRule("queue binding name", 200).check(text));
+            text -> new NameRule("queue binding name", 200).check(text)),
+    DIVERT(
+            null,
+            "diverts",
+            "divertName",
+            "",
+            DivertAttributes.ALL,
+            text -> new NameRule("divert name", 200).check(text));
 
     /** SEMP's name for this broker's topic syntax. It is the only syntax that an ACL topic exception may declare. */
     public static final String SYNTAX = "smf";

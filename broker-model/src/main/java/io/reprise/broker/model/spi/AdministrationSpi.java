@@ -20,9 +20,12 @@ import io.reprise.broker.model.management.VpnTraffic;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.session.SessionRecords;
+import io.reprise.broker.model.spi.declaration.Declarations;
+import io.reprise.broker.model.spi.declaration.Deviation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Administers a VPN, except for what Routing, Replay and Redelivery offer. Thread-safe. For contracts, see {@link VpnAdministration}. */
 public interface AdministrationSpi {
@@ -34,6 +37,27 @@ public interface AdministrationSpi {
 
     @Forwarded(CHANGE)
     LogDamage repairLog(boolean dryRun);
+
+    /**
+     * Applies an application server's declarations. Endpoints and diverts that were created from a declaration follow it, except
+     * for overridden values; others keep their settings. Each revision is applied once per ownership epoch, so that the nodes of a
+     * cluster do not undo each other's changes for ever.
+     *
+     * @param required the declared queues to create if they are missing
+     */
+    @Forwarded(CHANGE)
+    void declare(Declarations declarations, Set<String> required);
+
+    @Forwarded(QUERY)
+    List<Deviation> deviations(Declarations declarations);
+
+    /** Returns the origin of each of an endpoint's values, by attribute name. */
+    @Forwarded(QUERY)
+    Map<String, String> settingSources(EndpointKind kind, String name);
+
+    /** Records that an administrator has set these attributes, even those whose value stayed the same. */
+    @Forwarded(CHANGE)
+    void confirmSettings(EndpointKind kind, String name, Set<String> attributes);
 
     @Forwarded(HANDLE)
     VpnObjects objects();

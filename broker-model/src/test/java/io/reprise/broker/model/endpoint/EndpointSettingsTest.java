@@ -36,6 +36,7 @@ class EndpointSettingsTest {
         expected.put("ingressEnabled", false);
         expected.put("egressEnabled", false);
         expected.put("maxMsgSpoolUsage", 5000L);
+        expected.put("maxMsgSpoolBytes", 0L);
         expected.put("maxMsgSize", 10_000_000L);
         expected.put("maxBindCount", 1000L);
         expected.put("maxDeliveredUnackedMsgsPerFlow", 10_000L);
@@ -49,8 +50,10 @@ class EndpointSettingsTest {
         expected.put("redeliveryDelayMultiplier", 200L);
         expected.put("deliveryDelay", 0L);
         expected.put("maxTtl", 0L);
+        expected.put("defaultTtl", 0L);
         expected.put("respectTtlEnabled", false);
         expected.put("deadMsgQueue", "#DEAD_MSG_QUEUE");
+        expected.put("expiryMsgQueue", "#deadMsgQueue");
         expected.put("countLostDeliveries", true);
         expected.put("respectDmqEligibleEnabled", false);
         expected.put("rejectMsgToSenderOnDiscardBehavior", "when-queue-enabled");
@@ -61,6 +64,7 @@ class EndpointSettingsTest {
         expected.put("partitionCount", 0L);
         expected.put("groupOrderEnabled", false);
         expected.put("lastValueKey", "");
+        expected.put("selector", "");
 
         assertThat(QUEUE.toMap()).containsExactlyEntriesOf(expected);
     }
@@ -85,12 +89,17 @@ class EndpointSettingsTest {
     }
 
     @Test
-    void onlyTopicEndpointsHaveASelector() {
+    void bothKindsHaveASelector() {
         assertThat(TOPIC_ENDPOINT.with(Map.of("selector", "a = 1")).selector()).isEqualTo("a = 1");
-        assertThat(TOPIC_ENDPOINT.toMap()).contains(entry("selector", ""));
-        assertThat(QUEUE.selector()).isEmpty();
-        assertThatThrownBy(() -> QUEUE.with(Map.of("selector", "a = 1")))
-                .hasMessageContaining("selector = 'a = 1'; allowed: only attributes of a queue");
+        assertThat(QUEUE.with(Map.of("selector", "a = 1")).selector()).isEqualTo("a = 1");
+    }
+
+    @Test
+    void exactQuotaAppliesUntilTheOneInMegabytesIsSet() {
+        EndpointSettings exact = QUEUE.with(Map.of("maxMsgSpoolBytes", 900));
+
+        assertThat(exact.maxSpoolBytes()).isEqualTo(900);
+        assertThat(exact.with(Map.of("maxMsgSpoolUsage", 2)).maxSpoolBytes()).isEqualTo(2_000_000);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.ra.artemis.ArtemisAdapter;
 import io.reprise.broker.ra.artemis.ArtemisServer;
+import io.reprise.broker.ra.artemis.DeclarationWatch;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
 import io.reprise.broker.ra.environment.EngineAccess;
@@ -56,7 +57,12 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         WireSettings wire = wireSettings();
         try {
             WorkManagerExecutor executor = new WorkManagerExecutor(context);
-            EngineAccess engine = new EngineAccess(executor, RepriseResourceAdapter::locator);
+            EngineAccess engine = new EngineAccess(executor, () -> {
+                EngineLocator locator = locator();
+                // Before any client gets the engine, or its first queue would miss the server's settings.
+                DeclarationWatch.start(locator.engine(), executor, InstantSource.system());
+                return locator;
+            });
             ServerTransactions transactions = ServerTransactions.of(context.getTransactionSynchronizationRegistry());
             AdapterEnvironment environment =
                     new AdapterEnvironment(engine, executor, transactions, InstantSource.system());

@@ -13,6 +13,7 @@ import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.amqp.message.Address;
@@ -67,7 +68,11 @@ final class Nodes {
         TopicName topic = address.topic();
         vpn.requirePublish(Message.to(topic).build());
         if (address.queue() && find(EndpointKind.QUEUE, address.name()).isEmpty()) {
-            throw new BrokerException(ErrorCode.NO_SUCH_QUEUE, "Queue '" + address.name() + "' does not exist");
+            // The queue may have been declared a moment ago.
+            DeclarationRefresh.of(context.broker()).run(vpn.name());
+            if (find(EndpointKind.QUEUE, address.name()).isEmpty()) {
+                throw new BrokerException(ErrorCode.NO_SUCH_QUEUE, "Queue '" + address.name() + "' does not exist");
+            }
         }
         return topic;
     }

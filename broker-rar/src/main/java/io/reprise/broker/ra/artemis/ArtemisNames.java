@@ -1,13 +1,10 @@
 package io.reprise.broker.ra.artemis;
 
+import static io.reprise.broker.model.spi.artemis.ArtemisConfiguration.QUEUE_PREFIX;
+import static io.reprise.broker.model.spi.artemis.ArtemisConfiguration.TOPIC_PREFIX;
+
 /** Translates the destination names of WildFly's Artemis. */
 public final class ArtemisNames {
-    /** The dead letter queue of a stock WildFly configuration. */
-    public static final String DEAD_LETTER_QUEUE = "DLQ";
-
-    private static final String QUEUE_PREFIX = "jms.queue.";
-    private static final String TOPIC_PREFIX = "jms.topic.";
-
     private ArtemisNames() {}
 
     /** Returns the destination name for an Artemis address such as {@code jms.queue.orders}; other names are unchanged. */

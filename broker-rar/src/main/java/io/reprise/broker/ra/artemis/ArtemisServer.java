@@ -31,12 +31,6 @@ public final class ArtemisServer {
 
     private ArtemisServer() {}
 
-    /** Whether the server or a deployment declares this queue. The name has no prefix. */
-    public static boolean hasQueue(String name) {
-        return everywhere("server=*,jms-queue")
-                .anyMatch(queue -> destinationName(queue, "jms-queue").equals(name));
-    }
-
     public static ArtemisSnapshot snapshot() {
         Set<String> bridged = resources("jms-bridge", SERVER)
                 .filter(bridge -> Boolean.TRUE.equals(attribute(bridge, "started")))

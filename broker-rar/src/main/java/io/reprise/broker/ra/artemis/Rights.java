@@ -3,6 +3,7 @@ package io.reprise.broker.ra.artemis;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.artemis.ConfigurationMapping;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -55,7 +56,7 @@ public record Rights(Map<String, Set<Right>> byMatch) {
         if (!destination.isQueueTopic()) {
             require(right, topicAddress(destination.text()));
         } else if (destination.queueName().equals(EndpointName.DEAD_MESSAGE_QUEUE.text())) {
-            require(right, "jms.queue." + ArtemisNames.DEAD_LETTER_QUEUE);
+            require(right, "jms.queue." + ConfigurationMapping.DEAD_LETTER_QUEUE);
         } else {
             require(right, "jms.queue." + ArtemisNames.withoutPrefix(destination.queueName()));
         }

@@ -120,7 +120,9 @@ final class Addresses {
         }
         return name.startsWith(CoreNames.TOPIC_PREFIX)
                 ? Optional.empty()
-                : existing(new DeclaredQueues(names.client().vpn(), endpoints()).resolveOrCreate(name, false));
+                : existing(new DeclaredQueues(
+                                context.broker(), caller, names.client().vpn())
+                        .resolveOrCreate(name, false));
     }
 
     private Optional<String> existing(String queueName) {

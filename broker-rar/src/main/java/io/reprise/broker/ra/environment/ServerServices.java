@@ -9,9 +9,7 @@ public final class ServerServices {
     /** Returns the value of the running service whose name has these parts. */
     public static Object value(String... name) throws ReflectiveOperationException {
         ClassLoader server = classLoader("org.jboss.as.server");
-        Object container = server.loadClass("org.jboss.as.server.CurrentServiceContainer")
-                .getMethod("getServiceContainer")
-                .invoke(null);
+        Object container = container();
         Class<?> names = server.loadClass("org.jboss.msc.service.ServiceName");
         Object serviceName = names.getMethod("of", String[].class).invoke(null, (Object) name);
         Object service = server.loadClass("org.jboss.msc.service.ServiceRegistry")
@@ -22,6 +20,14 @@ public final class ServerServices {
                         .getMethod("getValue")
                         .invoke(service),
                 "The service " + String.join(".", name) + " has not started");
+    }
+
+    /** Returns the registry of the server's services. */
+    public static Object container() throws ReflectiveOperationException {
+        return classLoader("org.jboss.as.server")
+                .loadClass("org.jboss.as.server.CurrentServiceContainer")
+                .getMethod("getServiceContainer")
+                .invoke(null);
     }
 
     public static ClassLoader classLoader(String moduleName) throws ReflectiveOperationException {

@@ -3,13 +3,15 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.artemis.ConfigurationMapping;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.inbound.ResolvedDestination.Source;
 import io.reprise.broker.ra.jms.DeclaredQueues;
 import io.reprise.broker.ra.live.LiveFlow;
@@ -62,7 +64,14 @@ final class EndpointBinding {
         Caller caller =
                 Caller.client(destination.vpnName(), settings.identity().login().authenticate(broker));
         VpnSpi vpn = broker.routing().open(caller);
-        DeclaredQueues queues = new DeclaredQueues(vpn, broker.routing().endpoints(caller));
+        DeclaredQueues queues = new DeclaredQueues(broker, caller, vpn);
+        // The first delivery must already follow the server's configuration.
+        if (destination.kind() == EndpointKind.QUEUE) {
+            DeclarationRefresh.of(broker).run(vpn.name());
+        } else {
+            DeclarationRefresh.of(broker)
+                    .prepareTopic(vpn.name(), destination.topic().text());
+        }
         ConsumerFlow flow = switch (destination.source()) {
             case ENDPOINT ->
                 new EndpointSetup(broker, caller, queues, destination, settings)
@@ -171,7 +180,7 @@ final class EndpointBinding {
         try {
             DestinationResolver.NamedDestination queue = resolver.deadMessageQueue(jndiName);
             boolean declared = queue.origin() == ResolvedDestination.Origin.DECLARED
-                    || queue.name().equals(ArtemisNames.DEAD_LETTER_QUEUE);
+                    || queue.name().equals(ConfigurationMapping.DEAD_LETTER_QUEUE);
             return queues.resolveOrCreate(queue.name(), declared);
         } catch (InvalidPropertyException e) {
             throw new BrokerException(

@@ -9,6 +9,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.message.MessageIds;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
@@ -33,11 +34,10 @@ final class ConsumerBinding {
         this.broker = broker;
         this.caller = caller;
         this.declaredQueues = new DeclaredQueues(
-                vpn,
-                broker.routing().endpoints(caller),
-                broker.coordination().isPresent() ? new RecentQueues(clock) : null);
+                broker, caller, vpn, broker.coordination().isPresent() ? new RecentQueues(clock) : null);
         this.connection = connection;
         this.flows = new ConsumerFlows(broker, caller, vpn, clock);
+        DeclarationRefresh.of(broker).prepareConnection(caller.vpnName());
     }
 
     /** Whether sends must set message ids even if disabled, because a {@code noLocal} subscription may filter on them. */

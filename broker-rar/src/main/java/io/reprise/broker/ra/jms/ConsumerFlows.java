@@ -15,6 +15,7 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.ConsumerRequest.Kind;
@@ -89,17 +90,29 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
 
     private ConsumerFlow openFlow(ConsumerRequest request) {
         DestinationOptions destination = request.destination();
+        if (request.kind() != Kind.QUEUE) {
+            DeclarationRefresh.of(broker).prepareTopic(vpn.name(), destination.name());
+        }
         return switch (request.kind()) {
-            case QUEUE ->
-                bind(
-                        request,
-                        EndpointKind.QUEUE,
-                        EndpointName.of(destination.name()).text(),
-                        List.of());
+            case QUEUE -> bindQueue(request, EndpointName.of(destination.name()).text());
             case DURABLE, SHARED_DURABLE -> durable(request);
             case TOPIC, SHARED ->
                 destination.live().map(options -> openLive(request, options)).orElseGet(() -> openTemporary(request));
         };
+    }
+
+    /** A missing queue may have been declared a moment ago. */
+    private ConsumerFlow bindQueue(ConsumerRequest request, String name) {
+        try {
+            return bind(request, EndpointKind.QUEUE, name, List.of());
+        } catch (BrokerException e) {
+            DeclarationRefresh declarations = DeclarationRefresh.of(broker);
+            if (e.code() != ErrorCode.NOT_FOUND || !declarations.hasQueue(name)) {
+                throw e;
+            }
+            declarations.run(vpn.name());
+            return bind(request, EndpointKind.QUEUE, name, List.of());
+        }
     }
 
     private ConsumerFlow openLive(ConsumerRequest request, LiveSubscriptionSpec liveSpec) {

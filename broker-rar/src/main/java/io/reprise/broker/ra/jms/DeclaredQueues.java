@@ -8,39 +8,45 @@ import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.artemis.ConfigurationMapping;
+import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.artemis.ArtemisNames;
-import io.reprise.broker.ra.artemis.ArtemisServer;
 import jakarta.jms.JMSException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.qpid.jms.JmsDestination;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates queues that are declared in the application server at their first use, with the Jakarta Messaging defaults. A queue counts
- * as declared if the application passes another provider's object for it, or if the messaging subsystem lists its name. Thread-safe.
+ * Creates a declared queue that does not exist at its first use. One that the messaging subsystem lists gets the settings of the
+ * server's configuration. Any other provider's object gets the Jakarta Messaging defaults. Thread-safe.
  */
 public final class DeclaredQueues {
     private static final Logger LOG = SafeLogger.of(DeclaredQueues.class);
 
     private final VpnSpi vpn;
     private final EndpointAdministration endpoints;
+    private final DeclarationRefresh declarations;
     private final @Nullable RecentQueues recent;
 
-    /** @param vpn the client's view, whose access rules apply */
-    public DeclaredQueues(VpnSpi vpn, EndpointAdministration endpoints) {
-        this(vpn, endpoints, null);
+    /** @param vpn the caller's view, whose access rules apply */
+    public DeclaredQueues(BrokerSpi broker, Caller caller, VpnSpi vpn) {
+        this(broker, caller, vpn, null);
     }
 
     /** With {@code recent}, the lookups for sends are cached. */
-    DeclaredQueues(VpnSpi vpn, EndpointAdministration endpoints, @Nullable RecentQueues recent) {
+    DeclaredQueues(BrokerSpi broker, Caller caller, VpnSpi vpn, @Nullable RecentQueues recent) {
         this.recent = recent;
         this.vpn = vpn;
-        this.endpoints = endpoints;
+        this.endpoints = broker.routing().endpoints(caller);
+        this.declarations = DeclarationRefresh.of(broker);
     }
 
     /**
@@ -54,23 +60,24 @@ public final class DeclaredQueues {
     }
 
     private String resolveOrCreate(String name, boolean declared, boolean sending) {
-        if (exists(name)) {
-            return name;
-        }
         String plain = ArtemisNames.withoutPrefix(name);
-        if (exists(plain)) {
-            return plain;
+        Optional<String> existing = find(name).or(() -> find(plain));
+        if (existing.isPresent()) {
+            return existing.get();
         }
-        if (!declared && !ArtemisServer.hasQueue(plain)) {
+        if (!declared && !declarations.hasQueue(plain)) {
             return name;
         }
-        if (plain.equals(ArtemisNames.DEAD_LETTER_QUEUE)) {
+        if (plain.equals(ConfigurationMapping.DEAD_LETTER_QUEUE)) {
             return EndpointName.DEAD_MESSAGE_QUEUE.text();
         }
         if (sending) {
             vpn.requirePublish(Message.to(TopicName.queueTopic(plain)).build());
         }
-        create(EndpointName.ofNew(plain).text());
+        declarations.createQueue(vpn.name(), plain);
+        if (find(plain).isEmpty()) {
+            create(EndpointName.ofNew(plain).text());
+        }
         return plain;
     }
 
@@ -95,8 +102,11 @@ public final class DeclaredQueues {
         }
     }
 
-    private boolean exists(String name) {
-        return endpoints.endpoint(EndpointKind.QUEUE, name).isPresent();
+    /** Returns the name under which a queue exists, which for {@code DLQ} can be that of the dead message queue. */
+    private Optional<String> find(String name) {
+        return endpoints
+                .endpoint(EndpointKind.QUEUE, name)
+                .map(queue -> name.equals(ConfigurationMapping.DEAD_LETTER_QUEUE) ? queue.name() : name);
     }
 
     private void create(String name) {

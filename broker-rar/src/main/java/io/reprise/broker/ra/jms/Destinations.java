@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
+import jakarta.jms.JMSException;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsTemporaryDestination;
 
@@ -59,5 +60,20 @@ public final class Destinations {
         return destination.isQueue()
                 ? RepriseQueue.declared(destination.getAddress())
                 : RepriseTopic.declared(ArtemisNames.topic(destination.getAddress()));
+    }
+
+    /** Returns whether {@code other} is Artemis's object for a Reprise destination of the same kind. */
+    static boolean isArtemisObjectFor(JmsDestination destination, Object other, NameReader name) {
+        try {
+            return other.getClass().getName().startsWith("org.apache.activemq.artemis.")
+                    && ArtemisNames.withoutPrefix(name.read())
+                            .equals(ArtemisNames.withoutPrefix(String.valueOf(destination.getAddress())));
+        } catch (JMSException e) {
+            return false;
+        }
+    }
+
+    interface NameReader {
+        String read() throws JMSException;
     }
 }

@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.jms;
 
+import io.reprise.broker.model.spi.artemis.ArtemisConfiguration;
+import io.reprise.broker.ra.artemis.ArtemisNames;
 import java.io.Serial;
 import org.apache.qpid.jms.JmsQueue;
 import org.jspecify.annotations.Nullable;
@@ -41,14 +43,18 @@ public class RepriseQueue extends JmsQueue {
         setAddress(name);
     }
 
+    /** Also equals the object that Artemis has for this queue, although that object equals only its own kind. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof RepriseQueue that && String.valueOf(getName()).equals(String.valueOf(that.getName()));
+        return other instanceof RepriseQueue that
+                ? String.valueOf(getName()).equals(String.valueOf(that.getName()))
+                : other instanceof jakarta.jms.Queue queue
+                        && Destinations.isArtemisObjectFor(this, queue, queue::getQueueName);
     }
 
-    /** Overrides the superclass, which caches the hash of the first name. */
+    /** Returns the hash of Artemis's object. The superclass would cache that of the first name. */
     @Override
     public int hashCode() {
-        return String.valueOf(getName()).hashCode();
+        return (ArtemisConfiguration.QUEUE_PREFIX + ArtemisNames.withoutPrefix(String.valueOf(getName()))).hashCode();
     }
 }

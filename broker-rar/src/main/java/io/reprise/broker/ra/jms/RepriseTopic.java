@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.jms;
 
+import io.reprise.broker.model.spi.artemis.ArtemisConfiguration;
+import io.reprise.broker.ra.artemis.ArtemisNames;
 import java.io.Serial;
 import org.apache.qpid.jms.JmsTopic;
 import org.jspecify.annotations.Nullable;
@@ -41,14 +43,18 @@ public class RepriseTopic extends JmsTopic {
         setAddress(name);
     }
 
+    /** Also equals the object that Artemis has for this topic, although that object equals only its own kind. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof RepriseTopic that && String.valueOf(getName()).equals(String.valueOf(that.getName()));
+        return other instanceof RepriseTopic that
+                ? String.valueOf(getName()).equals(String.valueOf(that.getName()))
+                : other instanceof jakarta.jms.Topic topic
+                        && Destinations.isArtemisObjectFor(this, topic, topic::getTopicName);
     }
 
-    /** Overrides the superclass, which caches the hash of the first name. */
+    /** Returns the hash of Artemis's object. The superclass would cache that of the first name. */
     @Override
     public int hashCode() {
-        return String.valueOf(getName()).hashCode() + 1;
+        return (ArtemisConfiguration.TOPIC_PREFIX + ArtemisNames.withoutPrefix(String.valueOf(getName()))).hashCode();
     }
 }

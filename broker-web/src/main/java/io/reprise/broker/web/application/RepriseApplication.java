@@ -23,6 +23,7 @@ import io.reprise.broker.web.management.client.FlowResource;
 import io.reprise.broker.web.management.client.MqttSessionResource;
 import io.reprise.broker.web.management.client.RejectionResource;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
+import io.reprise.broker.web.management.endpoint.SettingResource;
 import io.reprise.broker.web.management.message.EndpointActions;
 import io.reprise.broker.web.management.message.Messages;
 import io.reprise.broker.web.management.message.Snapshots;
@@ -93,6 +94,7 @@ public final class RepriseApplication extends Application {
                 new TransactionResource(clock),
                 new RepairResource(),
                 new FlowResource(),
+                new SettingResource(),
                 new RejectionResource(),
                 new AboutResource(),
                 new ClientProfiles(),

@@ -64,7 +64,7 @@ public final class UnsupportedCollections {
         return new BrokerException(
                 ErrorCode.NOT_SUPPORTED,
                 object + " is not supported in this version; allowed: queues, topicEndpoints, replayLogs, "
-                        + "aclProfiles, clientUsernames, restDeliveryPoints and their nested collections, "
+                        + "aclProfiles, clientUsernames, diverts, restDeliveryPoints and their nested collections, "
                         + "activations, alarms");
     }
 }

@@ -15,6 +15,7 @@ import io.reprise.broker.web.management.client.MqttSessionResource;
 import io.reprise.broker.web.management.client.RejectionResource;
 import io.reprise.broker.web.management.endpoint.EndpointCollection;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
+import io.reprise.broker.web.management.endpoint.SettingResource;
 import io.reprise.broker.web.management.message.MessageContentFields;
 import io.reprise.broker.web.management.message.MessageRows;
 import io.reprise.broker.web.management.message.SnapshotListing;
@@ -67,6 +68,7 @@ public final class ManagedObjects {
             objects.put(
                     "MsgVpn" + name + "Subscription",
                     readOnly(filters(collection.nameAttribute(), "subscriptionTopic")));
+            objects.put("MonitorMsgVpn" + name + "Setting", readOnly(SettingResource.columns(collection)));
             objects.put("MonitorMsgVpn" + name + "TxFlow", readOnly(FlowResource.columns(collection)));
             objects.put(
                     "MonitorMsgVpn" + name + "Msg",

@@ -33,6 +33,7 @@ final class ExampleFixture {
         admin.json("PUT", CONFIG + "aclProfiles/sensors/publishTopicExceptions/smf,orders%2F%3E", "{}");
         admin.json("PUT", CONFIG + "aclProfiles/sensors/subscribeTopicExceptions/smf,orders%2F%3E", "{}");
         admin.json("PUT", CONFIG + "clientUsernames/alice", "{}");
+        admin.json("PUT", CONFIG + "diverts/copy", "{}");
         admin.json("PUT", CONFIG + "restDeliveryPoints/shop", "{}");
         admin.json("PUT", CONFIG + "restDeliveryPoints/shop/restConsumers/hook", "{}");
         admin.json("PUT", CONFIG + "restDeliveryPoints/shop/queueBindings/orders%2Feu", "{}");

@@ -320,6 +320,8 @@ final class ManagementOperations {
                         .list("MonitorMsgVpn{Endpoint}TxFlow"),
                 Description.of("FlowResource.read", "A flow bound to a {endpoint}.")
                         .object("MonitorMsgVpn{Endpoint}TxFlow"),
+                Description.of("SettingResource.list", "Lists the settings of a {endpoint}, each with its source.")
+                        .list("MonitorMsgVpn{Endpoint}Setting"),
                 Description.of("RejectionResource.ofVpn", "Counts rejected sends by reason since the broker started.")
                         .list("MonitorMsgVpnRejection"),
                 Description.of("RejectionResource.ofClient", "Counts a client's rejected sends by reason.")

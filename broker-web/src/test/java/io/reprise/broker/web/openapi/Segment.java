@@ -38,6 +38,7 @@ enum Segment {
     TRANSACTIONS("transactions", "Transaction", "xid", "string", "The XID of the branch.", "131077:0a1b:01"),
     CONNECTIONS("connections", "Connection", "connectionId", "integer", "The number of the connection.", "1"),
     FLOWS("txFlows", "TxFlow", "flowId", "integer", "The number of the flow on its endpoint.", "1"),
+    SETTINGS("settings", "Setting", "settingName", "string", "The name of the attribute.", ""),
     REJECTIONS("rejections", "Rejection", "reason", "string", "Why messages were refused.", ""),
     MQTT_SESSIONS(
             "mqttSessions",
@@ -73,6 +74,7 @@ enum Segment {
             "smf,orders/>"),
     CLIENT_PROFILES("clientProfiles", "ClientProfile", "clientProfileName", "string", "Always default.", "default"),
     CLIENT_USERNAMES("clientUsernames", "ClientUsername", "clientUsername", "string", "The name of the user.", "alice"),
+    DIVERTS("diverts", "Divert", "divertName", "string", "The name of the divert.", "copy"),
     REST_DELIVERY_POINTS(
             "restDeliveryPoints",
             "RestDeliveryPoint",

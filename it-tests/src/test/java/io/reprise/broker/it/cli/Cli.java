@@ -24,14 +24,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Runs the packaged command line client against the shared broker. A class loader saves starting a JVM for each call. */
-final class Cli {
+public final class Cli {
     static final Path DISTRIBUTION = BrokerEar.file().getParent();
     private static final Method RUN = load();
 
     final Map<String, String> environment = new HashMap<>();
 
     /** A client for commands that need no broker. */
-    Cli() {}
+    public Cli() {}
 
     Cli(String user) {
         environment.put("REPRISE_URL", SharedBroker.httpUri() + "/reprise");
@@ -39,7 +39,7 @@ final class Cli {
         environment.put("REPRISE_PASSWORD", SuiteUsers.password(user));
     }
 
-    record Result(int exitCode, String out, String err) {
+    public record Result(int exitCode, String out, String err) {
         String ok() {
             assertThat(exitCode).as(toString()).isZero();
             return out;
@@ -59,7 +59,7 @@ final class Cli {
     }
 
     /** Splits {@code command} at spaces, and appends {@code more} unchanged. */
-    Result run(String command, String... more) {
+    public Result run(String command, String... more) {
         return run(new byte[0], new ByteArrayOutputStream(), command, more);
     }
 

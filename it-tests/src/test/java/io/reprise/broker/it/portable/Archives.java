@@ -1,5 +1,10 @@
 package io.reprise.broker.it.portable;
 
+import io.reprise.broker.it.portable.app.ConfiguredBean;
+import io.reprise.broker.it.portable.app.ConfiguredServlet;
+import io.reprise.broker.it.portable.app.DeadLetterBean;
+import io.reprise.broker.it.portable.app.ExpiryBean;
+import io.reprise.broker.it.portable.app.FailingSubscriberBean;
 import io.reprise.broker.it.portable.app.GreetingBean;
 import io.reprise.broker.it.portable.app.GreetingServlet;
 import io.reprise.broker.it.portable.app.InvoiceBean;
@@ -9,10 +14,12 @@ import io.reprise.broker.it.portable.app.LargeServlet;
 import io.reprise.broker.it.portable.app.NewsBean;
 import io.reprise.broker.it.portable.app.OwnFactoryServlet;
 import io.reprise.broker.it.portable.app.ParcelBean;
+import io.reprise.broker.it.portable.app.PatientBean;
 import io.reprise.broker.it.portable.app.PatternStream;
 import io.reprise.broker.it.portable.app.Received;
 import io.reprise.broker.it.portable.app.ReplyBean;
 import io.reprise.broker.it.portable.app.RequestServlet;
+import io.reprise.broker.it.portable.app.RetryBean;
 import io.reprise.broker.it.portable.app.ScenarioServlet;
 import io.reprise.broker.it.portable.app.SpringServlet;
 import io.reprise.broker.it.portable.app.StartupSender;
@@ -46,6 +53,19 @@ public final class Archives {
         return war("descriptors", InvoiceServlet.class, InvoiceBean.class)
                 .addAsWebInfResource("portable/invoices-jms.xml", "invoices-jms.xml")
                 .addAsWebInfResource("portable/invoices-ds.xml", "invoices-ds.xml");
+    }
+
+    static WebArchive configured() {
+        return war(
+                        "configured",
+                        ConfiguredServlet.class,
+                        ConfiguredBean.class,
+                        RetryBean.class,
+                        FailingSubscriberBean.class,
+                        PatientBean.class,
+                        DeadLetterBean.class,
+                        ExpiryBean.class)
+                .addAsWebInfResource("portable/configured-jms.xml", "configured-jms.xml");
     }
 
     static WebArchive startup() {

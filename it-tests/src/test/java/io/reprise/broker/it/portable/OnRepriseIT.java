@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 @ArquillianTest
 @RunAsClient
-class OnRepriseIT extends PortableApplications {
+class OnRepriseIT extends PortableApplications implements DeclarationCases {
     private static final int RELOADS = 50;
     private static final Duration ALARM_TIMEOUT = Duration.ofSeconds(30);
     private static final String[] BRIDGE = {

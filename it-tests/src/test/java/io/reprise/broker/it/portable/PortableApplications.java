@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The applications and assertions that both brokers share. A subclass prepares the server's directory before the first test. */
-abstract class PortableApplications {
+abstract class PortableApplications implements ServerSettingsCases {
     static final String CONTAINER = "shipped";
     private static final List<String> APPLICATIONS =
             List.of("annotations", "descriptors", "startup", "spring", "named");
@@ -68,6 +68,12 @@ abstract class PortableApplications {
         return Archives.large();
     }
 
+    @Deployment(name = "configured", managed = false, testable = false)
+    @TargetsContainer(CONTAINER)
+    static WebArchive configured() {
+        return Archives.configured();
+    }
+
     /** Called once, when the server first runs and before any application is deployed. */
     void serverStarted(ServerManagement management) {}
 
@@ -87,7 +93,9 @@ abstract class PortableApplications {
                     "subsystem", "messaging-activemq", "server", "default", "jms-queue", "jobs"));
             add.get("entries").add("java:/jms/queue/jobs");
             management.call(add);
+            ServerSettingsCases.configure(management);
         }
+        deployer.deploy("configured");
         APPLICATIONS.forEach(deployer::deploy);
     }
 
@@ -183,6 +191,8 @@ abstract class PortableApplications {
         controller.start(CONTAINER);
 
         assertAllApplicationsWork();
+        divertsCopyAndMoveMessages();
+        attemptsDelaysAndDeadLetterAddressAreInherited();
     }
 
     void assertAllApplicationsWork() throws Exception {

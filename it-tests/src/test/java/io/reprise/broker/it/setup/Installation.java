@@ -67,6 +67,10 @@ public final class Installation {
     }
 
     /** Sends a GET request to a path below {@code /reprise/}. */
+    public static HttpResponse<String> get(String path) throws IOException, InterruptedException {
+        return get(path, AUTHORIZATION);
+    }
+
     static HttpResponse<String> get(String path, String authorization) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(ShippedServer.HTTP_URI.resolve("/reprise/" + path))
                 .header("Authorization", authorization)

@@ -4,6 +4,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.artemis.OriginProperties;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.jms.message.CorrelationId;
 import io.reprise.broker.ra.jms.message.ReceivedProperties;
@@ -11,6 +12,7 @@ import io.reprise.broker.ra.jms.message.VendorProperty;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.core.message.impl.CoreMessage;
@@ -75,6 +77,9 @@ public record CoreEncoder(CoreNames names, boolean prefixed) {
             }
         }
         properties.putAll(envelope.properties());
+        for (String name : OriginProperties.NAMES) {
+            Optional.ofNullable(received.origin(name)).ifPresent(value -> properties.put(name, value));
+        }
         properties.compute(CoreProperties.REPLY_TO, (name, sent) -> replyAddress(message.replyTo(), sent));
         if (message.correlationId() != null) {
             properties.put(

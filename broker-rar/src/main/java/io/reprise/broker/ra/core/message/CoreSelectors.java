@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.core.message;
 
-import java.util.Map;
+import io.reprise.broker.model.spi.artemis.CoreFilter;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.activemq.artemis.api.core.SimpleString;
@@ -18,14 +18,6 @@ public final class CoreSelectors {
     private static final Pattern NO_LOCAL_SELECTOR = Pattern.compile(
             "\\(" + OTHER_ORIGIN + CoreProperties.origin("([^']*)") + "'\\)(?: AND \\((.*)\\))?", Pattern.DOTALL);
 
-    private static final Map<String, String> STANDARD_NAMES = Map.of(
-            "AMQDurable", "JMSDeliveryMode",
-            "AMQPriority", "JMSPriority",
-            "AMQTimestamp", "JMSTimestamp",
-            "AMQUserID", "JMSMessageID",
-            "AMQExpiration", "JMSExpiration",
-            "AMQGroupID", "JMSXGroupID");
-
     private CoreSelectors() {}
 
     /** Returns the selector for a filter; empty for none. */
@@ -33,22 +25,10 @@ public final class CoreSelectors {
         String text = filter == null ? "" : filter.toString();
         Matcher noLocal = NO_LOCAL_FILTER.matcher(text);
         if (!noLocal.matches()) {
-            return withStandardNames(text);
+            return CoreFilter.withStandardNames(text);
         }
         return "(" + OTHER_ORIGIN + CoreProperties.origin(noLocal.group(2)) + "')"
-                + (noLocal.group(1) == null ? "" : " AND (" + withStandardNames(noLocal.group(1)) + ")");
-    }
-
-    private static String withStandardNames(String filter) {
-        String selector = filter;
-        if (filter.contains("AMQDurable")) {
-            selector = SelectorTranslator.parse(selector, "'DURABLE'", "'PERSISTENT'");
-            selector = SelectorTranslator.parse(selector, "'NON_DURABLE'", "'NON_PERSISTENT'");
-        }
-        for (Map.Entry<String, String> name : STANDARD_NAMES.entrySet()) {
-            selector = SelectorTranslator.parse(selector, name.getKey(), name.getValue());
-        }
-        return selector;
+                + (noLocal.group(1) == null ? "" : " AND (" + CoreFilter.withStandardNames(noLocal.group(1)) + ")");
     }
 
     public static @Nullable String filter(String selector) {

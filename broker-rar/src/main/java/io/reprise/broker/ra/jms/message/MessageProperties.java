@@ -32,7 +32,8 @@ final class MessageProperties {
 
     @Nullable
     Object get(String name) {
-        Object value = values.get(name);
+        Object origin = received == null ? null : received.origin(name);
+        Object value = origin == null ? values.get(name) : origin;
         return value != null || received == null ? value : received.value(name);
     }
 

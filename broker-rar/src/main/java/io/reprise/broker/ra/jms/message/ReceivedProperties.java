@@ -5,6 +5,7 @@ import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.artemis.OriginProperties;
 import io.reprise.broker.ra.live.LiveDelivery;
 import java.util.Set;
 import java.util.function.Function;
@@ -31,6 +32,14 @@ public record ReceivedProperties(StoredMessage delivery) {
                     : null;
         }
         return value(property);
+    }
+
+    /** Returns one of the {@link OriginProperties}, which hide the copies that an application made from an earlier dead letter. */
+    public @Nullable Object origin(String name) {
+        return name.startsWith("_AMQ_")
+                ? deadLetterValue(
+                        deadLetter -> OriginProperties.value(name, message().topic(), deadLetter))
+                : null;
     }
 
     public @Nullable Object value(VendorProperty property) {
@@ -71,7 +80,7 @@ public record ReceivedProperties(StoredMessage delivery) {
         return complete == null ? null : complete ? "DATA_SYNC" : "DATA_RESYNC";
     }
 
-    private @Nullable Object deadLetterValue(Function<DeadLetter, Object> getter) {
+    private @Nullable Object deadLetterValue(Function<DeadLetter, @Nullable Object> getter) {
         return delivery.deadLetter().map(getter).orElse(null);
     }
 
@@ -81,6 +90,7 @@ public record ReceivedProperties(StoredMessage delivery) {
                 names.add(property.propertyName());
             }
         }
+        OriginProperties.NAMES.stream().filter(name -> origin(name) != null).forEach(names::add);
         if (!message().dmqEligible()) {
             names.add(VendorProperty.PRESERVE_UNDELIVERED);
         }

@@ -47,8 +47,9 @@ public final class EndpointCall extends VpnCall {
     }
 
     public Map<String, String> links(String api, String objectName) {
-        List<String> childCollections =
-                api.equals("monitor") ? List.of("subscriptions", "msgs", "txFlows") : List.of("subscriptions");
+        List<String> childCollections = api.equals("monitor")
+                ? List.of("subscriptions", "msgs", "txFlows", "settings")
+                : List.of("subscriptions");
         return links(childCollections, api, collection().segment(), objectName);
     }
 

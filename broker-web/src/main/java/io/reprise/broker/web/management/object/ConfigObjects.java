@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Manages a VPN's named objects other than endpoints and the replay log: ACL profiles and their exceptions, client
- * usernames and REST delivery points. They are created, updated and deleted in the same way as endpoints. The {@code
+ * usernames, diverts and REST delivery points. They are created, updated and deleted in the same way as endpoints. The {@code
  * monitor} API shows the same attributes, plus delivery statistics for REST delivery points and their child objects.
  */
 @Path("SEMP/v2")
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigObjects extends EngineResource {
     private static final String READ = "{api:config|monitor}/msgVpns/{vpn}/";
     private static final String WRITE = "config/msgVpns/{vpn}/";
-    private static final String COLLECTION = "{collection:aclProfiles|clientUsernames|restDeliveryPoints}";
+    private static final String COLLECTION = "{collection:aclProfiles|clientUsernames|diverts|restDeliveryPoints}";
     private static final String OBJECT = COLLECTION + "/{name}";
     private static final String CHILD_COLLECTION = "aclProfiles/{owner}/"
             + "{collection:clientConnectExceptions|publishTopicExceptions|subscribeTopicExceptions}";

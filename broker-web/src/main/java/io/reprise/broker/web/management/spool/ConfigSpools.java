@@ -1,5 +1,7 @@
 package io.reprise.broker.web.management.spool;
 
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
@@ -24,8 +26,10 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,17 +66,17 @@ public final class ConfigSpools extends EngineResource {
     @Path(COLLECTION)
     @RolesAllowed(Roles.ADMIN)
     public Response create(@BeanParam SpoolCall call, InputStream json) {
-        return create(call, call.spool(routing, replay), JsonFields.readObject(json));
+        return create(call, writable(call), JsonFields.readObject(json));
     }
 
-    private static <S> Response create(SpoolCall call, Spool<S> spool, Map<String, @Nullable Object> json) {
+    private <S> Response create(SpoolCall call, Spool<S> spool, Map<String, @Nullable Object> json) {
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), spool.list().columns(), problems);
         JsonFields body = JsonFields.ofConfig(json, problems).takeSame(VpnCall.VPN_NAME, call.vpn());
         String name = body.takeName(call.nameAttribute(), "the name of the new " + call.kindText(), spool::checkName);
         S settings = body.applyTo(spool.defaults(), spool::with);
         problems.throwIfAny();
-        return respond(query, spool.create(name, settings));
+        return respond(query, confirmed(call, name, json, spool.create(name, settings)));
     }
 
     @PUT
@@ -80,7 +84,7 @@ public final class ConfigSpools extends EngineResource {
     @Conditional
     @RolesAllowed(Roles.ADMIN)
     public Response replace(@BeanParam SpoolCall call, InputStream json) {
-        return write(call, call.spool(routing, replay), JsonFields.readObject(json), false);
+        return write(call, writable(call), JsonFields.readObject(json), false);
     }
 
     @PATCH
@@ -89,11 +93,10 @@ public final class ConfigSpools extends EngineResource {
     @Consumes({MediaType.APPLICATION_JSON, "application/merge-patch+json"})
     @RolesAllowed(Roles.ADMIN)
     public Response change(@BeanParam SpoolCall call, InputStream json) {
-        return write(call, call.spool(routing, replay), JsonFields.readObject(json), true);
+        return write(call, writable(call), JsonFields.readObject(json), true);
     }
 
-    private static <S> Response write(
-            SpoolCall call, Spool<S> spool, Map<String, @Nullable Object> json, boolean merge) {
+    private <S> Response write(SpoolCall call, Spool<S> spool, Map<String, @Nullable Object> json, boolean merge) {
         return OptimisticRetry.run(() -> {
             Optional<Spool.Stored<S>> stored = merge ? Optional.of(call.requireStored(spool)) : spool.find();
             Problems problems = new Problems();
@@ -103,11 +106,17 @@ public final class ConfigSpools extends EngineResource {
             problems.throwIfAny();
             if (stored.isPresent()) {
                 call.preconditions().require(stored.get().version());
-                return respond(query, spool.change(settings, stored.get().version()));
+                return respond(
+                        query,
+                        confirmed(
+                                call,
+                                call.name,
+                                json,
+                                spool.change(settings, stored.get().version())));
             }
             call.preconditions().requireMissing();
             spool.checkName(call.name);
-            return respond(query, spool.create(call.name, settings));
+            return respond(query, confirmed(call, call.name, json, spool.create(call.name, settings)));
         });
     }
 
@@ -124,6 +133,23 @@ public final class ConfigSpools extends EngineResource {
             spool.delete(version);
             return SempResponses.done(call.semp());
         });
+    }
+
+    /** A queue that was declared a moment ago must exist before a request changes it, or creates another of its name. */
+    private Spool<?> writable(SpoolCall call) {
+        DeclarationRefresh.of(broker()).run(call.vpn());
+        return call.spool(routing, replay);
+    }
+
+    /** Records the attributes of a request as the administrator's, so that no declaration changes even those that it left equal. */
+    private <S> Spool.Stored<S> confirmed(
+            SpoolCall call, String name, Map<String, @Nullable Object> json, Spool.Stored<S> stored) {
+        if (stored.settings() instanceof EndpointSettings settings) {
+            Set<String> named = new HashSet<>(json.keySet());
+            named.retainAll(settings.values().toMap().keySet());
+            broker().administration(call.vpn()).confirmSettings(settings.kind(), name, named);
+        }
+        return stored;
     }
 
     private static Response respond(ObjectQuery query, Spool.Stored<?> stored) {

@@ -58,6 +58,7 @@ public final class ConfigVpns extends EngineResource {
             "restDeliveryPoints",
             "aclProfiles",
             "clientUsernames",
+            "diverts",
             "clientProfiles",
             "definitions");
 

@@ -58,6 +58,7 @@ public final class MonitorVpns extends EngineResource {
             "restDeliveryPoints",
             "aclProfiles",
             "clientUsernames",
+            "diverts",
             "clientProfiles",
             "alarms",
             "rejections");

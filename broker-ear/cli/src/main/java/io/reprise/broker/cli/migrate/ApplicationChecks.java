@@ -1,0 +1,147 @@
+package io.reprise.broker.cli.migrate;
+
+import io.reprise.broker.model.spi.artemis.Finding;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Judges what an application declares, whether by annotation or in a descriptor. The adapters are the server's in-VM pooled factories. */
+record ApplicationChecks(Set<String> adapters, Destinations destinations, SecurityChecks security, Report report) {
+    private static final Pattern MODULE = Pattern.compile("([^/!]+)\\.(?:ear|war|jar)(?=!?/)");
+
+    /**
+     * A definition of a destination or a connection factory.
+     *
+     * @param adapter the resource adapter that it names; empty for the default
+     */
+    record Definition(String file, String jndiName, String adapter, Map<String, String> properties) {}
+
+    private boolean isArtemis(String adapter) {
+        return adapter.isEmpty() || adapters.contains(adapter.replaceFirst("\\.rar$", ""));
+    }
+
+    void destination(Definition definition, String interfaceName, String destinationName) {
+        if (!isArtemis(definition.adapter())) {
+            return;
+        }
+        String name = destinationName.isEmpty() ? generatedName(definition) : destinationName;
+        String server = definition.properties().getOrDefault("server", "");
+        if (interfaceName.endsWith(".Queue")) {
+            boolean durable = Boolean.parseBoolean(definition.properties().getOrDefault("durable", "true"));
+            destinations.addQueue(
+                    definition.file(), server, name, definition.properties().getOrDefault("selector", ""), durable);
+        } else {
+            destinations.addTopic(definition.file(), server, name);
+        }
+    }
+
+    /** WildFly names an unnamed destination after its application, module, component and JNDI name. A web module is one component. */
+    private static String generatedName(Definition definition) {
+        String file = definition.file();
+        List<String> archives = MODULE.matcher(file.replaceFirst("/WEB-INF/.*", "/"))
+                .results()
+                .map(archive -> archive.group(1))
+                .toList();
+        if (archives.isEmpty()) {
+            return definition.jndiName();
+        }
+        String module = archives.get(archives.size() - 1);
+        String component =
+                file.endsWith(".class") && !file.contains("/WEB-INF/") ? file.replaceAll(".*/|\\.class$", "") : module;
+        return String.join("_", archives.get(0), module, component, definition.jndiName());
+    }
+
+    void factory(Definition definition) {
+        boolean remote = definition.properties().containsKey("connectors")
+                && !definition.properties().containsValue("in-vm");
+        if (isArtemis(definition.adapter()) && !remote) {
+            report.problem(
+                    definition.file(),
+                    new Finding(
+                            "connection factory definition " + definition.jndiName(),
+                            "",
+                            "It sends to Artemis, so beans on Reprise do not get its messages.",
+                            "Use the default factory, name Reprise's adapter in the definition, or bridge its queues."));
+        }
+    }
+
+    /** @param adapter the resource adapter that the bean names; empty for the default */
+    void bean(String file, String name, String adapter, Map<String, String> activation) {
+        if (!isArtemis(adapter)) {
+            return;
+        }
+        Map<String, String> properties = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        properties.putAll(activation);
+        String bean = "bean " + name;
+        String connector = properties.getOrDefault("connectorClassName", "");
+        if (!connector.isEmpty() && !connector.contains("InVM")
+                || Stream.of("discoveryAddress", "jgroupsFile", "jgroupsChannelName")
+                        .anyMatch(properties::containsKey)) {
+            report.note(
+                    file,
+                    new Finding(bean, "", "It stays on its remote Artemis.", "Nothing, unless that broker moves too."));
+            return;
+        }
+        String user = properties.getOrDefault("user", "");
+        if (!user.isEmpty() && !security.isClient(user)) {
+            report.problem(
+                    file,
+                    new Finding(
+                            bean,
+                            "user=" + user,
+                            "The bean receives nothing, because Reprise checks the user inside the server too.",
+                            "Give the user the role reprise-client, or remove the user and password."));
+        }
+        if (properties.getOrDefault("connectionParameters", "").contains("host=")) {
+            report.problem(
+                    file,
+                    new Finding(
+                            bean,
+                            "connectionParameters",
+                            "The bean consumes from Reprise, not from that host.",
+                            "Add connectorClassName, or remove the property."));
+        }
+        String factory = properties.getOrDefault("connectionFactoryLookup", "");
+        if (factory.matches("java:(app/|module/|jboss/exported/).*")) {
+            report.problem(
+                    file,
+                    new Finding(
+                            bean,
+                            "connectionFactoryLookup=" + factory,
+                            "The bean consumes from Reprise, whatever that factory connects to.",
+                            "Remove the property, or name a factory in the server's configuration."));
+        }
+        String destination = properties.getOrDefault("destination", "");
+        if (destination.matches(".*(#|\\.\\*|\\*\\.).*")) {
+            report.problem(
+                    file,
+                    new Finding(
+                            bean,
+                            "destination=" + destination,
+                            "Artemis's wildcards match nothing.",
+                            "Use topics with / between levels, and the wildcards * and >."));
+        }
+        Stream.of("useDLQ", "dLQMaxResent", "dLQJNDIName")
+                .filter(properties::containsKey)
+                .forEach(property -> report.note(
+                        file,
+                        new Finding(
+                                bean,
+                                property,
+                                "Artemis ignores the property, but Reprise applies it.",
+                                "Remove it if only the address-setting is meant to apply.")));
+    }
+
+    void artemisClassUsedBy(String file) {
+        report.problem(
+                file,
+                new Finding(
+                        "use of Artemis's classes",
+                        "",
+                        "Casts to them fail on Reprise's objects, and what they create or manage is Artemis's.",
+                        "Use the standard API, or Reprise's management API."));
+    }
+}

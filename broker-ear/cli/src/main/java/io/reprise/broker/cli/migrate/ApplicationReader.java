@@ -1,0 +1,174 @@
+package io.reprise.broker.cli.migrate;
+
+import io.reprise.broker.cli.migrate.ApplicationChecks.Definition;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jboss.jandex.AnnotationInstance;
+import org.jboss.jandex.AnnotationValue;
+import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.Index;
+import org.jboss.jandex.Indexer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the messaging declarations in an application's classes and descriptors. No class is loaded. */
+record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
+    /** Frameworks that refer to Artemis only in optional parts, and Artemis itself. */
+    private static final Pattern LIBRARY = Pattern.compile(".*/org/(apache|springframework|jboss|wildfly)/.*");
+
+    private static final Pattern ARTEMIS_CLASS = Pattern.compile("org/apache/activemq/artemis/");
+
+    void read(ApplicationFiles.Entry entry) {
+        if (entry.location().endsWith(".class")) {
+            readClass(entry);
+            return;
+        }
+        Xml root = Xml.parse(entry.location(), entry.content(), expressions);
+        if (root.tag().equals("messaging-deployment")) {
+            root.all("server").forEach(this::readDestinations);
+        } else {
+            readDescriptor(root);
+        }
+    }
+
+    private void readDestinations(Xml server) {
+        for (Xml queue : server.all("jms-destinations", "jms-queue")) {
+            String selector = queue.all("selector").stream()
+                    .map(each -> each.get("string"))
+                    .findFirst()
+                    .orElse("");
+            boolean durable = !queue.childText("durable").equalsIgnoreCase("false");
+            checks.destinations().addQueue(queue.file(), server.get("name"), queue.name(), selector, durable);
+        }
+        server.all("jms-destinations", "jms-topic")
+                .forEach(topic -> checks.destinations().addTopic(topic.file(), server.get("name"), topic.name()));
+    }
+
+    private void readDescriptor(Xml root) {
+        root.descendants("jms-destination")
+                .forEach(destination -> checks.destination(
+                        definition(destination),
+                        destination.childText("interface-name"),
+                        destination.childText("destination-name")));
+        root.descendants("jms-connection-factory").forEach(factory -> checks.factory(definition(factory)));
+        root.descendants("message-driven").forEach(bean -> {
+            String name = bean.childText("ejb-name");
+            String adapter = root.descendants("resource-adapter-binding")
+                    .filter(binding -> List.of(name, "*").contains(binding.childText("ejb-name")))
+                    .map(binding -> binding.childText("resource-adapter-name"))
+                    .findFirst()
+                    .orElse("");
+            checks.bean(
+                    root.file(),
+                    name,
+                    adapter,
+                    properties(
+                            bean.all("activation-config", "activation-config-property"),
+                            "activation-config-property-"));
+        });
+    }
+
+    private static Definition definition(Xml element) {
+        return new Definition(
+                element.file(),
+                element.childText("name"),
+                element.childText("resource-adapter"),
+                properties(element.all("property"), ""));
+    }
+
+    private static Map<String, String> properties(List<Xml> elements, String prefix) {
+        Map<String, String> properties = new HashMap<>();
+        elements.stream()
+                .filter(property -> isRead(property.childText(prefix + "name")))
+                .forEach(property ->
+                        properties.put(property.childText(prefix + "name"), property.childText(prefix + "value")));
+        return properties;
+    }
+
+    /** Only the properties that a check reads are resolved, so that nobody has to pass a password to this command. */
+    private static boolean isRead(String property) {
+        return property.matches(
+                "(?i)server|selector|durable|user|destination|connect.*|discoveryAddress|jgroups.*|useDLQ|dLQ.*");
+    }
+
+    private void readClass(ApplicationFiles.Entry entry) {
+        String constants = new String(entry.content(), StandardCharsets.ISO_8859_1);
+        if (ARTEMIS_CLASS.matcher(constants).find()
+                && !LIBRARY.matcher(entry.location()).matches()) {
+            checks.artemisClassUsedBy(entry.location());
+        }
+        if (constants.contains("/jms/JMS") || constants.contains("/ejb/MessageDriven;")) {
+            index(entry).getKnownClasses().forEach(type -> readAnnotations(entry.location(), type));
+        }
+    }
+
+    private static Index index(ApplicationFiles.Entry entry) {
+        try {
+            Indexer indexer = new Indexer();
+            indexer.index(new ByteArrayInputStream(entry.content()));
+            return indexer.complete();
+        } catch (IOException | RuntimeException e) {
+            throw new UnreadableInputException(entry.location(), "it is not a valid class file (" + e + ")");
+        }
+    }
+
+    private void readAnnotations(String file, ClassInfo type) {
+        annotations(type, "jms.JMSDestinationDefinition")
+                .forEach(destination -> checks.destination(
+                        definition(file, destination),
+                        text(file, destination, "interfaceName"),
+                        text(file, destination, "destinationName")));
+        annotations(type, "jms.JMSConnectionFactoryDefinition")
+                .forEach(factory -> checks.factory(definition(file, factory)));
+        annotations(type, "ejb.MessageDriven").forEach(bean -> {
+            String adapter = annotations(type, "ejb3.annotation.ResourceAdapter")
+                    .map(named -> text(file, named, "value"))
+                    .findFirst()
+                    .orElse("");
+            Map<String, String> activation = new HashMap<>();
+            nested(bean.value("activationConfig"))
+                    .filter(property -> isRead(text(file, property, "propertyName")))
+                    .forEach(property -> activation.put(
+                            text(file, property, "propertyName"), text(file, property, "propertyValue")));
+            checks.bean(file, type.simpleName(), adapter, activation);
+        });
+    }
+
+    /** Returns the annotations whose names end so, including repeated ones. */
+    private static Stream<AnnotationInstance> annotations(ClassInfo type, String suffix) {
+        return type.declaredAnnotations().stream().flatMap(annotation -> {
+            String name = annotation.name().toString();
+            if (name.endsWith(suffix + "s")) {
+                return nested(annotation.value());
+            }
+            return name.endsWith(suffix) ? Stream.of(annotation) : Stream.empty();
+        });
+    }
+
+    private static Stream<AnnotationInstance> nested(@Nullable AnnotationValue array) {
+        return array == null ? Stream.empty() : Stream.of(array.asNestedArray());
+    }
+
+    private Definition definition(String file, AnnotationInstance annotation) {
+        Map<String, String> properties = new HashMap<>();
+        AnnotationValue pairs = annotation.value("properties");
+        for (String pair : pairs == null ? new String[0] : pairs.asStringArray()) {
+            String[] nameAndValue = pair.split("=", 2);
+            if (nameAndValue.length == 2 && isRead(nameAndValue[0])) {
+                properties.put(nameAndValue[0], expressions.resolve(file, nameAndValue[1]));
+            }
+        }
+        return new Definition(
+                file, text(file, annotation, "name"), text(file, annotation, "resourceAdapter"), properties);
+    }
+
+    private String text(String file, AnnotationInstance annotation, String element) {
+        AnnotationValue value = annotation.value(element);
+        return value == null ? "" : expressions.resolve(file, value.asString());
+    }
+}

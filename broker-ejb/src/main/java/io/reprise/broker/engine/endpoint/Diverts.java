@@ -1,0 +1,110 @@
+package io.reprise.broker.engine.endpoint;
+
+import io.reprise.broker.engine.match.RoutingTable;
+import io.reprise.broker.engine.object.ObjectDirectory;
+import io.reprise.broker.engine.selector.Selector;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.object.DivertAttributes;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectView;
+import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.topic.TopicName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A VPN's enabled diverts at one moment. A diverted message is stored once and keeps its topic; only the set of its endpoints
+ * changes. Immutable.
+ */
+public final class Diverts {
+    /** The longest chain of diverts that a message follows. */
+    private static final int MAX_HOPS = 32;
+
+    private final long generation;
+    private final Map<TopicName, List<Divert>> bySource = new HashMap<>();
+
+    private record Divert(TopicName target, @Nullable Selector selector, boolean exclusive) {
+        boolean selects(Message message) {
+            return selector == null || selector.matches(message, 1);
+        }
+    }
+
+    Diverts(ObjectDirectory objects) {
+        generation = objects.generation();
+        objects.of(ObjectKind.DIVERT).stream()
+                .map(ObjectView::values)
+                .filter(values -> values.get(DivertAttributes.ENABLED))
+                .forEach(this::add);
+    }
+
+    private void add(AttributeValues values) {
+        String selector = values.get(DivertAttributes.SELECTOR);
+        bySource.computeIfAbsent(TopicName.of(values.get(DivertAttributes.SOURCE_TOPIC)), none -> new ArrayList<>())
+                .add(new Divert(
+                        TopicName.of(values.get(DivertAttributes.TARGET_TOPIC)),
+                        selector.isBlank() ? null : Selector.compile(selector),
+                        values.get(DivertAttributes.EXCLUSIVE)));
+    }
+
+    long generation() {
+        return generation;
+    }
+
+    public boolean startAt(TopicName topic) {
+        return !bySource.isEmpty() && bySource.containsKey(topic);
+    }
+
+    /**
+     * Returns the topics whose endpoints receive a message that is sent to {@code topic}. A divert is skipped if it leads back to a
+     * topic that the message came through, or to a queue that does not exist, so the result is never empty.
+     */
+    public Set<TopicName> destinations(TopicName topic, Message message, RoutingTable routing) {
+        Walk walk = new Walk(message, routing);
+        walk.visit(topic);
+        return walk.destinations;
+    }
+
+    private final class Walk {
+        private final Message message;
+        private final RoutingTable routing;
+        private final Set<TopicName> visited = new HashSet<>();
+        private final Set<TopicName> path = new HashSet<>();
+        private final Set<TopicName> destinations = new LinkedHashSet<>();
+
+        Walk(Message message, RoutingTable routing) {
+            this.message = message;
+            this.routing = routing;
+        }
+
+        void visit(TopicName topic) {
+            if (!visited.add(topic)) {
+                return;
+            }
+            path.add(topic);
+            List<Divert> applicable = bySource.getOrDefault(topic, List.of()).stream()
+                    .filter(this::applies)
+                    .toList();
+            boolean exclusive = applicable.stream().anyMatch(Divert::exclusive);
+            if (!exclusive) {
+                destinations.add(topic);
+            }
+            applicable.stream()
+                    .filter(divert -> divert.exclusive() == exclusive)
+                    .forEach(divert -> visit(divert.target()));
+            path.remove(topic);
+        }
+
+        private boolean applies(Divert divert) {
+            return path.size() <= MAX_HOPS
+                    && !path.contains(divert.target())
+                    && !routing.addressesMissingQueue(divert.target())
+                    && divert.selects(message);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.reprise.broker.engine.endpoint;
+
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Where an endpoint's values come from. A value is an <em>override</em> if an administrator or an application set it, and no
+ * declaration changes it then.
+ *
+ * @param declared whether the endpoint was created from a declaration, and so follows it
+ * @param byAttribute the overrides, and the values that the server's configuration gives
+ */
+public record SettingSources(boolean declared, Map<String, String> byAttribute) {
+    public static final String ADMINISTRATOR = "administrator";
+    public static final String APPLICATION = "application";
+    public static final SettingSources NONE = new SettingSources(false, Map.of());
+
+    /** The stored key that marks a declared endpoint. */
+    private static final String ALL_OTHERS = "*";
+
+    private static final String DECLARATION = "declaration";
+
+    public SettingSources {
+        byAttribute = Map.copyOf(byAttribute);
+    }
+
+    /** Returns the names of the attributes whose values differ. */
+    public static Set<String> differences(EndpointSettings before, EndpointSettings after) {
+        Map<String, Object> changed = after.values().toMap();
+        changed.entrySet().removeAll(before.values().toMap().entrySet());
+        return changed.keySet();
+    }
+
+    public boolean isOverride(String attribute) {
+        String source = byAttribute.get(attribute);
+        return ADMINISTRATOR.equals(source) || APPLICATION.equals(source);
+    }
+
+    public boolean hasOverrides() {
+        return byAttribute.keySet().stream().anyMatch(this::isOverride);
+    }
+
+    public SettingSources with(Set<String> attributes, String source) {
+        Map<String, String> changed = new HashMap<>(byAttribute);
+        attributes.forEach(attribute -> changed.put(attribute, source));
+        return new SettingSources(declared, changed);
+    }
+
+    /** Returns the sources of an endpoint that follows a declaration with the given sources. */
+    public SettingSources following(Map<String, String> declaration) {
+        Map<String, String> changed = new HashMap<>(declaration);
+        byAttribute.forEach((attribute, source) -> {
+            if (isOverride(attribute)) {
+                changed.put(attribute, source);
+            }
+        });
+        return new SettingSources(true, changed);
+    }
+
+    /** Returns a source for every attribute. */
+    public Map<String, String> describe(EndpointSettings settings) {
+        Set<String> special = differences(EndpointSettings.defaults(settings.kind()), settings);
+        String initial = declared ? DECLARATION : "creation";
+        Map<String, String> all = new LinkedHashMap<>();
+        for (String attribute : settings.values().toMap().keySet()) {
+            all.put(attribute, byAttribute.getOrDefault(attribute, special.contains(attribute) ? initial : "default"));
+        }
+        return all;
+    }
+
+    Map<String, String> toStored() {
+        Map<String, String> stored = new TreeMap<>(byAttribute);
+        if (declared) {
+            stored.put(ALL_OTHERS, DECLARATION);
+        }
+        return stored;
+    }
+
+    static SettingSources ofStored(Map<String, String> stored) {
+        Map<String, String> byAttribute = new HashMap<>(stored);
+        boolean declared = byAttribute.remove(ALL_OTHERS) != null;
+        return stored.isEmpty() ? NONE : new SettingSources(declared, byAttribute);
+    }
+}

@@ -1,0 +1,117 @@
+package io.reprise.broker.engine.redelivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ExpiryQueueTest {
+    private static final String DEAD = EndpointName.DEAD_MESSAGE_QUEUE.text();
+
+    private final TestVpn broker = TestVpn.start();
+
+    @BeforeEach
+    void createQueues() {
+        broker.createQueue("expired");
+        broker.createQueue(
+                "q",
+                TestVpn.queue()
+                        .with(Map.of(
+                                "respectTtlEnabled",
+                                true,
+                                "defaultTtl",
+                                1_500,
+                                "expiryMsgQueue",
+                                "expired",
+                                "maxRedelivery",
+                                1)));
+    }
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    private void sendAndWait(long ttlMillis) {
+        broker.publish(Message.to(TopicName.queueTopic("q"))
+                        .ttlMillis(ttlMillis)
+                        .text("m")
+                        .build())
+                .orThrow();
+        broker.clock.advance(Duration.ofSeconds(10));
+        broker.backgroundTasks.runAll();
+        broker.awaitCommitter();
+    }
+
+    @Test
+    void expiredAndFailedMessagesGoToDifferentQueues() {
+        sendAndWait(0);
+        sendAndWait(60_000);
+        DeliverySession session = broker.consume("q");
+        session.release(TestVpn.next(session));
+        broker.awaitCommitter();
+
+        assertThat(broker.spooled("expired"))
+                .as("the default applies only to the message without a time to live")
+                .isOne();
+        assertThat(broker.spooled(DEAD)).isOne();
+        assertThat(broker.vpn
+                        .browse(
+                                EndpointKind.QUEUE,
+                                "expired",
+                                "_AMQ_ORIG_QUEUE = 'jms.queue.q' AND _AMQ_ACTUAL_EXPIRY > 0")
+                        .next())
+                .isNotNull();
+        assertThat(broker.vpn
+                        .browse(
+                                EndpointKind.QUEUE,
+                                DEAD,
+                                "_AMQ_ORIG_ADDRESS <> 'jms.queue.q' OR _AMQ_ACTUAL_EXPIRY > 0")
+                        .next())
+                .isNull();
+    }
+
+    @Test
+    void emptyNameDeletesExpiredMessages() {
+        broker.change("q", EndpointAttributes.EXPIRY_MSG_QUEUE, "");
+
+        sendAndWait(0);
+
+        assertThat(List.of(broker.spooled("q"), broker.spooled("expired"), broker.spooled(DEAD)))
+                .containsOnly(0L);
+    }
+
+    @Test
+    void messageIsHeldUntilTheExpiryQueueAcceptsIt() {
+        broker.change("expired", EndpointAttributes.INGRESS_ENABLED, false);
+        sendAndWait(0);
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isOne();
+
+        broker.change("expired", EndpointAttributes.INGRESS_ENABLED, true);
+        broker.clock.advance(Duration.ofSeconds(10));
+        broker.backgroundTasks.runAll();
+        broker.awaitCommitter();
+
+        assertThat(broker.spooled("expired")).isOne();
+    }
+
+    @Test
+    void expiryQueueMustBeAnotherQueueThatExists() {
+        assertThatThrownBy(() -> broker.change("q", EndpointAttributes.EXPIRY_MSG_QUEUE, "missing"))
+                .hasMessageContaining("does not exist");
+        assertThatThrownBy(() -> broker.change("q", EndpointAttributes.EXPIRY_MSG_QUEUE, "q"))
+                .hasMessageContaining("the queue itself");
+    }
+}

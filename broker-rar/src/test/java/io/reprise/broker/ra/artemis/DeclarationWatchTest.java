@@ -1,0 +1,279 @@
+package io.reprise.broker.ra.artemis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.model.delivery.TemporaryRequest;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.AlarmView;
+import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.object.DivertAttributes;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.artemis.ArtemisConfiguration;
+import io.reprise.broker.model.spi.artemis.ArtemisConfiguration.Divert;
+import io.reprise.broker.model.spi.artemis.ArtemisConfiguration.JmsQueue;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The way from a server's configuration to the real engine. */
+class DeclarationWatchTest {
+    private static final String VPN = Broker.DEFAULT_VPN;
+    private static final ObjectName COPY = ObjectName.of(ObjectKind.DIVERT, "copy");
+
+    private final Map<String, String> root =
+            new HashMap<>(Map.of("dead-letter-address", "jms.queue.DLQ", "expiry-address", "jms.queue.ExpiryQueue"));
+    private final List<Divert> diverts = new ArrayList<>();
+    private InMemoryBroker broker = InMemoryBroker.start();
+    private boolean running = true;
+    private DeclarationWatch watch = watch(true);
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    private DeclarationWatch watch(boolean replaceMode) {
+        return new DeclarationWatch(
+                broker.broker(),
+                () -> Optional.of(List.of(configuration())).filter(any -> running),
+                replaceMode,
+                InstantSource.system());
+    }
+
+    private ArtemisConfiguration configuration() {
+        return new ArtemisConfiguration(
+                Map.of("#", Map.copyOf(root)),
+                List.of(new JmsQueue("orders", "", true)),
+                List.of("news"),
+                List.copyOf(diverts),
+                List.of());
+    }
+
+    private void configure(String attribute, String value) {
+        root.put(attribute, value);
+        watch.runOnce(true);
+    }
+
+    private AdministrationSpi administration() {
+        return broker.broker().administration(VPN);
+    }
+
+    private VpnEndpoints endpoints() {
+        return broker.broker().routing().endpoints(Caller.management(VPN));
+    }
+
+    private EndpointSettings orders() {
+        return endpoints().endpoint(EndpointKind.QUEUE, "orders").orElseThrow().settings();
+    }
+
+    private List<String> alarms() {
+        return broker.broker().shared(Alarms.class, Alarms::new).list(VPN).stream()
+                .filter(alarm -> alarm.code() == AlarmCode.SETTING_NOT_HONOURED
+                        && alarm.cleared().isEmpty())
+                .map(AlarmView::subject)
+                .toList();
+    }
+
+    @Test
+    void declaredQueuesExistAndFollowTheConfiguration() {
+        configure("max-delivery-attempts", "3");
+        assertThat(orders().maxRedelivery()).isEqualTo(3);
+        assertThat(orders().expiryMsgQueue()).contains(EndpointName.of("ExpiryQueue"));
+        broker.broker()
+                .vpn(VPN)
+                .commit(WorkUnit.publishing(
+                        Message.to(TopicName.queueTopic("DLQ")).build()))
+                .orThrow();
+        assertThat(endpoints().endpointStatistics(EndpointKind.QUEUE, "DLQ").spooledMsgCount())
+                .isOne();
+
+        root.remove("max-delivery-attempts");
+        endpoints().deleteEndpoint(EndpointKind.QUEUE, "ExpiryQueue");
+        watch.runOnce(true);
+
+        assertThat(orders().maxRedelivery()).isEqualTo(10);
+        assertThat(endpoints().endpoint(EndpointKind.QUEUE, "ExpiryQueue")).isPresent();
+        assertThat(alarms()).isEmpty();
+    }
+
+    @Test
+    void administratorsValuesWinAlsoAfterARestart() {
+        configure("redelivery-delay", "100");
+        endpoints()
+                .changeEndpoint(EndpointKind.QUEUE, "orders", orders().with(EndpointAttributes.MAX_REDELIVERY, 7L), -1);
+        administration().confirmSettings(EndpointKind.QUEUE, "orders", Set.of("redeliveryDelayInitialInterval"));
+        broker = broker.restarted();
+        watch = watch(true);
+
+        root.put("redelivery-delay", "200");
+        configure("max-delivery-attempts", "3");
+
+        assertThat(orders().toMap())
+                .contains(
+                        entry("maxRedelivery", 7L),
+                        entry("redeliveryDelayInitialInterval", 100L),
+                        entry("redeliveryDelayMaxInterval", 2_000L));
+        assertThat(administration().settingSources(EndpointKind.QUEUE, "orders"))
+                .contains(
+                        entry("maxRedelivery", "administrator"),
+                        entry("redeliveryDelayMaxInterval", "address-setting #"),
+                        entry("accessType", "declaration"),
+                        entry("maxTtl", "default"));
+        assertThat(alarms()).isEmpty();
+    }
+
+    @Test
+    void existingQueueKeepsItsSettingsAndRaisesAnAlarmUntilAnAdministratorDecides() {
+        EndpointSettings before = broker.broker()
+                .routing()
+                .endpoints(Caller.application(VPN))
+                .createEndpoint(EndpointKind.QUEUE, "orders", EndpointSettings.standard(EndpointKind.QUEUE), List.of())
+                .settings();
+
+        configure("max-delivery-attempts", "3");
+
+        assertThat(orders()).isEqualTo(before);
+        assertThat(alarms()).containsExactly("address-setting #: maxRedelivery=3");
+        administration().confirmSettings(EndpointKind.QUEUE, "orders", Set.of("maxRedelivery"));
+        watch.runOnce(true);
+        assertThat(alarms()).isEmpty();
+    }
+
+    @Test
+    void refusedChangeRaisesAnAlarmAndDoesNotHoldUpOthers() {
+        watch.runOnce(true);
+        endpoints()
+                .createEndpoint(
+                        EndpointKind.QUEUE,
+                        "retry",
+                        EndpointSettings.defaults(EndpointKind.QUEUE).with(EndpointAttributes.DEAD_MSG_QUEUE, "orders"),
+                        List.of());
+
+        configure("dead-letter-address", "jms.queue.retry");
+
+        assertThat(orders().deadMsgQueue()).contains(EndpointName.DEAD_MESSAGE_QUEUE);
+        assertThat(endpoints()
+                        .endpoint(EndpointKind.QUEUE, "ExpiryQueue")
+                        .orElseThrow()
+                        .settings()
+                        .deadMsgQueue())
+                .contains(EndpointName.of("retry"));
+        assertThat(alarms()).containsExactly("address-setting #: deadMsgQueue=retry");
+    }
+
+    @Test
+    void subscriptionsOnADeclaredTopicFollowIt() {
+        root.put("max-delivery-attempts", "3");
+        watch.prepareTopic(VPN, "jms.topic.news");
+        String name = broker.broker()
+                .routing()
+                .createTemporary(
+                        Caller.application(VPN),
+                        new TemporaryRequest.Subscription(TopicFilter.of("jms.topic.news"), "", false))
+                .name();
+        Supplier<Integer> limit = () -> endpoints()
+                .endpoint(EndpointKind.TOPIC_ENDPOINT, name)
+                .orElseThrow()
+                .settings()
+                .maxRedelivery();
+        assertThat(limit.get()).isEqualTo(3);
+
+        configure("max-delivery-attempts", "4");
+
+        assertThat(limit.get()).isEqualTo(4);
+    }
+
+    @Test
+    void divertLastsAsLongAsItsDeclarationUnlessAnAdministratorChangedIt() {
+        Divert copy = new Divert("copy", "jms.queue.orders", "jms.queue.audit", "", false, "");
+        diverts.add(copy);
+        watch.runOnce(false);
+        diverts.clear();
+        running = false;
+        watch.runOnce(true);
+        assertThat(administration().objects().find(COPY))
+                .as("while Artemis stops")
+                .isPresent();
+        running = true;
+        watch.runOnce(false);
+        assertThat(administration().objects().find(COPY)).isEmpty();
+
+        diverts.add(copy);
+        watch.runOnce(false);
+        AttributeValues declared =
+                administration().objects().find(COPY).orElseThrow().values();
+        administration().objects().change(COPY, declared.with(DivertAttributes.ENABLED, false), -1);
+        configure("max-delivery-attempts", "4");
+
+        assertThat(administration().objects().find(COPY).orElseThrow().values().get(DivertAttributes.ENABLED))
+                .isFalse();
+    }
+
+    @Test
+    void nodesWithDifferentConfigurationsDoNotUndoEachOther() {
+        configure("max-delivery-attempts", "3");
+        ArtemisConfiguration other =
+                new ArtemisConfiguration(Map.of(), configuration().queues(), List.of(), List.of(), List.of());
+        new DeclarationWatch(broker.broker(), () -> Optional.of(List.of(other)), true, InstantSource.system())
+                .runOnce(true);
+
+        watch.runOnce(true);
+
+        assertThat(orders().maxRedelivery()).isEqualTo(10);
+        assertThat(alarms()).contains("address-setting #: maxRedelivery=3");
+    }
+
+    @Test
+    void besideArtemisOnlyAUsedQueueIsCreatedAndReported() {
+        watch = watch(false);
+        configure("slow-consumer-threshold", "5");
+        assertThat(endpoints().endpoint(EndpointKind.QUEUE, "orders")).isEmpty();
+        assertThat(alarms()).isEmpty();
+        root.put("max-delivery-attempts", "3");
+
+        watch.createQueue(VPN, "orders");
+        watch.runOnce(true);
+
+        assertThat(orders().maxRedelivery()).isEqualTo(3);
+        assertThat(alarms()).containsExactly("address-setting #: slow-consumer-threshold=5");
+    }
+
+    @Test
+    void configurationThatStaysUnreadableRaisesAnAlarm() {
+        watch = new DeclarationWatch(
+                broker.broker(),
+                () -> {
+                    throw new IllegalStateException("no such field");
+                },
+                true,
+                InstantSource.system());
+
+        IntStream.range(0, 10).forEach(check -> watch.runOnce(false));
+
+        assertThat(alarms()).containsExactly("configuration");
+    }
+}

@@ -1,0 +1,127 @@
+package io.reprise.broker.it.portable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.server.ServerManagement;
+import io.reprise.broker.it.setup.Installation;
+import io.reprise.broker.it.setup.ShippedServer;
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import java.io.StringReader;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an operator sees of the declarations on Reprise: the management API, the alarms and the offline check. */
+interface DeclarationCases {
+    Duration ALARM_WAIT = Duration.ofSeconds(30);
+
+    private static JsonObject json(String text) {
+        return Json.createReader(new StringReader(text)).readObject();
+    }
+
+    private static List<JsonObject> monitor(String path) throws Exception {
+        return json(Installation.get("SEMP/v2/monitor/msgVpns/default/" + path).body())
+                .getJsonArray("data")
+                .getValuesAs(JsonObject.class);
+    }
+
+    private static Map<String, String> settings(String queue) throws Exception {
+        return describe(monitor("queues/" + URLEncoder.encode(queue, StandardCharsets.UTF_8) + "/settings?count=100"));
+    }
+
+    private static Map<String, String> describe(List<JsonObject> settings) {
+        return settings.stream()
+                .collect(Collectors.toMap(
+                        setting -> setting.getString("settingName"),
+                        setting -> String.valueOf(setting.get("settingValue")).replace("\"", "") + " from "
+                                + setting.getString("settingSource")));
+    }
+
+    private static List<String> alarms() throws Exception {
+        return monitor("alarms?count=100&where=active==true,alarmName==setting-not-honoured").stream()
+                .map(alarm -> alarm.getString("subject"))
+                .toList();
+    }
+
+    @Test
+    default void queueExistsOnceDeclaredAndAnAdministratorsValuesWin() throws Exception {
+        try (ServerManagement management = ShippedServer.management()) {
+            ModelNode add = Operations.createAddOperation(ServerSettingsCases.address("jms-queue", "fresh"));
+            add.get("entries").add("java:/fresh");
+            add.get("durable").set(false);
+            management.call(add);
+
+            Installation.client().changeQueue("fresh", Map.of("maxRedelivery", 10));
+            ServerSettingsCases.add(
+                    management,
+                    "address-setting",
+                    "jms.queue.fresh",
+                    "max-delivery-attempts=3",
+                    "redelivery-delay=1500");
+        }
+
+        await().untilAsserted(() -> assertThat(settings("fresh"))
+                .contains(
+                        entry("maxRedelivery", "10 from administrator"),
+                        entry("redeliveryDelayMaxInterval", "15000 from address-setting jms.queue.fresh"),
+                        entry("accessType", "non-exclusive from declaration")));
+        await().atMost(ALARM_WAIT)
+                .untilAsserted(() -> assertThat(alarms()).containsExactly("jms-queue fresh: durable=false"));
+        try (ServerManagement management = ShippedServer.management()) {
+            management.call(Operations.createRemoveOperation(ServerSettingsCases.address("jms-queue", "fresh")));
+        }
+        Installation.client().sendToQueue("cfg.unused", "over HTTP");
+        assertThat(Installation.client().depth("cfg.unused")).isOne();
+    }
+
+    @Test
+    default void offlineCheckPredictsTheSettingsAndTheAlarms(@TempDir Path folder) throws Exception {
+        Path war = folder.resolve("configured.war");
+        Archives.configured().as(ZipExporter.class).exportTo(war.toFile());
+        Path configuration = ShippedServer.HOME.resolve("standalone/configuration/standalone-full.xml");
+        try (ServerManagement management = ShippedServer.management()) {
+            ServerSettingsCases.add(
+                    management,
+                    "address-setting",
+                    "jms.queue.cfg.unused",
+                    "address-full-policy=BLOCK",
+                    "max-size-bytes=9000000");
+
+            Cli.Result result = new Cli().run("migrate check --json", configuration.toString(), war.toString());
+
+            assertThat(result.exitCode()).as(result.err()).isEqualTo(7);
+            JsonObject report = json(result.out());
+            String problem = "address-setting jms.queue.cfg.unused: address-full-policy=BLOCK";
+            assertThat(report.getJsonArray("problems").getValuesAs(JsonObject.class))
+                    .extracting(each -> each.getString("subject"))
+                    .contains(problem);
+            await().atMost(ALARM_WAIT).untilAsserted(() -> assertThat(alarms()).containsExactly(problem));
+            List<JsonObject> queues = report.getJsonArray("destinations").getValuesAs(JsonObject.class).stream()
+                    .filter(each -> each.getString("kind").equals("queue")
+                            && each.getString("file").contains("configured.war"))
+                    .toList();
+            assertThat(queues).hasSize(12);
+            for (JsonObject queue : queues) {
+                assertThat(settings(queue.getString("name")))
+                        .as(queue.getString("name"))
+                        .containsAllEntriesOf(
+                                describe(queue.getJsonArray("settings").getValuesAs(JsonObject.class)));
+            }
+            management.call(Operations.createRemoveOperation(
+                    ServerSettingsCases.address("address-setting", "jms.queue.cfg.unused")));
+        }
+    }
+}
