@@ -60,7 +60,8 @@ record EngineBodies(CallScope scope, VpnCore core) implements BodyStoreSpi {
         // A queue that discards silently does so only for messages that could be sent to a topic as well.
         boolean silent =
                 queue.settings().rejectMsgToSender() == RejectToSender.NEVER && length <= LargeBody.MAX_WHOLE_BYTES;
-        if (length > maxBytes && !silent) {
+        boolean mayBeDiverted = core.directory().diverts().startAt(TopicName.queueTopic(queue.name()));
+        if (length > maxBytes && !silent && !mayBeDiverted) {
             throw BrokerException.refused(
                     ErrorCode.MESSAGE_TOO_BIG,
                     "message for " + queue.label(),

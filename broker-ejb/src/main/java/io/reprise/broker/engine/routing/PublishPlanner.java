@@ -26,6 +26,7 @@ import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
@@ -114,6 +115,10 @@ final class PublishPlanner {
         /** Actions that count silent discards by endpoints. They run only if the whole work unit is accepted. */
         final List<Runnable> skipped = new ArrayList<>(0);
 
+        /** Why an endpoint skips the current message, if that can only be streamed and exceeds its maximum size. */
+        @Nullable
+        Rejection tooBig;
+
         UnitTotals(String username, UnitKeys keys) {
             this.username = username;
             this.keys = keys;
@@ -169,7 +174,7 @@ final class PublishPlanner {
 
     /** Returns 0 if the queue does not exist. */
     private long queueId(String name) {
-        EndpointConfig queue = directory.byName(EndpointKind.QUEUE, name);
+        EndpointConfig queue = directory.resolve(EndpointKind.QUEUE, name);
         return queue == null ? 0 : queue.id();
     }
 
@@ -204,11 +209,15 @@ final class PublishPlanner {
         long expirationMillis = AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis());
         List<Placement> placements = new ArrayList<>(targets.length);
         Map<Long, KeyDigest> lastValues = new HashMap<>(0);
+        totals.tooBig = null;
         for (long target : targets) {
             RoutingDecision refused = place(target, encoded, expirationMillis, draft, totals, placements, lastValues);
             if (refused != null) {
                 return refused;
             }
+        }
+        if (placements.isEmpty() && totals.tooBig != null) {
+            return new RoutingDecision.Refused(totals.tooBig.rejected());
         }
         placements.forEach(placement -> totals.add(placement.endpointId(), 1, encoded.sizeBytes()));
 
@@ -288,6 +297,9 @@ final class PublishPlanner {
                 freeVpnBytes(draft, totals) - placedBytes,
                 encoded);
         if (refusal != null) {
+            if (refusal.code() == ErrorCode.MESSAGE_TOO_BIG && encoded.sizeBytes() > LargeBody.MAX_WHOLE_BYTES) {
+                totals.tooBig = refusal;
+            }
             boolean isDirect = !encoded.message().deliveryMode().isGuaranteed();
             return recordRejection(target, isDirect ? refusal.silent() : refusal, totals);
         }

@@ -3,17 +3,23 @@ package io.reprise.broker.engine.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.KeyProperties;
+import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.object.DivertAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -132,6 +138,47 @@ class DivertTest {
         broker.vpn.commitPrepared(xid).orThrow();
 
         assertThat(List.of(drain("a"), drain("b"), drain("c"))).containsExactly(List.of(), List.of("m"), List.of());
+    }
+
+    @Test
+    void streamedMessageMustFitOnlyTheQueuesThatReceiveIt() {
+        divert(QUEUE + "a", QUEUE + "b", "", true);
+        broker.change("a", EndpointAttributes.MAX_MSG_SIZE, 1_000L);
+
+        LargeMessages.publish(broker.spi(), "a", LargeMessages.CHUNKED);
+
+        assertThat(LargeMessages.verify(
+                        TestVpn.next(broker.consume("b")).message().openBody()))
+                .isEqualTo(LargeMessages.CHUNKED);
+    }
+
+    @Test
+    void senderIsToldIfNoEndpointCanTakeAMessageThatCanOnlyBeStreamed() {
+        broker.change("a", EndpointAttributes.MAX_MSG_SIZE, (long) LargeBody.MAX_BYTES);
+        broker.createQueue("silent", "news");
+        broker.change("silent", EndpointAttributes.REJECT_MSG_TO_SENDER, RejectToSender.NEVER);
+        divert(QUEUE + "a", "news", "", true);
+
+        assertThatThrownBy(() -> LargeMessages.publish(broker.spi(), "a", LargeMessages.ONLY_STREAMED))
+                .hasMessageContaining("queue 'silent' refused");
+    }
+
+    @Test
+    void keysOfTheSourceApplyToADivertedMessage() {
+        divert(QUEUE + "a", QUEUE + "b", "", true);
+        MessageBuilder reminder = Message.to(TopicName.queueTopic("a"))
+                .property(KeyProperties.SCHEDULE_KEY, "k")
+                .deliveryTimeMillis(broker.clock.millis() + 60_000);
+
+        broker.publish(reminder.text("first").build()).orThrow();
+        broker.publish(reminder.text("second")
+                        .property(KeyProperties.DUPLICATE_ID, "d")
+                        .build())
+                .orThrow();
+        broker.publish(reminder.text("duplicate").build()).orThrow();
+        broker.clock.advance(Duration.ofMinutes(1));
+
+        assertThat(drain("b")).containsExactly("second");
     }
 
     @Test
