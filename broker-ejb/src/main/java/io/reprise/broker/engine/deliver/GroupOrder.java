@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Only the first message of a queue can start, and only in the session that {@linkplain GroupHolders holds} the group, if
  * one does.
  *
- * <p>Has at most two packed rows per grouped message and one per waiting group, and is rebuilt after a restart. Guarded by the {@link DispatchMonitor}.
+ * <p>Has at most two packed rows per grouped message and one per waiting group, and is rebuilt after a restart.
+ * Guarded by the {@link DispatchMonitor}.
  */
 final class GroupOrder {
     private static final long BEFORE_ALL = -1;

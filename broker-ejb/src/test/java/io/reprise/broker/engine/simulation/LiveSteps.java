@@ -71,7 +71,10 @@ final class LiveSteps {
         }
     }
 
-    /** Sends direct and guaranteed messages from one thread, to subjects without endpoints. A direct message follows the others without waiting. */
+    /**
+     * Sends direct and guaranteed messages from one thread, to subjects without endpoints. A direct message follows the
+     * others without waiting.
+     */
     record Burst(int node, List<Send> sends) implements Step {
         static Burst draw(RandomChoices choices) {
             return new Burst(
