@@ -7,8 +7,10 @@ import io.reprise.broker.it.portable.app.ExpiryBean;
 import io.reprise.broker.it.portable.app.FailingSubscriberBean;
 import io.reprise.broker.it.portable.app.GreetingBean;
 import io.reprise.broker.it.portable.app.GreetingServlet;
+import io.reprise.broker.it.portable.app.GroupBean;
 import io.reprise.broker.it.portable.app.InvoiceBean;
 import io.reprise.broker.it.portable.app.InvoiceServlet;
+import io.reprise.broker.it.portable.app.KeysServlet;
 import io.reprise.broker.it.portable.app.LargeBean;
 import io.reprise.broker.it.portable.app.LargeServlet;
 import io.reprise.broker.it.portable.app.NewsBean;
@@ -70,6 +72,10 @@ public final class Archives {
 
     static WebArchive startup() {
         return war("startup", StartupServlet.class, StartupSender.class);
+    }
+
+    static WebArchive keys() {
+        return war("keys", KeysServlet.class, GroupBean.class);
     }
 
     static WebArchive spring() {

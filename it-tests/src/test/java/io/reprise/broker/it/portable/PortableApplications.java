@@ -21,10 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The applications and assertions that both brokers share. A subclass prepares the server's directory before the first test. */
-abstract class PortableApplications implements ServerSettingsCases {
+abstract class PortableApplications implements ServerSettingsCases, MessageKeyCases {
     static final String CONTAINER = "shipped";
     private static final List<String> APPLICATIONS =
-            List.of("annotations", "descriptors", "startup", "spring", "named");
+            List.of("annotations", "descriptors", "startup", "keys", "spring", "named");
 
     @ArquillianResource
     Deployer deployer;
@@ -48,6 +48,12 @@ abstract class PortableApplications implements ServerSettingsCases {
     @TargetsContainer(CONTAINER)
     static WebArchive startup() {
         return Archives.startup();
+    }
+
+    @Deployment(name = "keys", managed = false, testable = false)
+    @TargetsContainer(CONTAINER)
+    static WebArchive keys() {
+        return Archives.keys();
     }
 
     @Deployment(name = "spring", managed = false, testable = false)
@@ -94,6 +100,7 @@ abstract class PortableApplications implements ServerSettingsCases {
             add.get("entries").add("java:/jms/queue/jobs");
             management.call(add);
             ServerSettingsCases.configure(management);
+            management.call(MessageKeyCases.addLastValueSetting());
         }
         deployer.deploy("configured");
         APPLICATIONS.forEach(deployer::deploy);
