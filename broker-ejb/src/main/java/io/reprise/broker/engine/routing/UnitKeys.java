@@ -41,7 +41,7 @@ final class UnitKeys {
     RoutingDecision checkDuplicate(KeyDigest id, EncodedMessage encoded, VpnSettings settings) {
         Message message = encoded.message();
         if (draft.duplicateIds().contains(id, settings)) {
-            if (!message.properties().containsKey(KeyProperties.DUPLICATE_ID)) {
+            if (mayStandForTransaction(message)) {
                 repeated = message;
             }
             return new RoutingDecision.Duplicate(encoded, false);
@@ -66,6 +66,12 @@ final class UnitKeys {
         return new RoutingDecision.Refused(new Rejected(
                 ErrorCode.DUPLICATE_ID,
                 describe(duplicate) + " was accepted before, and the transaction also has messages without an id"));
+    }
+
+    /** A bridge's transaction holds unrelated messages, and the bridge would retry a rejected one forever. */
+    private static boolean mayStandForTransaction(Message message) {
+        return !message.properties().containsKey(KeyProperties.DUPLICATE_ID)
+                && !message.properties().containsKey(KeyProperties.ARTEMIS_BRIDGED_IDS);
     }
 
     private static boolean isUnidentified(RoutingDecision decision) {

@@ -136,6 +136,17 @@ class DuplicateIdTest extends KeyFixture {
     }
 
     @Test
+    void aBridgeCanCommitABatchThatContainsADuplicate() {
+        send(message("first").property(ARTEMIS_DUPLICATE_ID, "x"));
+
+        send(
+                message("again").property(ARTEMIS_DUPLICATE_ID, "x").property("AMQ_BRIDGE_MSG_ID_LIST", "ID:1"),
+                message("second").property("AMQ_BRIDGE_MSG_ID_LIST", "ID:2"));
+
+        assertThat(drain()).containsExactly("first", "second");
+    }
+
+    @Test
     void replaysAndRetriesAreNotDuplicates() {
         send(id("a"));
         send(id("a"));

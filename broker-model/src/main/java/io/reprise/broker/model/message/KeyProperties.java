@@ -23,6 +23,9 @@ public final class KeyProperties {
     /** Artemis's name for {@link #DUPLICATE_ID}. */
     public static final String ARTEMIS_DUPLICATE_ID = "_AMQ_DUPL_ID";
 
+    /** Set by WildFly's JMS bridge on the messages that it forwards. */
+    public static final String ARTEMIS_BRIDGED_IDS = "AMQ_BRIDGE_MSG_ID_LIST";
+
     /** The names that a protocol must pass on, although Jakarta Messaging reserves their prefix. */
     public static final List<String> VENDOR_NAMES = List.of(DUPLICATE_ID, SCHEDULE_KEY, CANCEL_SCHEDULED);
 
