@@ -33,17 +33,26 @@ final class VpnHandovers implements ClusterSpi.Handovers {
     public ClusterSpi.Move handOver(String vpnName, String node) {
         OwnerRoute route = routes.vpn(vpnName).route();
         requireMember(node);
+        // This node may not have heard of the latest takeover, so the presumed owner must confirm even a move to
+        // itself.
         Target before = route.awaitOwnerAfter(0);
-        ClusterSpi.Move move = new ClusterSpi.Move(vpnName, nodeOf(before), node);
-        if (!move.fromNode().equals(node)) {
-            release.request(move);
-            String owner = nodeOf(route.awaitOwnerAfter(before.epochNumber()));
-            if (!owner.equals(node)) {
-                throw VpnRelease.refusal(
-                        move, "it did not take over in time, and node '" + owner + "' now owns the VPN");
+        while (true) {
+            ClusterSpi.Move move = new ClusterSpi.Move(vpnName, nodeOf(before), node);
+            long epoch = release.request(move);
+            if (epoch != VpnRelease.NOT_OWNER) {
+                awaitSuccessor(route, move, epoch);
+                return move;
             }
+            before = route.awaitOwnerAfter(before.epochNumber());
         }
-        return move;
+    }
+
+    private void awaitSuccessor(OwnerRoute route, ClusterSpi.Move move, long releasedEpoch) {
+        String owner =
+                move.fromNode().equals(move.toNode()) ? move.toNode() : nodeOf(route.awaitOwnerAfter(releasedEpoch));
+        if (!owner.equals(move.toNode())) {
+            throw VpnRelease.refusal(move, "it did not take over in time, and node '" + owner + "' now owns the VPN");
+        }
     }
 
     private void requireMember(String node) {

@@ -7,12 +7,12 @@ import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.ClusterSpi;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /**
  * The owner's part of a handover. It gets the successor's consent, asks the other members to leave the VPN to that
@@ -20,6 +20,8 @@ import java.util.function.Consumer;
  * only a pause. Thread-safe.
  */
 final class VpnRelease {
+    static final long NOT_OWNER = 0;
+
     private static final String RELEASE = "release-vpn";
     private static final String SUCCESSION = "vpn-succession";
     private static final ValueCodec<ClusterSpi.Move> MOVES = ValueCodec.of(ClusterSpi.Move.class);
@@ -36,40 +38,47 @@ final class VpnRelease {
         this.routes = routes;
         this.engine = routes.engine();
         this.peers = routes.peers();
-        serve(RELEASE, MOVES, this::release);
-        serve(SUCCESSION, SUCCESSIONS, this::expect);
-    }
-
-    private <T> void serve(String topic, ValueCodec<T> codec, Consumer<T> handler) {
-        peers.serve(topic, request -> {
-            handler.accept(codec.decode(request));
+        peers.serve(
+                RELEASE,
+                request -> CompletableFuture.completedFuture(ByteBuffer.allocate(Long.BYTES)
+                        .putLong(release(MOVES.decode(request)))
+                        .array()));
+        peers.serve(SUCCESSION, request -> {
+            expect(SUCCESSIONS.decode(request));
             return CompletableFuture.completedFuture(new byte[0]);
         });
     }
 
-    /** Asks the owner to release the VPN, and waits until it has done so. */
-    void request(ClusterSpi.Move move) {
-        if (move.fromNode().equals(peers.node())) {
-            release(move);
-        } else {
-            await(peers.request(move.fromNode(), RELEASE, MOVES.encode(move)));
-        }
+    /**
+     * Asks the presumed owner to release the VPN, unless it is also the successor, and waits until it has done so.
+     *
+     * @return that node's epoch, or {@link #NOT_OWNER}
+     */
+    long request(ClusterSpi.Move move) {
+        return move.fromNode().equals(peers.node())
+                ? release(move)
+                : ByteBuffer.wrap(await(peers.request(move.fromNode(), RELEASE, MOVES.encode(move))))
+                        .getLong();
     }
 
-    private void release(ClusterSpi.Move move) {
+    private long release(ClusterSpi.Move move) {
         if (!releasing.add(move.vpnName())) {
             throw refusal(move, "another handover is in progress");
         }
         try {
             OwnedEpoch owned = engine.owned(move.vpnName());
             if (owned == null || owned.isDeparting()) {
-                throw refusal(move, "its owner has just changed");
+                return NOT_OWNER;
+            }
+            if (move.toNode().equals(peers.node())) {
+                return owned.epoch();
             }
             if (owned.isDamaged()) {
                 throw refusal(move, "its data is damaged; see the alarm vpn-not-served");
             }
             announce(move, owned.epoch());
             engine.handOver(move.vpnName(), move.toNode());
+            return owned.epoch();
         } finally {
             releasing.remove(move.vpnName());
         }
@@ -110,9 +119,9 @@ final class VpnRelease {
     }
 
     /** Needs no timeout: the connection to an unresponsive node is closed within seconds, which fails the request. */
-    private static void await(CompletableFuture<byte[]> answer) {
+    private static byte[] await(CompletableFuture<byte[]> answer) {
         try {
-            answer.join();
+            return answer.join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof BrokerException failure ? failure : e;
         }
