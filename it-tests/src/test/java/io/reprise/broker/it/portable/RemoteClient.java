@@ -29,7 +29,7 @@ public enum RemoteClient {
     /** WildFly 27, with Artemis 2.26. */
     OLD(Path.of("target", "old-client", "jboss-client.jar"));
 
-    private static final ApplicationUser GUEST = ApplicationUser.withGeneratedPassword("remote", "guest");
+    private static final ApplicationUser GUEST = ApplicationUser.withGeneratedPassword("visitor", "guest");
 
     /** What the program prints with Artemis. */
     private static final List<String> EXPECTED = List.of(
