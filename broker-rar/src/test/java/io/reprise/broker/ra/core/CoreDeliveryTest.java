@@ -116,6 +116,21 @@ final class CoreDeliveryTest extends CoreFixture {
     }
 
     @Test
+    void aDeadLetterNamesItsOrigin() throws JMSException {
+        Queue dead = createQueue("dead", Map.of());
+        Queue source = createQueue("source", Map.of("deadMsgQueue", "dead"));
+        JMSContext context = context();
+        context.createProducer().send(source, "m");
+
+        broker.administration().messages(EndpointKind.QUEUE, "source").deadLetter("");
+
+        assertThat(context.createConsumer(dead, "_AMQ_ORIG_QUEUE = 'jms.queue.source'")
+                        .receive(30_000)
+                        .getStringProperty("_AMQ_ORIG_ADDRESS"))
+                .isEqualTo("jms.queue.source");
+    }
+
+    @Test
     void aClientThatKeepsDyingDeadLettersOnlyItsFirstMessage() throws JMSException {
         Queue queue = createQueue("strict", Map.of("maxRedelivery", 2));
         context().createProducer().send(queue, "poison").send(queue, "a").send(queue, "b");

@@ -42,7 +42,11 @@ public class ConfiguredServlet extends ScenarioServlet {
     protected void run(String text, PrintWriter out) throws Exception {
         String scenario = text.substring(0, text.indexOf(':'));
         try (JMSContext context = factory.createContext()) {
-            Destination destination = scenario.equals("news") ? news : context.createQueue("cfg." + scenario);
+            Destination destination = switch (scenario) {
+                case "news" -> news;
+                case "unnamed" -> unnamed;
+                default -> context.createQueue("cfg." + scenario);
+            };
             switch (scenario) {
                 case "picky" -> {
                     sendRoutineAndUrgent(context, destination);
@@ -61,7 +65,7 @@ public class ConfiguredServlet extends ScenarioServlet {
                     out.println(new TreeSet<>(drain(context, scenario, 2)));
                 }
                 case "full" -> out.println(fill(context, destination));
-                case "unnamed" -> out.println(compareDestination(context, unnamed));
+                case "unnamed" -> out.println(compareDestination(context, destination));
                 case "brief" -> expire(context, destination, text);
                 default -> context.createProducer().send(destination, text);
             }
