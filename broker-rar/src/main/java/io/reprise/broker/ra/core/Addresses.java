@@ -13,6 +13,7 @@ import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;
+import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -83,6 +84,7 @@ final class Addresses {
     }
 
     TopicName topic(Target target) {
+        DeclarationRefresh.of(context.broker()).prepareConnection(caller.vpnName());
         TopicName topic = resolve(target);
         if (!topic.isTemporaryDestination()) {
             rights.require(Right.SEND, topic);

@@ -219,6 +219,7 @@ class SetupScriptIT {
         installation.properties().setProperty("reprise.db.user", "reprise ");
         installation.properties().setProperty("reprise.db.password", "ab\\cd\"x$y$z$$ü$");
         String typed = "\uFEFFreprise.mode=replace\r\n" + installation.typedProperties();
+        List<String> before = server.configuration();
 
         installation.configure(typed, "offline/reprise-setup.cli").assertSuccess();
 
@@ -227,8 +228,14 @@ class SetupScriptIT {
                         "name=\"reprise.mode\" value=\"replace\"",
                         "user-name=\"reprise\"",
                         "password=\"ab\\cd&quot;x$y$z$$ü$\"")
-                .contains("max-post-size=\"104857600\"", "max-post-size=\"${limit:40000000}\"");
+                .contains("max-post-size=\"104857600\"", "max-post-size=\"${limit:40000000}\"")
+                .contains("httpEndpoints\" value=\"http-acceptor,http-acceptor-throughput\"")
+                .doesNotContain("<http-acceptor ");
         installation.configure(typed, "offline/reprise-undo.cli").assertSuccess();
+        assertThat(server.configuration())
+                .containsAll(before.stream()
+                        .filter(line -> line.matches("<(http-acceptor|param) .*"))
+                        .toList());
         assertThat(String.join("\n", server.configuration()))
                 .contains("max-post-size=\"104857600\"", "max-post-size=\"${limit:40000000}\"")
                 .doesNotContain("reprise");
