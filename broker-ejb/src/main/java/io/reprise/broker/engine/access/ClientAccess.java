@@ -123,7 +123,8 @@ public final class ClientAccess {
     }
 
     /** @throws BrokerException {@code ACCESS_DENIED} */
-    public void requirePublish(EndpointDirectory directory, TopicName topic) {
+    public void requirePublish(EndpointDirectory directory, TopicName given) {
+        TopicName topic = directory.withoutAlias(given);
         if (!requireConnectAndGetRules(directory).publish().allows(topic)) {
             throw denied(
                     "publishing",

@@ -58,7 +58,15 @@ record DeclarationSteps(ConfigurationDraft draft, Declarations declarations) {
         }
     }
 
-    /** Creates, changes and deletes the declared diverts. An administrator's divert of the same name stays. */
+    /** Creates a declared divert, unless it exists. */
+    void createDivert(ObjectName divert) {
+        AttributeValues values = declarations.diverts().get(divert.name());
+        if (values != null && draft.objects().find(divert) == null) {
+            new ObjectSteps(draft).create(divert, values);
+        }
+    }
+
+    /** Changes and deletes the declared diverts. An administrator's divert of the same name stays. */
     void updateDiverts() {
         ObjectSteps steps = new ObjectSteps(draft);
         for (ObjectView existing : draft.directory().objects().of(ObjectKind.DIVERT)) {
@@ -72,11 +80,5 @@ record DeclarationSteps(ConfigurationDraft draft, Declarations declarations) {
                 steps.put(existing.with(wanted));
             }
         }
-        declarations.diverts().forEach((name, values) -> {
-            ObjectName divert = ObjectName.of(ObjectKind.DIVERT, name);
-            if (draft.objects().find(divert) == null) {
-                steps.create(divert, values);
-            }
-        });
     }
 }

@@ -7,6 +7,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.DeclaredEndpoint;
 import io.reprise.broker.model.spi.declaration.Deviation;
@@ -28,10 +29,13 @@ public record DeclarationUpdate(VpnCore core, Declarations declarations) {
                 .filter(name -> declarations.queues().containsKey(name))
                 .filter(name -> core.directory().byName(EndpointKind.QUEUE, name) == null)
                 .forEach(name -> steps.add(each -> each.createQueue(name)));
+        declarations.diverts().keySet().stream()
+                .map(name -> ObjectName.of(ObjectKind.DIVERT, name))
+                .filter(divert -> core.directory().objects().find(divert) == null)
+                .forEach(divert -> steps.add(each -> each.createDivert(divert)));
         boolean isNew = !core.directory().hasApplied(declarations);
         if (isNew) {
-            if (!declarations.diverts().isEmpty()
-                    || !core.directory().objects().of(ObjectKind.DIVERT).isEmpty()) {
+            if (!core.directory().objects().of(ObjectKind.DIVERT).isEmpty()) {
                 steps.add(DeclarationSteps::updateDiverts);
             }
             forEachEndpoint((endpoint, declared) -> {

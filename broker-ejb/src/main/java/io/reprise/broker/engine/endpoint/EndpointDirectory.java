@@ -121,22 +121,26 @@ public final class EndpointDirectory {
 
     /** Like {@link #byName}, but also finds a queue by a declared alias, unless another queue has that name. */
     public @Nullable EndpointConfig resolve(EndpointKind kind, String name) {
-        EndpointConfig named = byName(kind, name);
-        String aliased = named == null && kind == EndpointKind.QUEUE
-                ? declarations.aliases().get(name)
-                : null;
-        return aliased == null ? named : byName(kind, aliased);
+        String aliased = kind == EndpointKind.QUEUE ? aliasedQueue(name) : null;
+        return byName(kind, aliased == null ? name : aliased);
+    }
+
+    /** Returns the topic of the queue that an alias stands for, and any other topic unchanged. */
+    public TopicName withoutAlias(TopicName topic) {
+        String aliased = topic.isQueueTopic() ? aliasedQueue(topic.queueName()) : null;
+        return aliased == null ? topic : TopicName.queueTopic(aliased);
+    }
+
+    private @Nullable String aliasedQueue(String name) {
+        String aliased = declarations.aliases().get(name);
+        return aliased != null && byName(EndpointKind.QUEUE, name) == null ? aliased : null;
     }
 
     /** Returns the ids of the endpoints that a message is routed to, or null if it is sent to a queue that does not exist. */
     public long @Nullable [] route(Message message, RoutingTable routing) {
-        TopicName topic = message.topic();
+        TopicName topic = withoutAlias(message.topic());
         if (routing.addressesMissingQueue(topic)) {
-            String aliased = declarations.aliases().get(topic.queueName());
-            if (aliased == null) {
-                return null;
-            }
-            topic = TopicName.queueTopic(aliased);
+            return null;
         }
         Diverts current = diverts();
         if (!current.startAt(topic)) {

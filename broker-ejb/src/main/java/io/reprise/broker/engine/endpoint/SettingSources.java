@@ -1,11 +1,14 @@
 package io.reprise.broker.engine.endpoint;
 
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Where an endpoint's values come from. A value is an <em>override</em> if an administrator or an application set it, and no
@@ -47,6 +50,12 @@ public record SettingSources(boolean declared, Map<String, String> byAttribute) 
     public SettingSources with(Set<String> attributes, String source) {
         Map<String, String> changed = new HashMap<>(byAttribute);
         attributes.forEach(attribute -> changed.put(attribute, source));
+        // A declared exact quota would hide the quota in MB.
+        if (Stream.of(EndpointKind.values())
+                .anyMatch(kind -> attributes.contains(
+                        EndpointAttributes.MAX_SPOOL_USAGE.required(kind).name()))) {
+            changed.put(EndpointAttributes.MAX_SPOOL_BYTES.toString(), source);
+        }
         return new SettingSources(declared, changed);
     }
 

@@ -130,7 +130,11 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
     @Override
     public Optional<EndpointView> endpoint(EndpointKind kind, String name) {
         scope.access().requireConnect(scope.directory());
-        return Optional.ofNullable(scope.directory().resolve(kind, name)).map(EndpointConfig::view);
+        // An alias must not make a request to create or replace a queue change another.
+        EndpointConfig endpoint = scope.caller().client() == null
+                ? scope.directory().byName(kind, name)
+                : scope.directory().resolve(kind, name);
+        return Optional.ofNullable(endpoint).map(EndpointConfig::view);
     }
 
     @Override

@@ -198,7 +198,7 @@ public final class EndpointAttributes {
             new AttributeType.Text(4_000),
             "",
             "",
-            "Jakarta Messaging selector applied when messages are published. If empty, all " + "messages are kept."));
+            "Jakarta Messaging selector applied when messages are published. If empty, all messages are kept."));
 
     /** All endpoint attributes, in the order in which the management API writes them. */
     public static final List<EndpointAttribute<?>> ALL = List.copyOf(DECLARED);

@@ -3,15 +3,13 @@ package io.reprise.broker.ra.artemis;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.artemis.AddressSettings;
 import io.reprise.broker.model.spi.artemis.ConfigurationMapping;
 import io.reprise.broker.model.topic.TopicName;
-import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * What Artemis's security settings allow one user. As there, only the most specific pattern that matches an address applies. The VPN's
@@ -20,13 +18,6 @@ import java.util.stream.IntStream;
 public record Rights(Map<String, Set<Right>> byMatch) {
     /** For a user who is a client of the broker. */
     public static final Rights ALL = new Rights(Map.of("#", EnumSet.allOf(Right.class)));
-
-    private static final Comparator<String> MOST_SPECIFIC_FIRST = Comparator.<String, Boolean>comparing(
-                    match -> match.contains("#"))
-            .thenComparing(match -> match.contains("#") ? -match.length() : 0)
-            .thenComparing(match -> match.contains("*"))
-            .thenComparing(match -> -match.indexOf('*'))
-            .thenComparing(match -> -match.length());
 
     /** The attributes of a role that have a meaning here. */
     public enum Right {
@@ -78,30 +69,13 @@ public record Rights(Map<String, Set<Right>> byMatch) {
 
     /** Throws {@code ACCESS_DENIED} unless the user has the right on the address. */
     public void require(Right right, String address) {
-        List<String> words = List.of(address.split("\\.", -1));
-        boolean granted = byMatch.keySet().stream()
-                .filter(match -> matches(List.of(match.split("\\.", -1)), words))
-                .min(MOST_SPECIFIC_FIRST)
+        boolean granted = AddressSettings.matching(byMatch.keySet(), address).stream()
+                .findFirst()
                 .filter(match -> byMatch.getOrDefault(match, Set.of()).contains(right))
                 .isPresent();
         if (!granted) {
             throw denied(right, address);
         }
-    }
-
-    /** {@code *} matches one word, and {@code #} any number. */
-    private static boolean matches(List<String> pattern, List<String> words) {
-        if (pattern.isEmpty()) {
-            return words.isEmpty();
-        }
-        List<String> rest = pattern.subList(1, pattern.size());
-        if (pattern.get(0).equals("#")) {
-            return IntStream.rangeClosed(0, words.size())
-                    .anyMatch(skipped -> matches(rest, words.subList(skipped, words.size())));
-        }
-        return !words.isEmpty()
-                && (pattern.get(0).equals("*") || pattern.get(0).equals(words.get(0)))
-                && matches(rest, words.subList(1, words.size()));
     }
 
     private static BrokerException denied(Right right, String address) {

@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
 final class SettingAlarms {
     private static final int MAX_NAMES = 10;
     private static final String UNREADABLE = "configuration";
-    private static final String STOCK_EXPIRY_QUEUE = "ExpiryQueue";
 
     private final BrokerSpi broker;
     private final Alarms alarms;
@@ -83,12 +82,13 @@ final class SettingAlarms {
         return deviation.source().equals(AddressSettings.elementOf(AddressSettings.ROOT))
                 && switch (deviation.declaredValue()) {
                     case "", "#DEAD_MSG_QUEUE" -> true;
-                    case STOCK_EXPIRY_QUEUE ->
+                    case ConfigurationMapping.EXPIRY_QUEUE ->
                         endpoints
-                                        .endpoint(EndpointKind.QUEUE, STOCK_EXPIRY_QUEUE)
+                                        .endpoint(EndpointKind.QUEUE, ConfigurationMapping.EXPIRY_QUEUE)
                                         .isEmpty()
                                 || endpoints
-                                                .endpointStatistics(EndpointKind.QUEUE, STOCK_EXPIRY_QUEUE)
+                                                .endpointStatistics(
+                                                        EndpointKind.QUEUE, ConfigurationMapping.EXPIRY_QUEUE)
                                                 .bindCount()
                                         == 0;
                     default -> false;

@@ -1,9 +1,11 @@
 package io.reprise.broker.ra.artemis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -38,11 +40,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The way from a server's configuration to the real engine. */
 class DeclarationWatchTest {
     private static final String VPN = Broker.DEFAULT_VPN;
     private static final ObjectName COPY = ObjectName.of(ObjectKind.DIVERT, "copy");
+    private static final Caller EVE = Caller.client(VPN, new ClientIdentity("eve", ClientIdentity.IN_SERVER, false));
 
     private final Map<String, String> root =
             new HashMap<>(Map.of("dead-letter-address", "jms.queue.DLQ", "expiry-address", "jms.queue.ExpiryQueue"));
@@ -231,6 +236,74 @@ class DeclarationWatchTest {
 
         assertThat(administration().objects().find(COPY).orElseThrow().values().get(DivertAttributes.ENABLED))
                 .isFalse();
+    }
+
+    @Test
+    void deletedDivertReturnsWhileItIsDeclared() {
+        diverts.add(new Divert("copy", "jms.queue.orders", "jms.queue.audit", "", false, ""));
+        watch.runOnce(true);
+        administration().objects().delete(COPY, -1);
+
+        watch.runOnce(true);
+
+        assertThat(administration().objects().find(COPY)).isPresent();
+    }
+
+    @Test
+    void administratorsQuotaWinsOverALaterSizeLimit() {
+        watch.runOnce(true);
+        endpoints().changeEndpoint(EndpointKind.QUEUE, "orders", orders().with(Map.of("maxMsgSpoolUsage", 7)), -1);
+        root.put("address-full-policy", "FAIL");
+
+        configure("max-size-bytes", "1000");
+
+        assertThat(orders().maxSpoolBytes()).isEqualTo(7_000_000);
+        assertThat(alarms()).isEmpty();
+    }
+
+    /** A PUT of the queue DLQ must create that queue, not replace the settings of the dead message queue. */
+    @Test
+    void onlyClientsFindTheDeadMessageQueueUnderItsAlias() {
+        watch.runOnce(true);
+
+        assertThat(broker.broker().routing().endpoints(Caller.application(VPN)).endpoint(EndpointKind.QUEUE, "DLQ"))
+                .isPresent();
+        assertThat(endpoints().endpoint(EndpointKind.QUEUE, "DLQ")).isEmpty();
+    }
+
+    @Test
+    void aliasDoesNotBypassARuleForTheDeadMessageQueue() {
+        watch.runOnce(true);
+        ObjectKind exception = ObjectKind.PUBLISH_TOPIC_EXCEPTION;
+        administration()
+                .objects()
+                .create(
+                        new ObjectName(exception, "default", "#P2P/QUE/#DEAD_MSG_QUEUE"),
+                        exception.attributes().defaults());
+        WorkUnit send =
+                WorkUnit.publishing(Message.to(TopicName.queueTopic("DLQ")).build());
+
+        assertThatThrownBy(
+                        () -> broker.broker().routing().open(EVE).commit(send).orThrow())
+                .hasMessageContaining("ACL profile");
+    }
+
+    /** Both collect the messages of destinations that the user may not read. */
+    @ParameterizedTest
+    @ValueSource(strings = {"DLQ", "ExpiryQueue"})
+    void stockQueuesAreOpenOnlyToTheServersApplications(String queue) {
+        watch.runOnce(true);
+
+        assertThat(broker.broker()
+                        .redelivery()
+                        .browse(Caller.application(VPN), EndpointKind.QUEUE, queue, "")
+                        .next())
+                .isNull();
+        assertThatThrownBy(() -> broker.broker()
+                        .redelivery()
+                        .browse(EVE, EndpointKind.QUEUE, queue, "")
+                        .next())
+                .hasMessageContaining("no-access");
     }
 
     @Test

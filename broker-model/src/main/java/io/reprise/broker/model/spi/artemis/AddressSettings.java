@@ -1,5 +1,6 @@
 package io.reprise.broker.model.spi.artemis;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -66,10 +67,7 @@ public final class AddressSettings {
 
     /** Returns a function from an attribute's name to its value for the address. */
     Function<String, Value> of(String address) {
-        List<String> matches = byMatch.keySet().stream()
-                .filter(match -> matches(match, address))
-                .sorted(Comparator.comparing(AddressSettings::rank).thenComparing(Comparator.naturalOrder()))
-                .toList();
+        List<String> matches = matching(byMatch.keySet(), address);
         return attribute -> {
             String fallback = Objects.requireNonNull(DEFAULTS.get(attribute), attribute);
             for (String match : matches) {
@@ -83,8 +81,16 @@ public final class AddressSettings {
         };
     }
 
+    /** Returns the matches that apply to an address, the most specific first. Security settings follow the same rules. */
+    public static List<String> matching(Collection<String> all, String address) {
+        return all.stream()
+                .filter(match -> matches(match, address))
+                .sorted(Comparator.comparing(AddressSettings::rank).thenComparing(Comparator.naturalOrder()))
+                .toList();
+    }
+
     /** In a match, {@code *} stands for one word and {@code #} for any number of words. Dots separate words. */
-    public static boolean matches(String match, String address) {
+    static boolean matches(String match, String address) {
         if (match.equals(ROOT)) {
             return true;
         }
@@ -92,7 +98,7 @@ public final class AddressSettings {
                 .matcher(match)
                 .results()
                 .map(token -> switch (token.group()) {
-                    case "#", ".#" -> "(?:\\.[^.]++)*";
+                    case "#", ".#" -> "(?s:\\..+)?";
                     case "*" -> "[^.]+";
                     default -> Pattern.quote(token.group());
                 })

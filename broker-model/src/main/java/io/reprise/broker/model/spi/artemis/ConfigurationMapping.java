@@ -18,6 +18,7 @@ import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.DeclaredEndpoint;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +42,9 @@ public final class ConfigurationMapping {
     /** The dead letter queue of a stock WildFly configuration, which stands for {@code #DEAD_MSG_QUEUE}. */
     public static final String DEAD_LETTER_QUEUE = "DLQ";
 
+    /** The expiry queue of a stock WildFly configuration. */
+    public static final String EXPIRY_QUEUE = "ExpiryQueue";
+
     private static final String DEAD = EndpointName.DEAD_MESSAGE_QUEUE.text();
 
     private final UnaryOperator<String> topicOfAddress;
@@ -57,6 +61,30 @@ public final class ConfigurationMapping {
     public ConfigurationMapping(List<ArtemisConfiguration> servers, UnaryOperator<String> topicOfAddress) {
         this.topicOfAddress = topicOfAddress;
         servers.forEach(this::map);
+        reportSharedAddresses(servers);
+    }
+
+    private void reportSharedAddresses(List<ArtemisConfiguration> servers) {
+        Set<String> seen = new HashSet<>();
+        servers.stream()
+                .flatMap(server -> Stream.concat(
+                                server.queues().stream()
+                                        .map(JmsQueue::name)
+                                        .filter(name -> !name.equals(DEAD_LETTER_QUEUE) && !name.equals(EXPIRY_QUEUE))
+                                        .map(QUEUE_PREFIX::concat),
+                                server.topics().stream().map(TOPIC_PREFIX::concat))
+                        .distinct())
+                .forEach(address -> {
+                    if (!seen.add(address)) {
+                        report(
+                                address,
+                                new Finding(
+                                        "address " + address,
+                                        "",
+                                        "Several Artemis servers declare it, and their messages share one destination in Reprise.",
+                                        "Give the destinations different names."));
+                    }
+                });
     }
 
     public Declarations declarations(String revision) {
@@ -135,6 +163,15 @@ public final class ConfigurationMapping {
 
     private void mapTopic(String name, AddressSettings settings) {
         String address = TOPIC_PREFIX + name;
+        if (hasWildcard(address)) {
+            report(
+                    address,
+                    new Finding(
+                            "jms-topic " + name,
+                            "name",
+                            "Artemis's wildcards match nothing, so its subscribers miss the other topics' messages.",
+                            "Use topics with / between levels, and the wildcards * and >."));
+        }
         topics.computeIfAbsent(
                 topicOfAddress.apply(address),
                 none -> new EndpointMapping(
@@ -198,12 +235,15 @@ public final class ConfigurationMapping {
         }
     }
 
+    private static boolean hasWildcard(String address) {
+        return address.contains("#") || address.contains("*");
+    }
+
     private String topicOf(String address) {
-        boolean wildcard = address.contains("#") || address.contains("*");
         Optional<String> topic = address.startsWith(TOPIC_PREFIX)
                 ? Optional.of(topicOfAddress.apply(address))
                 : queueOf(address).map(queue -> TopicName.queueTopic(queue).text());
-        return topic.filter(any -> !wildcard)
+        return topic.filter(any -> !hasWildcard(address))
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.INVALID_PARAMETER, "'" + address + "' is not the address of one queue or topic"));
     }

@@ -7,6 +7,7 @@ import static io.reprise.broker.model.endpoint.EndpointAttributes.LAST_VALUE_KEY
 import static io.reprise.broker.model.endpoint.EndpointAttributes.MAX_REDELIVERY;
 import static io.reprise.broker.model.endpoint.EndpointAttributes.MAX_SPOOL_BYTES;
 import static io.reprise.broker.model.endpoint.EndpointAttributes.OWNER;
+import static io.reprise.broker.model.endpoint.EndpointAttributes.PERMISSION;
 import static io.reprise.broker.model.endpoint.EndpointAttributes.REDELIVERY_DELAY_ENABLED;
 import static io.reprise.broker.model.endpoint.EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL;
 import static io.reprise.broker.model.endpoint.EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL;
@@ -19,6 +20,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointAttribute;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.settings.AttributeType;
@@ -60,6 +62,10 @@ final class EndpointMapping {
     /** Maps the attributes of the {@code jms-queue} itself. */
     EndpointMapping with(ArtemisConfiguration.JmsQueue queue) {
         String element = "jms-queue " + queue.name();
+        if (queue.name().equals(ConfigurationMapping.EXPIRY_QUEUE)) {
+            // Like #DEAD_MSG_QUEUE, it collects messages from destinations that a user may not read.
+            settings = settings.with(PERMISSION, Permission.NO_ACCESS);
+        }
         if (!queue.durable()) {
             findings.accept(new Finding(
                     element,

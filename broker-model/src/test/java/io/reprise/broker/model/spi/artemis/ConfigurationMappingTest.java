@@ -55,6 +55,8 @@ class ConfigurationMappingTest {
         "a#, a.b, true",
         "a#, ab, false",
         "a.b*, a.bc, true",
+        "a.#, a..b, true",
+        "#.b, a.b, false",
         "a+, aa, false"
     })
     void wildcardsMatchWords(String match, String address, boolean expected) {
