@@ -85,16 +85,11 @@ record ApplicationChecks(Set<String> adapters, Destinations destinations, Securi
                     new Finding(bean, "", "It stays on its remote Artemis.", "Nothing, unless that broker moves too."));
             return;
         }
-        String user = properties.getOrDefault("user", "");
-        if (!user.isEmpty() && !security.isClient(user)) {
-            report.problem(
-                    file,
-                    new Finding(
-                            bean,
-                            "user=" + user,
-                            "The bean receives nothing, because Reprise checks the user inside the server too.",
-                            "Give the user the role reprise-client, or remove the user and password."));
-        }
+        user(
+                file,
+                bean,
+                properties.getOrDefault("user", properties.getOrDefault("userName", "")),
+                "The bean receives nothing");
         if (properties.getOrDefault("connectionParameters", "").contains("host=")) {
             report.problem(
                     file,
@@ -133,6 +128,19 @@ record ApplicationChecks(Set<String> adapters, Destinations destinations, Securi
                                 property,
                                 "Artemis ignores the property, but Reprise applies it.",
                                 "Remove it if only the address-setting is meant to apply.")));
+    }
+
+    /** Checks the user that a part of an application logs in as; empty for none. */
+    void user(String file, String element, String user, String consequence) {
+        if (!user.isEmpty() && !security.isClient(user)) {
+            report.problem(
+                    file,
+                    new Finding(
+                            element,
+                            "user=" + user,
+                            consequence + ", because Reprise checks the user inside the server too.",
+                            "Give the user the role reprise-client, or remove the user and password."));
+        }
     }
 
     void artemisClassUsedBy(String file) {

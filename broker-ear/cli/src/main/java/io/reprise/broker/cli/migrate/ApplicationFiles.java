@@ -1,5 +1,6 @@
 package io.reprise.broker.cli.migrate;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -63,10 +64,21 @@ record ApplicationFiles(Consumer<Entry> visitor) {
         }
     }
 
+    /** A {@link ZipInputStream} takes anything else for an empty archive. */
+    private static InputStream requireArchive(String location, InputStream in) throws IOException {
+        InputStream buffered = new BufferedInputStream(in);
+        buffered.mark(2);
+        if (buffered.read() != 'P' || buffered.read() != 'K') {
+            throw new UnreadableInputException(location, "it is not an archive");
+        }
+        buffered.reset();
+        return buffered;
+    }
+
     private void visit(String location, InputStream in, int depth) throws IOException {
         if (ARCHIVE.matcher(location).matches() && depth < MAX_DEPTH) {
             // Not closed, because that would close the enclosing archive.
-            ZipInputStream nested = new ZipInputStream(in);
+            ZipInputStream nested = new ZipInputStream(requireArchive(location, in));
             for (ZipEntry entry = nested.getNextEntry(); entry != null; entry = nested.getNextEntry()) {
                 visit(location + "!/" + entry.getName(), nested, depth + 1);
             }

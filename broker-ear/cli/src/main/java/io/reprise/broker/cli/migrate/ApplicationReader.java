@@ -93,7 +93,7 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
     /** Only the properties that a check reads are resolved, so that nobody has to pass a password to this command. */
     private static boolean isRead(String property) {
         return property.matches(
-                "(?i)server|selector|durable|user|destination|connect.*|discoveryAddress|jgroups.*|useDLQ|dLQ.*");
+                "(?i)server|selector|durable|user(Name)?|destination|connect.*|discoveryAddress|jgroups.*|useDLQ|dLQ.*");
     }
 
     private void readClass(ApplicationFiles.Entry entry) {
@@ -125,6 +125,13 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
                         text(file, destination, "destinationName")));
         annotations(type, "jms.JMSConnectionFactoryDefinition")
                 .forEach(factory -> checks.factory(definition(file, factory)));
+        type.annotations().stream()
+                .filter(annotation -> annotation.name().toString().endsWith("jms.JMSPasswordCredential"))
+                .forEach(credential -> checks.user(
+                        file,
+                        "JMSContext of " + type.simpleName(),
+                        text(file, credential, "userName"),
+                        "The context cannot connect"));
         annotations(type, "ejb.MessageDriven").forEach(bean -> {
             String adapter = annotations(type, "ejb3.annotation.ResourceAdapter")
                     .map(named -> text(file, named, "value"))

@@ -2,26 +2,23 @@ package io.reprise.broker.cli.migrate;
 
 import io.reprise.broker.model.spi.artemis.Finding;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Checks the ways by which clients reach Artemis: connection factories, acceptors, bridges and clusters. */
 record ConnectionChecks(ServerFile configuration, Report report) {
-    /** The factories that set-up takes over, each with the JNDI names that it needs. */
-    private static final Map<String, List<String>> STOCK_FACTORIES = Map.of(
-            "activemq-ra", List.of("java:/JmsXA", "java:jboss/DefaultJMSConnectionFactory"),
-            "InVmConnectionFactory", List.of("java:/ConnectionFactory"));
-
     private static final Set<String> STOCK_CONNECTORS = Set.of("http-connector", "http-connector-throughput");
-    private static final Set<String> STOCK_ACCEPTORS = Set.of("http-acceptor", "http-acceptor-throughput");
-    private static final List<String> FACTORY_SETTINGS =
-            List.of("client-id", "group-id", "deserialization-allow-list", "deserialization-block-list");
+    private static final List<String> FACTORY_SETTINGS = List.of(
+            "client-id",
+            "group-id",
+            "deserialization-allow-list",
+            "deserialization-block-list",
+            "deserialization-white-list",
+            "deserialization-black-list");
 
     void run() {
-        if (!isSetUp()) {
-            checkDefaults();
+        if (!configuration.isSetUp()) {
+            new SetupChecks(configuration, report).run();
             configuration.servers().forEach(this::checkFactories);
         }
         configuration.servers().forEach(this::checkNetwork);
@@ -49,58 +46,14 @@ record ConnectionChecks(ServerFile configuration, Report report) {
     private static boolean isInVm(Xml server, Xml factory) {
         return server.all("in-vm-connector").stream()
                 .map(Xml::name)
-                .anyMatch(words(factory, "connectors").get(0)::equals);
-    }
-
-    private boolean isSetUp() {
-        return configuration.root().all("system-properties", "property").stream()
-                .anyMatch(property -> property.raw("name").equals("reprise.mode"));
-    }
-
-    private void checkDefaults() {
-        ServerFile.subsystem(configuration.root(), "ee").stream()
-                .flatMap(ee -> ee.all("default-bindings").stream())
-                .filter(bindings ->
-                        !bindings.get("jms-connection-factory").equals("java:jboss/DefaultJMSConnectionFactory"))
-                .forEach(bindings -> refusal(
-                        bindings,
-                        "default-bindings",
-                        "jms-connection-factory",
-                        "Set it to java:jboss/DefaultJMSConnectionFactory."));
-        ServerFile.subsystem(configuration.root(), "ejb3").stream()
-                .flatMap(ejb -> ejb.all("mdb", "resource-adapter-ref").stream())
-                .filter(adapter -> !adapter.get("resource-adapter-name").equals("activemq-ra.rar"))
-                .forEach(adapter -> refusal(
-                        adapter,
-                        "resource-adapter-ref",
-                        "resource-adapter-name",
-                        "Set it to activemq-ra.rar, and let beans name other adapters."));
-        STOCK_FACTORIES.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(stock -> {
-            boolean intact = configuration.servers().stream()
-                    .filter(server -> server.name().equals("default"))
-                    .flatMap(ConnectionChecks::factories)
-                    .filter(factory -> factory.name().equals(stock.getKey())
-                            && !factory.raw("entries").contains("${"))
-                    .anyMatch(factory -> words(factory, "entries").containsAll(stock.getValue()));
-            if (!intact) {
-                refusal(
-                        configuration.root(),
-                        "connection factory " + stock.getKey(),
-                        "entries",
-                        "Give it the entries " + String.join(" and ", stock.getValue()) + ", without expressions.");
-            }
-        });
-    }
-
-    private void refusal(Xml place, String element, String setting, String fix) {
-        report.problem(place.file(), new Finding(element, setting, "The set-up script refuses replace mode.", fix));
+                .anyMatch(factory.words("connectors").get(0)::equals);
     }
 
     private void checkFactories(Xml server) {
-        factories(server).forEach(factory -> {
+        ServerFile.factories(server).forEach(factory -> {
             if (isInVm(server, factory)) {
                 checkInVmFactory(server, factory);
-            } else if (isExported(factory) && !STOCK_CONNECTORS.containsAll(words(factory, "connectors"))) {
+            } else if (isExported(factory) && !STOCK_CONNECTORS.containsAll(factory.words("connectors"))) {
                 report.problem(
                         factory.file(),
                         new Finding(
@@ -113,7 +66,7 @@ record ConnectionChecks(ServerFile configuration, Report report) {
     }
 
     private void checkInVmFactory(Xml server, Xml factory) {
-        boolean stock = STOCK_FACTORIES.containsKey(factory.name());
+        boolean stock = SetupChecks.STOCK_FACTORIES.containsKey(factory.name());
         String stays = "The factory stays on Artemis, and beans on Reprise do not get what it sends.";
         FACTORY_SETTINGS.stream()
                 .filter(factory::has)
@@ -145,7 +98,7 @@ record ConnectionChecks(ServerFile configuration, Report report) {
         for (Xml child : server.children()) {
             boolean otherAcceptor = child.tag().equals("remote-acceptor")
                     || child.tag().equals("acceptor")
-                    || child.tag().equals("http-acceptor") && !STOCK_ACCEPTORS.contains(child.name());
+                    || child.tag().equals("http-acceptor") && !hasStockAcceptors(server);
             if (otherAcceptor) {
                 report.problem(
                         child.file(),
@@ -153,7 +106,23 @@ record ConnectionChecks(ServerFile configuration, Report report) {
                                 elementOf(child),
                                 "",
                                 "Its clients stay on Artemis.",
-                                "Point them at the HTTP port or at one of Reprise's listeners, and remove it."));
+                                "Leave only WildFly's two stock http-acceptors, unchanged, and point clients at those or at Reprise's listeners."));
+            } else if (child.tag().equals("queue") && hasOwnAddress(child)) {
+                report.problem(
+                        child.file(),
+                        new Finding(
+                                elementOf(child),
+                                "",
+                                "The core queue does not exist in Reprise.",
+                                "Replace it with a jms-queue."));
+            } else if (child.tag().equals("legacy-connection-factory")) {
+                report.problem(
+                        child.file(),
+                        new Finding(
+                                elementOf(child),
+                                "",
+                                "Reprise does not serve HornetQ clients.",
+                                "Update the clients to Artemis 2.7 or later, and remove it."));
             } else if (child.tag().matches("cluster-connection|(replication|shared-store)-.*")) {
                 report.problem(
                         child.file(),
@@ -166,16 +135,35 @@ record ConnectionChecks(ServerFile configuration, Report report) {
         }
     }
 
+    /** Set-up replaces the HTTP acceptors only if they are WildFly's own. Otherwise Artemis keeps all of them. */
+    private static boolean hasStockAcceptors(Xml server) {
+        List<Xml> acceptors = server.all("http-acceptor");
+        return server.name().equals("default")
+                && acceptors.size() == 2
+                && acceptors.stream().allMatch(ConnectionChecks::isStockAcceptor);
+    }
+
+    private static boolean isStockAcceptor(Xml acceptor) {
+        List<String> params = acceptor.all("param").stream()
+                .map(param -> param.name() + "=" + param.raw("value"))
+                .toList();
+        return acceptor.raw("http-listener").equals("default")
+                && switch (acceptor.name()) {
+                    case "http-acceptor" -> params.isEmpty() && acceptor.flag("upgrade-legacy", true);
+                    case "http-acceptor-throughput" ->
+                        params.containsAll(List.of("batch-delay=50", "direct-deliver=false"));
+                    default -> false;
+                };
+    }
+
+    /** The mapping reports the other core queues, which share the address of a queue or topic. */
+    private static boolean hasOwnAddress(Xml queue) {
+        String address = queue.get("address");
+        return address.equals(queue.name()) || !address.matches("jms\\.(queue|topic)\\..*");
+    }
+
     private static boolean isExported(Xml factory) {
         return factory.raw("entries").contains("jboss/exported/");
-    }
-
-    private static Stream<Xml> factories(Xml server) {
-        return Stream.of("connection-factory", "pooled-connection-factory").flatMap(tag -> server.all(tag).stream());
-    }
-
-    private static List<String> words(Xml element, String attribute) {
-        return List.of(element.get(attribute).split("\\s+", -1));
     }
 
     private static String elementOf(Xml element) {

@@ -19,14 +19,20 @@ final class Expressions {
     private final Function<String, Optional<String>> environment;
     private final Map<String, String> declared = new HashMap<>();
 
-    /** @param given the properties from the command line, which take precedence over the configuration's */
+    /** @param given the properties from the command line */
     Expressions(Map<String, String> given, Function<String, Optional<String>> environment) {
         this.given = given;
         this.environment = environment;
     }
 
+    /** As in WildFly, the configuration's property replaces that of the command line, and its value can refer to that one. */
     void declare(String name, String value) {
-        declared.put(name, value);
+        try {
+            declared.put(name, resolve("", value));
+        } catch (UnreadableInputException unresolved) {
+            // This is an error only if a check uses the property.
+            declared.put(name, value);
+        }
     }
 
     /** Throws if an expression has no value, because a guess could hide a problem. */
@@ -58,7 +64,7 @@ final class Expressions {
 
     /** WildFly also looks for a property in the environment, in upper case and with underscores. */
     private Optional<String> lookUp(String name) {
-        return Optional.ofNullable(given.getOrDefault(name, declared.get(name)))
+        return Optional.ofNullable(declared.getOrDefault(name, given.get(name)))
                 .or(() -> environment.apply(
                         name.startsWith("env.")
                                 ? name.substring("env.".length())

@@ -63,6 +63,15 @@ record SecurityChecks(Map<String, Set<String>> rolesByUser, Report report) {
                 }
             }
         }
+        if (!rolesByUser.isEmpty()) {
+            report.note(
+                    server.file(),
+                    new Finding(
+                            "queues DLQ and ExpiryQueue",
+                            "",
+                            "Only administrators and the applications in the server can read them.",
+                            "If other users consume from one, set its permission to consume."));
+        }
         if (!remoteOnly.isEmpty() || server.all("security-setting", "role").size() > 1) {
             report.note(
                     server.file(),

@@ -40,6 +40,15 @@ record ServerFile(Xml root, Xml messaging) {
         return messaging.all("server");
     }
 
+    static Stream<Xml> factories(Xml server) {
+        return Stream.of("connection-factory", "pooled-connection-factory").flatMap(tag -> server.all(tag).stream());
+    }
+
+    boolean isSetUp() {
+        return root.all("system-properties", "property").stream()
+                .anyMatch(property -> property.raw("name").equals("reprise.mode"));
+    }
+
     void addDestinationsTo(Destinations destinations) {
         for (Xml server : servers()) {
             server.all("jms-queue")

@@ -87,6 +87,10 @@ record Xml(String file, Element element, Expressions expressions) {
         return expressions.resolve(file, raw(attribute)).strip();
     }
 
+    List<String> words(String attribute) {
+        return List.of(get(attribute).split("\\s+", -1));
+    }
+
     String name() {
         String name = get("name");
         if (name.isEmpty()) {
