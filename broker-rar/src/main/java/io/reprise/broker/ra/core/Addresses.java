@@ -151,8 +151,17 @@ final class Addresses {
         }
     }
 
+    /** Returns null if the client may not see them. One that may only send to a queue asks about it too. */
+    @Nullable
     EndpointStatistics statistics(EndpointKind kind, String name) {
-        return endpoints().endpointStatistics(kind, name);
+        try {
+            return endpoints().endpointStatistics(kind, name);
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.ACCESS_DENIED) {
+                throw e;
+            }
+            return null;
+        }
     }
 
     Browse browse(String queueName, String selector) {
@@ -232,6 +241,11 @@ final class Addresses {
         rights.require(Right.CREATE_NON_DURABLE_QUEUE, address);
         if (queue) {
             context.requireEndpointAllowance(names.client());
+        } else if (temporaryDeletions.size() >= context.settings().maxEndpointsPerUser()) {
+            // A temporary topic has no endpoint, so the user's allowance does not count it.
+            throw new BrokerException(
+                    ErrorCode.SUBSCRIPTION_LIMIT,
+                    "A connection may have " + context.settings().maxEndpointsPerUser() + " temporary destinations");
         }
         TemporaryEndpoint endpoint = context.broker()
                 .routing()

@@ -39,8 +39,9 @@ final class BrowsingConsumer extends CoreConsumer {
         });
     }
 
-    /** Returns whether it has reached the end. */
+    /** Fills the present room only, because the connection's other calls wait meanwhile. Returns whether it has reached the end. */
     private boolean read() {
+        long leftBytes = roomBytes();
         do {
             StoredMessage message = browse.next();
             if (message == null) {
@@ -48,13 +49,16 @@ final class BrowsingConsumer extends CoreConsumer {
             }
             Transfer transfer = encode(message);
             wire.execute(() -> send(transfer));
-        } while (hasRoom());
+            leftBytes -= transfer.sizeBytes();
+        } while (leftBytes > 0 && hasRoom());
         return false;
     }
 
     private void fetched(boolean ended, long asked) {
         fetching = false;
         atEnd = ended;
+        // The client may drop what it got as expired, and then still waits.
+        question = ended ? question : Math.max(question, asked);
         searched(ended ? asked : NONE);
     }
 }

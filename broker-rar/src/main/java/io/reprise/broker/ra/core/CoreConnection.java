@@ -120,6 +120,10 @@ final class CoreConnection {
         }
     }
 
+    boolean hasSession(long channelId) {
+        return sessions.containsKey(channelId);
+    }
+
     boolean isLastSession() {
         return sessions.size() == 1;
     }

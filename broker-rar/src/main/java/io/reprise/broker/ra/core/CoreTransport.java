@@ -19,11 +19,13 @@ import org.apache.activemq.artemis.api.core.ActiveMQExceptionType;
 import org.apache.activemq.artemis.api.core.Pair;
 import org.apache.activemq.artemis.api.core.TransportConfiguration;
 import org.apache.activemq.artemis.core.protocol.core.Packet;
+import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CheckFailoverMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CheckFailoverReplyMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.ClusterTopologyChangeMessage_V2;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.ClusterTopologyChangeMessage_V4;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateSessionMessage;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.NullResponseMessage_V2;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.Ping;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.ReattachSessionMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.ReattachSessionResponseMessage;
@@ -70,6 +72,11 @@ final class CoreTransport extends ChannelInboundHandlerAdapter implements WireHa
             reply(packet, new ReattachSessionResponseMessage(-1, false));
         } else if (packet instanceof CreateSessionMessage request) {
             onCreateSession(request);
+        } else if (packet.getType() == PacketImpl.SESS_CLOSE
+                && (connection == null || !connection.hasSession(packet.getChannelID()))) {
+            // A client does not recreate a session that it closes during a reconnection, but still waits for the
+            // answer.
+            reply(packet, new NullResponseMessage_V2(packet.getCorrelationID()));
         } else if (connection != null) {
             connection.onPacket(packet);
         } else {

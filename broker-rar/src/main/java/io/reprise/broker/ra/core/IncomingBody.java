@@ -52,7 +52,13 @@ final class IncomingBody {
         } catch (BrokerException e) {
             fail(e);
         }
-        return upload == null ? collected.size() : upload.bufferedBytes();
+        return heldBytes();
+    }
+
+    /** Does not block. */
+    int heldBytes() {
+        return headers.getHeadersAndPropertiesEncodeSize()
+                + (upload == null ? collected.size() : upload.bufferedBytes());
     }
 
     private OutputStream open() {

@@ -21,7 +21,7 @@ final class PacketReader extends ByteToMessageDecoder {
 
     private static final int MIN_FRAME_BYTES = PacketImpl.PACKET_HEADERS_SIZE;
 
-    /** Room for a packet's own fields, and for one chunk of a large message if the limit is small. */
+    /** Room for a packet's own fields, and for one chunk if the limit is small. A session keeps such fields outside the budget. */
     private static final int OVERHEAD_BYTES = 128 * 1024;
 
     private final WireConnection wire;
@@ -63,8 +63,15 @@ final class PacketReader extends ByteToMessageDecoder {
             }
         }
         long size = in.getUnsignedInt(in.readerIndex()) + Integer.BYTES;
-        long limit = (long) wire.context().settings().maxMessageBytes() + OVERHEAD_BYTES;
-        if (size < MIN_FRAME_BYTES || size > limit) {
+        byte type = in.getByte(in.readerIndex() + Integer.BYTES);
+        boolean message = type == PacketImpl.SESS_SEND
+                || type == PacketImpl.SESS_SEND_LARGE
+                || type == PacketImpl.SESS_SEND_CONTINUATION;
+        long limit =
+                (long) OVERHEAD_BYTES + (message ? wire.context().settings().maxMessageBytes() : 0);
+        if (message && size > limit) {
+            wire.disconnect(CloseReason.LIMIT_EXCEEDED, "A message of " + size + " bytes; allowed: " + limit);
+        } else if (size < MIN_FRAME_BYTES || size > limit) {
             wire.disconnect(
                     CloseReason.PROTOCOL_ERROR,
                     "Not the core protocol, or a packet of " + size + " bytes; allowed: " + MIN_FRAME_BYTES + " to "

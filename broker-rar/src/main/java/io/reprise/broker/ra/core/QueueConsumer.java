@@ -26,8 +26,11 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     /** Turns the window into the engine's credit, which counts messages. The rest is revoked when the window is full. */
     private static final int TYPICAL_MESSAGE_BYTES = 1024;
 
-    /** The tokens by delivery id, oldest first. */
-    private final Map<Long, Long> open = new LinkedHashMap<>();
+    /** The engine limits the open deliveries from an endpoint, but not those of a live subscription. */
+    private static final int MAX_OPEN_LIVE = 10_000;
+
+    /** By delivery id, oldest first. */
+    private final Map<Long, Sent> open = new LinkedHashMap<>();
 
     private final List<Runnable> afterDrain = new ArrayList<>(0);
     private volatile @Nullable NetworkReceiver receiver;
@@ -39,6 +42,10 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     private boolean hurried;
     private boolean draining;
     private boolean ended;
+    private boolean live;
+    private boolean lastFailureUncounted;
+
+    private record Sent(long token, int priority) {}
 
     QueueConsumer(CoreSession session, long id, SessionQueues.Bound<ConsumerFlow> bound) {
         super(session, id, bound.encoder());
@@ -143,7 +150,11 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     void sending(long deliveryId, Transfer transfer) {
         streamedId = transfer.isStreamed() ? deliveryId : NONE;
         if (!session.options.isPreAcknowledge()) {
-            open.put(deliveryId, transfer.token);
+            open.put(deliveryId, new Sent(transfer.token, transfer.priority()));
+        }
+        live = transfer.token == Delivery.NO_TOKEN;
+        if (live && open.size() > MAX_OPEN_LIVE) {
+            open.remove(oldestOpen());
         }
     }
 
@@ -181,16 +192,16 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
         return hurried;
     }
 
-    /** Acknowledges a delivery, alone or with all before it. Returns false if the delivery is not open. */
+    /** Acknowledges a delivery, alone or with all before it. Returns false if the message has gone back to its endpoint. */
     boolean acknowledge(long deliveryId, boolean alone, @Nullable Transaction transaction) {
         if (!open.containsKey(deliveryId)) {
-            return false;
+            return live;
         }
         List<Long> ids = alone
                 ? List.of(deliveryId)
                 : open.keySet().stream().takeWhile(id -> id <= deliveryId).toList();
         for (long acknowledged : ids) {
-            long token = Objects.requireNonNull(open.remove(acknowledged));
+            long token = Objects.requireNonNull(open.remove(acknowledged)).token();
             if (transaction == null && acknowledged == streamedId) {
                 afterStream.add(() -> accept(token));
             } else if (transaction == null) {
@@ -214,9 +225,9 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
 
     /** The engine decides by its own clock. Until then this consumer does not get the message again. */
     void expire(long deliveryId) {
-        Long token = open.remove(deliveryId);
-        if (token != null) {
-            receiver().apply(token, DeliveryAction.WITHHOLD);
+        Sent sent = open.remove(deliveryId);
+        if (sent != null) {
+            receiver().apply(sent.token(), DeliveryAction.WITHHOLD);
         }
     }
 
@@ -240,17 +251,29 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     /** Returns all unacknowledged messages to their endpoint. Only the given delivery counts as an attempt. */
     void returnOpen(long failedId) {
         endStream();
-        open.forEach((deliveryId, token) -> {
-            if (deliveryId == failedId) {
-                session.connection.order.track(receiver().settle(token, Outcome.FAIL));
+        boolean counted = open.containsKey(failedId) && isFailureCounted(failedId);
+        open.forEach((deliveryId, sent) -> {
+            if (counted && deliveryId == failedId) {
+                session.connection.order.track(receiver().settle(sent.token(), Outcome.FAIL));
             } else {
-                receiver().settle(token, Outcome.RELEASE);
+                receiver().settle(sent.token(), Outcome.RELEASE);
             }
         });
         open.clear();
         dropQueue().stream()
                 .filter(transfer -> !transfer.isStarted() || session.options.isPreAcknowledge())
                 .forEach(transfer -> receiver().settle(transfer.token, Outcome.RELEASE));
+    }
+
+    /**
+     * The client's buffer is sorted by priority, so a later message may have been the one that failed. Nothing is counted then, and the
+     * endpoint redelivers in the client's order. One that ignores priorities does not, so the next failure counts in any case.
+     */
+    private boolean isFailureCounted(long oldestId) {
+        int priority = Objects.requireNonNull(open.get(oldestId)).priority();
+        lastFailureUncounted =
+                !lastFailureUncounted && open.values().stream().anyMatch(sent -> sent.priority() > priority);
+        return !lastFailureUncounted;
     }
 
     @Override

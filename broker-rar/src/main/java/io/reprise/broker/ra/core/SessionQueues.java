@@ -60,6 +60,9 @@ final class SessionQueues {
     /** The subscription whose consumer the session creates next. */
     private @Nullable Declared declared;
 
+    /** The existing subscription that the session named last. A queue may have the same name. */
+    private String lastSubscription = "";
+
     private record Declared(QueueConfiguration queue, ConsumerRequest request) {}
 
     /** A consumer's source, and the description from which the client recreates it after a reconnection. */
@@ -84,6 +87,7 @@ final class SessionQueues {
     /** An address that is not a queue is reported as one that the client may create, so that it can use it only as a topic. */
     Packet describe(SessionBindingQueryMessage request) {
         lastAddress = request.getAddress().toString();
+        lastSubscription = "";
         TopicName temporary = names.temporary(lastAddress);
         List<SimpleString> queues = List.of();
         if (temporary != null && !temporary.isQueueTopic()) {
@@ -97,34 +101,34 @@ final class SessionQueues {
                 !queues.isEmpty(), queues, false, topic, false, ONE_CONSUMER, null, null, null, null, null, null);
     }
 
+    /** A client asks about a queue just after its address. Any other name is more likely that of a subscription. */
     Packet describe(SessionQueueQueryMessage request) {
         String name = request.getQueueName().toString();
         Optional<String> queue = addresses.queue(name);
-        if (queue.isPresent()) {
-            return describeQueue(name, queue.get());
+        boolean asQueue = queue.isPresent() && name.equals(lastAddress);
+        EndpointView subscription =
+                asQueue ? null : addresses.subscription(name).orElse(null);
+        lastSubscription = subscription == null ? "" : name;
+        if (subscription != null) {
+            EndpointStatistics statistics = addresses.statistics(subscription.kind(), subscription.name());
+            // Another user's topic and selector are not disclosed. The engine refuses whatever the client tries next.
+            return description(
+                    statistics == null ? configuration(name, name) : configuration(name, subscription), statistics);
         }
-        return addresses
-                .subscription(name)
-                .map(view -> description(configuration(name, view), addresses.statistics(view.kind(), view.name())))
-                .orElseGet(SessionQueueQueryResponseMessage_V3::new);
-    }
-
-    /** A client that may only send to a queue asks about it too, and gets no statistics. */
-    private Packet describeQueue(String address, String queueName) {
-        try {
-            return description(configuration(address, queueName), addresses.statistics(EndpointKind.QUEUE, queueName));
-        } catch (BrokerException e) {
-            if (e.code() != ErrorCode.ACCESS_DENIED) {
-                throw e;
-            }
-            return description(configuration(address, queueName), null);
+        if (queue.isEmpty() || (!asQueue && name.startsWith(connection.clientName() + "."))) {
+            // If the client did mean the queue, it asks again with the prefix.
+            return new SessionQueueQueryResponseMessage_V3();
         }
+        return description(configuration(name, queue.get()), addresses.statistics(EndpointKind.QUEUE, queue.get()));
     }
 
     void create(CreateQueueMessage_V2 request) {
         String name = request.getQueueName().toString();
         String address = request.getAddress().toString();
-        if (!name.equals(address)) {
+        if (request.isDurable() && !request.isRequiresResponse()) {
+            // A reconnected client resumes its subscription. It is not recreated: another client may have changed it.
+            lastSubscription = name;
+        } else if (!name.equals(address)) {
             if (!request.isRequiresResponse() && address.startsWith(CoreNames.TEMPORARY_TOPIC_PREFIX)) {
                 // A reconnected client recreates its subscriptions, but not their temporary topics.
                 addresses.createTemporary(address, false);
@@ -195,7 +199,8 @@ final class SessionQueues {
         }
         String queue = addresses.requireQueue(address);
         return bound(
-                addresses.browse(queue, CoreSelectors.selector(request.getFilterString())),
+                addresses.browse(
+                        queue, names.messageIds().originalsIn(CoreSelectors.selector(request.getFilterString()))),
                 configuration(address, queue));
     }
 
@@ -210,12 +215,17 @@ final class SessionQueues {
         Declared subscription = declared;
         declared = null;
         if (subscription == null || !subscription.queue().getName().toString().equals(name)) {
-            Optional<String> queue = addresses.queue(name);
+            Optional<String> queue = name.equals(lastSubscription) ? Optional.empty() : addresses.queue(name);
+            lastSubscription = "";
             if (queue.isPresent()) {
                 DestinationOptions options = CoreNames.options(true, name);
                 return new Declared(
                         configuration(name, queue.get()),
-                        request(Kind.QUEUE, named(options, queue.get()), "", selector));
+                        request(
+                                Kind.QUEUE,
+                                named(options, queue.get()),
+                                "",
+                                names.messageIds().originalsIn(selector)));
             }
             EndpointView view = requireSubscription(name);
             DestinationOptions topic = isLastAddress(view) ? topic(lastAddress) : plain(topicOf(view));
@@ -296,7 +306,9 @@ final class SessionQueues {
                 .setMaxConsumers(-1);
     }
 
+    /** A subscription is described as auto-created, so that the client names it again after a reconnection. */
     private <T> Bound<T> bound(T source, QueueConfiguration queue) {
+        queue.setAutoCreated(queue.getRoutingType() == RoutingType.MULTICAST);
         CoreEncoder encoder =
                 new CoreEncoder(names, CoreNames.hasPrefix(queue.getAddress().toString()));
         return new Bound<>(source, encoder, description(queue, null));

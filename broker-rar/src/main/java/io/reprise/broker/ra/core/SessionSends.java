@@ -77,6 +77,7 @@ final class SessionSends {
         discardLarge();
         connection.wire.messageReceived();
         large = new IncomingBody(connection, (ICoreMessage) request.getLargeMessage());
+        chargeLarge(large.heldBytes());
     }
 
     void continueLarge(SessionSendContinuationMessage request) {

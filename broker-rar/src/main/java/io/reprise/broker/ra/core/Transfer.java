@@ -62,6 +62,10 @@ final class Transfer {
         return sizeBytes;
     }
 
+    int priority() {
+        return headers.getPriority();
+    }
+
     boolean isStreamed() {
         return stream != null;
     }

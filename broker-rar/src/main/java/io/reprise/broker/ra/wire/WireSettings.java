@@ -132,7 +132,7 @@ public final class WireSettings {
         return mebibytes == 0 ? Runtime.getRuntime().maxMemory() / 10 : mebibytes << 20;
     }
 
-    int maxEndpointsPerUser() {
+    public int maxEndpointsPerUser() {
         return number(WireKeys.MAX_ENDPOINTS);
     }
 

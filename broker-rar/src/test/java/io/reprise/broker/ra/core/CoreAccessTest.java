@@ -32,8 +32,13 @@ import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.activemq.artemis.api.core.ICoreMessage;
 import org.apache.activemq.artemis.api.core.client.ClientSession;
+import org.apache.activemq.artemis.core.client.impl.ClientSessionInternal;
+import org.apache.activemq.artemis.core.message.impl.CoreMessage;
+import org.apache.activemq.artemis.core.protocol.core.impl.ActiveMQSessionContext;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionSendLargeMessage;
 import org.apache.activemq.artemis.jms.client.ActiveMQQueue;
 import org.apache.activemq.artemis.jms.client.ActiveMQTopic;
 import org.junit.jupiter.api.Test;
@@ -138,6 +143,8 @@ final class CoreAccessTest extends CoreFixture {
 
         assertThatThrownBy(connection::createSession).hasMessageContaining("3 sessions");
         assertThatThrownBy(session::createTemporaryQueue).hasMessageContaining("maxEndpointsPerUser");
+        session.createTemporaryTopic();
+        assertThatThrownBy(session::createTemporaryTopic).hasMessageContaining("1 temporary destinations");
         session.createConsumer(orders);
         session.createConsumer(orders);
         assertThatThrownBy(() -> session.createConsumer(orders)).hasMessageContaining("3 consumers");
@@ -158,13 +165,33 @@ final class CoreAccessTest extends CoreFixture {
         assertThat(statistics("orders").spooledMsgCount()).isZero();
     }
 
-    /** Another protocol, an unknown type, a commit before the login, and a chunk and an Xid that announce 2 GB. */
+    @Test
+    void theHeadersOfAnUnfinishedLargeMessageCountAgainstTheBufferBudget() {
+        set("bufferSize", 1);
+        JMSContext context = context("&callTimeout=5000", JMSContext.AUTO_ACKNOWLEDGE);
+        CoreMessage headers = new CoreMessage(0, 16);
+        headers.putBytesProperty("padding", new byte[400_000]);
+
+        for (ClientSession session : Stream.generate(
+                        () -> coreSession(closedLater(context.createContext(JMSContext.AUTO_ACKNOWLEDGE))))
+                .limit(3)
+                .toList()) {
+            ((ActiveMQSessionContext) ((ClientSessionInternal) session).getSessionContext())
+                    .getSessionChannel()
+                    .send(new SessionSendLargeMessage(headers));
+        }
+
+        awaitClosed(CloseReason.LIMIT_EXCEEDED);
+    }
+
+    /** Another protocol, an unknown type, a commit before the login, a query of 1 MiB, and a chunk and an Xid that announce 2 GB. */
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "414d515003010000",
                 "000000097f0000000000000001",
                 "000000092b000000000000000a",
+                "0010000031000000000000000a",
                 "0000000d49000000000000000a7ffffff0",
                 "0000001133000000000000000a000000017ffffff0"
             })

@@ -31,7 +31,6 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -43,7 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CoreDeliveryTest extends CoreFixture {
     private static final int PRE_ACKNOWLEDGE = 100;
     private static final int INDIVIDUAL_ACKNOWLEDGE = 101;
-    private static final String RECONNECT = "&reconnectAttempts=-1&retryInterval=20";
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, PRE_ACKNOWLEDGE, INDIVIDUAL_ACKNOWLEDGE})
@@ -253,20 +251,6 @@ final class CoreDeliveryTest extends CoreFixture {
         assertThat(text(consumer)).isEqualTo("a");
         context.commit();
         assertThat(statistics("orders").spooledMsgCount()).isZero();
-    }
-
-    /** The server is suspended at first, so the client must also retry its login. */
-    private void reconnect(JMSContext context) throws InterruptedException {
-        CountDownLatch done = new CountDownLatch(1);
-        coreSession(context).addFailoverListener(event -> {
-            if (event.name().equals("FAILOVER_COMPLETED")) {
-                done.countDown();
-            }
-        });
-        suspended.set(true);
-        awaitClosed(CloseReason.UNAVAILABLE);
-        suspended.set(false);
-        done.await();
     }
 
     @Test

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.activemq.artemis.api.core.client.ClientSession;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.AfterEach;
  */
 abstract class CoreFixture {
     static final int WAIT_MILLIS = 30_000;
+    static final String RECONNECT = "&reconnectAttempts=-1&retryInterval=20";
     static final String DEAD = "#DEAD_MSG_QUEUE";
 
     final InMemoryBroker broker = InMemoryBroker.start();
@@ -174,6 +176,20 @@ abstract class CoreFixture {
                 .getNettyChannel()
                 .close()
                 .syncUninterruptibly();
+    }
+
+    /** The server is suspended at first, so the client must also retry its login. */
+    void reconnect(JMSContext context) throws InterruptedException {
+        CountDownLatch done = new CountDownLatch(1);
+        coreSession(context).addFailoverListener(event -> {
+            if (event.name().equals("FAILOVER_COMPLETED")) {
+                done.countDown();
+            }
+        });
+        suspended.set(true);
+        awaitClosed(CloseReason.UNAVAILABLE);
+        suspended.set(false);
+        done.await();
     }
 
     static ClientSession coreSession(JMSContext context) {

@@ -90,6 +90,19 @@ final class CoreSubscriptionTest extends CoreFixture {
     }
 
     @Test
+    void anotherUserCannotTakeOverASubscription() {
+        context().createSharedDurableConsumer(news, "all").close();
+        context().createProducer().send(news, "kept");
+        JMSContext bob = contextOf("bob");
+
+        assertThatThrownBy(() -> bob.createSharedDurableConsumer(news, "all", "a = 1"))
+                .hasMessageContaining("access-denied");
+        assertThatThrownBy(() -> bob.unsubscribe("all")).hasMessageContaining("access-denied");
+
+        assertThat(text(context().createSharedDurableConsumer(news, "all"))).isEqualTo("kept");
+    }
+
+    @Test
     void aSubscriberFiltersAndItsEndpointEndsWithIt() {
         JMSContext context = context();
         JMSConsumer consumer = context.createConsumer(new ActiveMQTopic("news/*"), "size > 1", true);

@@ -177,6 +177,32 @@ final class CoreXaTest extends CoreFixture {
         assertThat(statistics("out").spooledMsgCount()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReconnectionKeepsOnlyAPreparedBranch(boolean prepared) throws Exception {
+        XAJMSContext context = closedLater(factory(RECONNECT).createXAContext());
+        XAResource resource = context.getXAResource();
+        JMSConsumer consumer = relay(context);
+        if (prepared) {
+            resource.end(xid, TMSUCCESS);
+            resource.prepare(xid);
+        }
+
+        reconnect(context);
+
+        if (prepared) {
+            resource.commit(xid, false);
+        } else {
+            context.createProducer().send(out, "lost");
+            assertCode(XAException.XAER_RMFAIL, () -> resource.end(xid, TMSUCCESS));
+            resource.start(xid, TMNOFLAGS);
+            context.createProducer().send(out, text(consumer));
+            resource.end(xid, TMSUCCESS);
+            resource.commit(xid, true);
+        }
+        assertDepths(1, 1);
+    }
+
     @Test
     void aBranchThatTimesOutOrFailsCannotCommit() throws Exception {
         XAJMSContext context = xa("alice");

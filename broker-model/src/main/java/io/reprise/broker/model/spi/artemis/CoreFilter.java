@@ -50,7 +50,7 @@ public final class CoreFilter {
     }
 
     /** Replaces the names, and leaves everything else as it is. */
-    public static String withStandardNames(String filter) {
+    private static String withStandardNames(String filter) {
         Map<String, String> literals = filter.contains("AMQDurable") ? MODES : Map.of();
         return TOKEN.matcher(filter)
                 .replaceAll(token -> Matcher.quoteReplacement(

@@ -25,10 +25,10 @@ public final class CoreSelectors {
         String text = filter == null ? "" : filter.toString();
         Matcher noLocal = NO_LOCAL_FILTER.matcher(text);
         if (!noLocal.matches()) {
-            return CoreFilter.withStandardNames(text);
+            return text.isBlank() ? text : CoreFilter.toSelector(text);
         }
         return "(" + OTHER_ORIGIN + CoreProperties.origin(noLocal.group(2)) + "')"
-                + (noLocal.group(1) == null ? "" : " AND (" + CoreFilter.withStandardNames(noLocal.group(1)) + ")");
+                + (noLocal.group(1) == null ? "" : " AND (" + CoreFilter.toSelector(noLocal.group(1)) + ")");
     }
 
     public static @Nullable String filter(String selector) {

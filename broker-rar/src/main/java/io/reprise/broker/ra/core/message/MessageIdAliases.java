@@ -46,6 +46,12 @@ public final class MessageIdAliases {
         }
     }
 
+    /** Replaces the aliases in a selector, so that a message can be selected by the id under which it was seen. */
+    public String originalsIn(String selector) {
+        return OWN_ID.matcher(selector)
+                .replaceAll(id -> Matcher.quoteReplacement(original(id.group()).replace("'", "''")));
+    }
+
     synchronized String original(String correlationId) {
         return originals.getOrDefault(correlationId, correlationId);
     }
