@@ -9,7 +9,6 @@ import java.util.List;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.core.message.impl.CoreMessage;
 import org.apache.activemq.artemis.core.protocol.core.Packet;
-import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.DisconnectConsumerMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionReceiveMessage;
 
 /**
@@ -247,10 +246,8 @@ abstract class CoreConsumer {
         if (CoreErrors.endsConnection(cause.code())) {
             session.connection.unavailable(cause);
         } else if (isActive()) {
-            // The packet has no room for a reason.
-            wire.log(System.Logger.Level.INFO, "lost a consumer: " + CoreErrors.text(cause));
             close();
-            session.write(new DisconnectConsumerMessage(id));
+            session.dropConsumer(id, cause);
         }
     }
 

@@ -43,6 +43,12 @@ final class CoreErrors {
         };
     }
 
+    /** Whether the destination is gone or forbidden, so that another reconnection would not help. */
+    static boolean isLasting(ErrorCode code) {
+        return type(code) == ActiveMQExceptionType.QUEUE_DOES_NOT_EXIST
+                || type(code) == ActiveMQExceptionType.SECURITY_EXCEPTION;
+    }
+
     private static ActiveMQExceptionType type(ErrorCode code) {
         return switch (code) {
             case NOT_FOUND, NO_SUCH_QUEUE, NO_SUBSCRIPTION_MATCH, ENDPOINT_DELETED, INVALID_TOPIC ->

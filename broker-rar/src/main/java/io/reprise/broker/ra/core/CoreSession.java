@@ -12,6 +12,7 @@ import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateQueueMessage_V2;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateSessionMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.CreateSharedQueueMessage;
+import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.DisconnectConsumerMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.NullResponseMessage_V2;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.RollbackMessage;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionAcknowledgeMessage;
@@ -199,15 +200,21 @@ final class CoreSession {
         answer(request, new NullResponseMessage_V2(request.getCorrelationID()));
     }
 
+    /** A client that does not wait for an answer, as when it recreates a consumer, must still learn of the failure. */
     void refuse(Packet request, BrokerException cause) {
-        if (CoreErrors.endsConnection(cause.code())) {
-            connection.unavailable(cause);
-        } else if (awaitsAnswer(request)) {
+        if (awaitsAnswer(request) && !CoreErrors.endsConnection(cause.code())) {
             write(CoreErrors.response(request, cause));
+        } else if (request instanceof SessionCreateConsumerMessage consumer && CoreErrors.isLasting(cause.code())) {
+            dropConsumer(consumer.getID(), cause);
         } else {
-            // As when a reconnected client recreates a consumer. It would otherwise wait for messages forever.
-            connection.wire.disconnect(CloseReason.PROTOCOL_ERROR, "Cannot report " + CoreErrors.text(cause));
+            connection.unavailable(cause);
         }
+    }
+
+    /** Makes the client close a consumer. The packet has no room for a reason. */
+    void dropConsumer(long consumerId, BrokerException cause) {
+        connection.wire.log(System.Logger.Level.INFO, "lost a consumer: " + CoreErrors.text(cause));
+        write(new DisconnectConsumerMessage(consumerId));
     }
 
     /** Writes a response only if the client waits for one, because it would take it for the answer to its next request. */

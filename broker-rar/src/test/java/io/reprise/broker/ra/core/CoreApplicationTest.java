@@ -3,6 +3,7 @@ package io.reprise.broker.ra.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.spi.wire.Protocol;
@@ -183,6 +184,23 @@ final class CoreApplicationTest extends CoreFixture {
         put("c");
 
         assertThat(seen.take()).isEqualTo("c");
+    }
+
+    @Test
+    void aConsumerWhoseQueueWasDeletedDuringAnOutageDoesNotStopTheOthers() throws Exception {
+        JMSContext context = context(RECONNECT, JMSContext.AUTO_ACKNOWLEDGE);
+        JMSConsumer orphan = context.createConsumer(createQueue("gone", Map.of()));
+        JMSConsumer consumer = context.createConsumer(orders);
+
+        reconnect(context, () -> {
+            until(() -> statistics("gone").bindCount() == 0);
+            broker.administration().deleteEndpoint(EndpointKind.QUEUE, "gone");
+        });
+
+        await().untilAsserted(
+                        () -> assertThatThrownBy(orphan::getMessageSelector).hasMessageContaining("closed"));
+        put("a");
+        assertThat(attempts(consumer, 1)).isEqualTo("a1");
     }
 
     @Test

@@ -178,8 +178,12 @@ abstract class CoreFixture {
                 .syncUninterruptibly();
     }
 
-    /** The server is suspended at first, so the client must also retry its login. */
     void reconnect(JMSContext context) throws InterruptedException {
+        reconnect(context, () -> {});
+    }
+
+    /** The server is suspended at first, so the client must also retry its login. */
+    void reconnect(JMSContext context, Runnable meanwhile) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(1);
         coreSession(context).addFailoverListener(event -> {
             if (event.name().equals("FAILOVER_COMPLETED")) {
@@ -188,6 +192,7 @@ abstract class CoreFixture {
         });
         suspended.set(true);
         awaitClosed(CloseReason.UNAVAILABLE);
+        meanwhile.run();
         suspended.set(false);
         done.await();
     }
