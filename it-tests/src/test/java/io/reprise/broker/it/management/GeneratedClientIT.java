@@ -108,7 +108,23 @@ class GeneratedClientIT extends ManagementSuite {
 
     private Published publish(String topic) throws ApiException {
         return messages.publishToTopic(
-                VPN, topic, "an order", "Persistent", null, null, null, "c-1", null, null, null, null, null);
+                VPN,
+                topic,
+                "an order",
+                "Persistent",
+                null,
+                null,
+                null,
+                "c-1",
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     private MonitorMsgVpnQueue queue() throws ApiException {
