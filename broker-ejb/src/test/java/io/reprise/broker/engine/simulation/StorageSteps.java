@@ -66,7 +66,8 @@ final class StorageSteps {
     record LoseCommit() implements Step {
         @Override
         public void apply(World world) {
-            // Ends all temporary endpoints and flows. The crashing owner would otherwise store their end after the lost entry.
+            // Ends all temporary endpoints and flows. The crashing owner would otherwise store their end after the lost
+            // entry.
             new Inject(Deployment.Fault.RESTART, world.deployment.ownerNode()).apply(world);
             world.threads.runBackgroundTasks();
             int owner = world.deployment.ownerNode();

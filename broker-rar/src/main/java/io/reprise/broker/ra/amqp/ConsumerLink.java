@@ -134,22 +134,27 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
 
     @Override
     void sentPresettled(long token) {
-        if (token != Delivery.NO_TOKEN) {
+        if (!receiver().isLive()) {
             receiver().settle(token, Outcome.ACCEPT).whenSettled(wire::execute, this::requireAcknowledged);
         }
     }
 
     @Override
     boolean releaseUnsent(long token) {
-        if (token != Delivery.NO_TOKEN) {
-            receiver().settle(token, Outcome.RELEASE);
+        if (receiver().isLive()) {
+            return false;
         }
-        return token != Delivery.NO_TOKEN;
+        receiver().settle(token, Outcome.RELEASE);
+        return true;
     }
 
     @Override
-    boolean releaseIfStale(long token) {
-        return token != Delivery.NO_TOKEN && !receiver().present(token) && releaseUnsent(token);
+    boolean releaseIfStale(Encoded message) {
+        return receiver()
+                .releaseIfStale(
+                        message.token(),
+                        message.expirationMillis(),
+                        wire.context().clock());
     }
 
     private void onDisposition(OutgoingDelivery transfer) {

@@ -29,7 +29,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
     private boolean draining;
     private boolean exhausted;
 
-    record Encoded(long token, ProtonBuffer payload, int sizeBytes) {}
+    record Encoded(long token, ProtonBuffer payload, int sizeBytes, long expirationMillis) {}
 
     OutgoingLink(AmqpConnection connection, Sender proton) {
         super(connection, proton);
@@ -52,8 +52,8 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
         return false;
     }
 
-    /** Releases a message that has expired or was removed while it waited here, and returns whether it did. */
-    boolean releaseIfStale(long token) {
+    /** Gives up a message that has expired or was removed while it waited here, and returns whether it did. */
+    boolean releaseIfStale(Encoded message) {
         return false;
     }
 
@@ -74,7 +74,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
                 AmqpEncoder.encode(message, wire.context().clock().millis());
         queuedBytes.addAndGet(payload.getReadableBytes());
         wire.outbound().add(payload.getReadableBytes());
-        return new Encoded(token, payload, payload.getReadableBytes());
+        return new Encoded(token, payload, payload.getReadableBytes(), message.expirationMillis());
     }
 
     /** May be called from any thread. */
@@ -116,7 +116,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
         }
         // Check the credit too, because protonj2 still reports a drained link as sendable.
         while (!queue.isEmpty() && proton.getCredit() > 0 && proton.isSendable()) {
-            if (proton.current() == null && releaseIfStale(queue.element().token())) {
+            if (proton.current() == null && releaseIfStale(queue.element())) {
                 dequeue();
             } else {
                 transfer(queue.element());

@@ -42,7 +42,6 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     private boolean hurried;
     private boolean draining;
     private boolean ended;
-    private boolean live;
     private boolean lastFailureUncounted;
 
     private record Sent(long token, int priority) {}
@@ -139,11 +138,11 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
 
     @Override
     boolean releaseIfStale(Transfer transfer) {
-        boolean stale = transfer.token != Delivery.NO_TOKEN && !receiver().present(transfer.token);
-        if (stale) {
-            receiver().settle(transfer.token, Outcome.RELEASE);
-        }
-        return stale;
+        return receiver()
+                .releaseIfStale(
+                        transfer.token,
+                        transfer.expirationMillis,
+                        wire.context().clock());
     }
 
     @Override
@@ -152,8 +151,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
         if (!session.options.isPreAcknowledge()) {
             open.put(deliveryId, new Sent(transfer.token, transfer.priority()));
         }
-        live = transfer.token == Delivery.NO_TOKEN;
-        if (live && open.size() > MAX_OPEN_LIVE) {
+        if (receiver().isLive() && open.size() > MAX_OPEN_LIVE) {
             open.remove(oldestOpen());
         }
     }
@@ -195,7 +193,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     /** Acknowledges a delivery, alone or with all before it. Returns false if the message has gone back to its endpoint. */
     boolean acknowledge(long deliveryId, boolean alone, @Nullable Transaction transaction) {
         if (!open.containsKey(deliveryId)) {
-            return live;
+            return receiver().isLive();
         }
         List<Long> ids = alone
                 ? List.of(deliveryId)

@@ -25,8 +25,10 @@ import org.jspecify.annotations.Nullable;
 final class Transfer {
     private static final int CHUNK_BYTES = 100 * 1024;
 
-    /** {@link Delivery#NO_TOKEN} if the message needs no settlement. */
+    /** {@link Delivery#NO_TOKEN} if the message is only browsed. */
     final long token;
+
+    final long expirationMillis;
 
     private final CoreMessage headers;
     private final int deliveryCount;
@@ -41,6 +43,7 @@ final class Transfer {
     Transfer(StoredMessage stored, CoreEncoder encoder, int minLargeBytes, long nowMillis) {
         Message message = stored.message();
         token = stored instanceof Delivery delivery ? delivery.token() : Delivery.NO_TOKEN;
+        expirationMillis = stored.expirationMillis();
         headers = encoder.headers(stored, nowMillis);
         deliveryCount = CoreEncoder.deliveryCount(stored);
         stream = canStream(message) ? message.openBody() : null;

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.jms.RepriseQueue;
+import io.reprise.broker.ra.jms.RepriseTopic;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.qpid.protonj2.types.Binary;
@@ -212,6 +214,45 @@ class LinkProtocolTest extends AmqpFixture {
 
         assertThat(peer.payload()).asString().contains("lasting");
         awaitDepth(DEAD, 1);
+    }
+
+    @Test
+    void aLiveMessageThatExpiresBehindAClosedSessionWindowIsNotSent() throws IOException {
+        RawPeer peer = socket().open(new Open())
+                .begin(0)
+                .send(RawPeer.consumerAttach("topic://offers?snapshot=true"))
+                .send(RawPeer.credit(1).setIncomingWindow(0));
+        peer.expect(Attach.class);
+        var sender = local().createProducer();
+        sender.setTimeToLive(500).send(new RepriseTopic("offers"), "brief");
+        long expiredMillis = System.currentTimeMillis() + 500;
+        sender.setTimeToLive(0).send(new RepriseTopic("offers"), "lasting");
+        until(() -> System.currentTimeMillis() > expiredMillis);
+
+        peer.send(RawPeer.credit(1)).expect(Transfer.class);
+
+        assertThat(peer.payload()).asString().contains("lasting");
+    }
+
+    @Test
+    void aLiveMessageWaitsWhenItsCreditIsWithdrawn() throws IOException {
+        RawPeer peer = socket().open(new Open())
+                .begin(0)
+                .send(RawPeer.consumerAttach("topic://offers?snapshot=true"))
+                .send(RawPeer.credit(1).setIncomingWindow(0));
+        peer.expect(Attach.class);
+        var witness = local().createConsumer(new RepriseTopic("offers"));
+        var sender = local().createProducer();
+        for (String text : List.of("first", "second")) {
+            sender.send(new RepriseTopic("offers"), text);
+            assertThat(witness.receiveBody(String.class, WAIT_MILLIS)).isEqualTo(text);
+        }
+
+        peer.send(RawPeer.credit(0).setIncomingWindow(0))
+                .send(RawPeer.credit(1))
+                .expect(Transfer.class);
+
+        assertThat(peer.payload()).asString().contains("first");
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.reprise.broker.model.spi.consumer;
 
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.publish.PendingOutcome;
+import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,11 @@ public final class NetworkReceiver extends CreditReceiver {
         this.session = session;
         this.remote = session instanceof RemoteSession own ? own : null;
         this.connectionReceivers = connectionReceivers;
+    }
+
+    /** Whether it reads a subscription without a queue, to which a message cannot be released. */
+    public boolean isLive() {
+        return remote == null;
     }
 
     /** Synchronized, so that the session never learns of credit that was revoked meanwhile. */
@@ -75,6 +82,18 @@ public final class NetworkReceiver extends CreditReceiver {
     @Override
     public boolean present(long token) {
         return remote == null || super.present(token);
+    }
+
+    /** Like {@link #present}, but releases the delivery. A live message is on no queue, so only its expiry counts. */
+    public boolean releaseIfStale(long token, long expirationMillis, InstantSource clock) {
+        if (isLive()) {
+            return Expiry.hasPassed(expirationMillis, clock.millis());
+        }
+        boolean stale = !present(token);
+        if (stale) {
+            settle(token, Outcome.RELEASE);
+        }
+        return stale;
     }
 
     /** A consumer that has credit gets a released message again at once, so repeated releases are delayed. */
