@@ -154,7 +154,13 @@ public final class AdmissionCheck {
                             : senderExpirationMillis,
                     deadline(nowMillis, settings.maxTtl().toMillis()));
         }
-        int priority = settings.respectMsgPriorityEnabled() ? messagePriority : Message.DEFAULT_PRIORITY;
+        return placementUntil(endpoint, partition, messagePriority, expirationMillis, nowMillis);
+    }
+
+    /** Computes a placement with the given expiry time, or 0 for none, whatever the endpoint's own TTLs are. */
+    public static Placement placementUntil(
+            EndpointConfig endpoint, int partition, int messagePriority, long expirationMillis, long nowMillis) {
+        int priority = endpoint.settings().respectMsgPriorityEnabled() ? messagePriority : Message.DEFAULT_PRIORITY;
         int lane = Lanes.backlog(priority, expirationMillis == 0 ? 0 : Math.max(1, expirationMillis - nowMillis));
         return new Placement(endpoint.id(), Lanes.withPartition(lane, partition), expirationMillis);
     }

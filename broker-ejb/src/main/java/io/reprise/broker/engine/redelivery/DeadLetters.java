@@ -27,8 +27,10 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
 import io.reprise.broker.model.management.RetryObstacle;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,14 +91,12 @@ final class DeadLetters {
                 firstDeath,
                 failures.of(slot, deliveries),
                 ReturnPath.of(slot.alias(), directory).endpointIds());
+        int partition = PartitionKey.of(slot, source.id());
         // The expiration times from the publisher and the source endpoint do not apply on the dead message queue.
-        place(
-                slot.movedTo(
-                        AdmissionCheck.placement(
-                                target, PartitionKey.of(slot, source.id()), slot.priority(), 0, draft.nowMillis()),
-                        slot.senderExpirationMillis(),
-                        alias),
-                draft);
+        var placement = reason == DeathReason.TTL && expiresBackTo(source, target)
+                ? AdmissionCheck.placementUntil(target, partition, slot.priority(), 0, draft.nowMillis())
+                : AdmissionCheck.placement(target, partition, slot.priority(), 0, draft.nowMillis());
+        place(slot.movedTo(placement, slot.senderExpirationMillis(), alias), draft);
         draft.remove(ref, toRemoval(reason));
         return true;
     }
@@ -207,6 +207,21 @@ final class DeadLetters {
         return name.isEmpty()
                 ? null
                 : directory.byName(EndpointKind.QUEUE, name.get().text());
+    }
+
+    /** Returns whether the queues' own TTLs would carry a message from the target back to the source, and so around for ever. */
+    private boolean expiresBackTo(EndpointConfig source, EndpointConfig target) {
+        Set<Long> visited = new HashSet<>();
+        EndpointConfig next = target;
+        while (next != null && expiresEverything(next.settings()) && visited.add(next.id())) {
+            next = targetOf(next, DeathReason.TTL);
+        }
+        return visited.contains(source.id());
+    }
+
+    private static boolean expiresEverything(EndpointSettings settings) {
+        return settings.respectTtlEnabled()
+                && !(settings.defaultTtl().isZero() && settings.maxTtl().isZero());
     }
 
     private static boolean shouldDelete(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointAttribute;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -16,6 +17,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExpiryQueueTest {
     private static final String DEAD = EndpointName.DEAD_MESSAGE_QUEUE.text();
@@ -50,6 +53,10 @@ class ExpiryQueueTest {
                         .text("m")
                         .build())
                 .orThrow();
+        passTime();
+    }
+
+    private void passTime() {
         broker.clock.advance(Duration.ofSeconds(10));
         broker.backgroundTasks.runAll();
         broker.awaitCommitter();
@@ -100,11 +107,40 @@ class ExpiryQueueTest {
         assertThat(broker.queueStatistics("q").heldMsgCount()).isOne();
 
         broker.change("expired", EndpointAttributes.INGRESS_ENABLED, true);
-        broker.clock.advance(Duration.ofSeconds(10));
-        broker.backgroundTasks.runAll();
-        broker.awaitCommitter();
+        passTime();
 
         assertThat(broker.spooled("expired")).isOne();
+    }
+
+    private void expireBack(EndpointAttribute<Long> ttl) {
+        broker.change("expired", EndpointAttributes.RESPECT_TTL_ENABLED, true);
+        broker.change("expired", ttl, 1L);
+        broker.change("expired", EndpointAttributes.EXPIRY_MSG_QUEUE, "q");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void messageDoesNotCirculateBetweenQueuesThatExpireIntoEachOther(boolean byMaxTtl) {
+        expireBack(byMaxTtl ? EndpointAttributes.MAX_TTL : EndpointAttributes.DEFAULT_TTL);
+        sendAndWait(0);
+
+        for (int round = 0; round < 3; round++) {
+            passTime();
+            assertThat(List.of(broker.spooled("q"), broker.spooled("expired"))).containsExactly(0L, 1L);
+        }
+        assertThat(TestVpn.next(broker.consume("expired"))).isNotNull();
+    }
+
+    @Test
+    void messageExpiresBackToAQueueThatThenKeepsIt() {
+        expireBack(EndpointAttributes.DEFAULT_TTL);
+        broker.change("q", EndpointAttributes.DEFAULT_TTL, 0L);
+        sendAndWait(1_000);
+        assertThat(broker.spooled("expired")).isOne();
+
+        passTime();
+
+        assertThat(broker.spooled("q")).isOne();
     }
 
     @Test
