@@ -91,7 +91,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
      *     value
      */
     public EndpointSettings with(Map<String, ?> change) {
-        return new EndpointSettings(kind, new SettingsChange(kind, change).applyTo(values));
+        return new EndpointSettings(kind, new SettingsChange(kind, change).applyTo(values)).withoutStaleQuota(this);
     }
 
     /** Returns a copy with one attribute changed, or throws {@link InvalidSettingsException}. */
@@ -99,7 +99,19 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         Attribute<T> kindAttribute = attribute.on(kind);
         return kindAttribute == null
                 ? with(Map.of(attribute.toString(), String.valueOf(value)))
-                : new EndpointSettings(kind, values.with(kindAttribute, value));
+                : new EndpointSettings(kind, values.with(kindAttribute, value)).withoutStaleQuota(this);
+    }
+
+    /**
+     * Drops the exact quota if it is unchanged while the quota in MB has changed. A program that knows only the latter writes the
+     * former back as it read it.
+     */
+    public EndpointSettings withoutStaleQuota(EndpointSettings before) {
+        long exact = get(EndpointAttributes.MAX_SPOOL_BYTES);
+        boolean stale = exact > 0
+                && exact == before.get(EndpointAttributes.MAX_SPOOL_BYTES)
+                && !get(EndpointAttributes.MAX_SPOOL_USAGE).equals(before.get(EndpointAttributes.MAX_SPOOL_USAGE));
+        return stale ? with(EndpointAttributes.MAX_SPOOL_BYTES, 0L) : this;
     }
 
     /**

@@ -100,6 +100,8 @@ class EndpointSettingsTest {
 
         assertThat(exact.maxSpoolBytes()).isEqualTo(900);
         assertThat(exact.with(Map.of("maxMsgSpoolUsage", 2)).maxSpoolBytes()).isEqualTo(2_000_000);
+        assertThat(exact.with(EndpointAttributes.MAX_SPOOL_USAGE, 2L).maxSpoolBytes())
+                .isEqualTo(2_000_000);
     }
 
     @Test

@@ -106,13 +106,14 @@ public final class ConfigSpools extends EngineResource {
             problems.throwIfAny();
             if (stored.isPresent()) {
                 call.preconditions().require(stored.get().version());
+                S replacement = spool.replacement(stored.get().settings(), settings, json.keySet());
                 return respond(
                         query,
                         confirmed(
                                 call,
                                 call.name,
                                 json,
-                                spool.change(settings, stored.get().version())));
+                                spool.change(replacement, stored.get().version())));
             }
             call.preconditions().requireMissing();
             spool.checkName(call.name);

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management.spool;
 
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointView;
@@ -12,6 +13,7 @@ import io.reprise.broker.web.semp.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 record EndpointSpool(EndpointCall call, VpnEndpoints vpn) implements Spool<EndpointSettings> {
@@ -33,6 +35,14 @@ record EndpointSpool(EndpointCall call, VpnEndpoints vpn) implements Spool<Endpo
     @Override
     public EndpointSettings with(EndpointSettings base, Map<String, @Nullable Object> changes) {
         return base.with(changes);
+    }
+
+    @Override
+    public EndpointSettings replacement(EndpointSettings before, EndpointSettings requested, Set<String> named) {
+        return named.contains(
+                        EndpointAttributes.MAX_SPOOL_USAGE.required(call.kind()).name())
+                ? requested.withoutStaleQuota(before)
+                : requested;
     }
 
     @Override

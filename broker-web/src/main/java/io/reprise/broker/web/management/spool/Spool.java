@@ -6,6 +6,7 @@ import io.reprise.broker.web.semp.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The queue, topic endpoint or replay log that a request addresses, which need not exist. */
@@ -20,6 +21,11 @@ interface Spool<S> {
     S defaults();
 
     S with(S base, Map<String, @Nullable Object> changes);
+
+    /** Returns what to store when a request, which names these attributes, replaces the settings. */
+    default S replacement(S before, S requested, Set<String> named) {
+        return requested;
+    }
 
     void checkName(String name);
 

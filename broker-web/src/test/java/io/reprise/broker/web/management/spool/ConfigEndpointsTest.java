@@ -8,9 +8,11 @@ import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
+import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,29 @@ class ConfigEndpointsTest {
                 server.vpn().endpoint(EndpointKind.QUEUE, "orders").orElseThrow();
         assertThat(created.settings().maxBindCount()).isEqualTo(7);
         assertThat(answer.etag()).isEqualTo("\"" + created.version() + "\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT,2,900,2000000", "PATCH,2,900,2000000", "PUT,7,900,900", "PUT,2,800,800", "PUT,,900,900"})
+    void queueThatIsReadAndWrittenBackGetsTheQuotaThatWasChanged(
+            String method, @Nullable Integer megabytes, int bytes, long expected) {
+        var body = Json.createObjectBuilder(server.as("admin")
+                        .json("POST", QUEUES, "{'queueName':'orders','maxMsgSpoolUsage':7,'maxMsgSpoolBytes':900}")
+                        .data())
+                .add("maxMsgSpoolBytes", bytes)
+                .remove("maxMsgSpoolUsage");
+        if (megabytes != null) {
+            body.add("maxMsgSpoolUsage", megabytes);
+        }
+
+        assertThat(server.as("admin")
+                        .json(method, QUEUES + "/orders", body.build().toString())
+                        .status())
+                .isEqualTo(200);
+
+        EndpointView stored =
+                server.vpn().endpoint(EndpointKind.QUEUE, "orders").orElseThrow();
+        assertThat(stored.settings().maxSpoolBytes()).isEqualTo(expected);
     }
 
     @Test
