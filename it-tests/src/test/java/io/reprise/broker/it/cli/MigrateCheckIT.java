@@ -68,8 +68,8 @@ class MigrateCheckIT {
     @Test
     void stockConfigurationIsSafe() throws IOException {
         assertThat(check().ok())
-                .contains("queue ExpiryQueue", "queue DLQ")
-                .doesNotContain("NOTE")
+                .contains("queue ExpiryQueue", "queue DLQ", "NOTE queues DLQ and ExpiryQueue", "permission=consume")
+                .containsOnlyOnce("NOTE")
                 .endsWith("The move is safe.\n");
     }
 

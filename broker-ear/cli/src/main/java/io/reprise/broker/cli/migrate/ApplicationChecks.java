@@ -85,11 +85,10 @@ record ApplicationChecks(Set<String> adapters, Destinations destinations, Securi
                     new Finding(bean, "", "It stays on its remote Artemis.", "Nothing, unless that broker moves too."));
             return;
         }
-        user(
-                file,
-                bean,
-                properties.getOrDefault("user", properties.getOrDefault("userName", "")),
-                "The bean receives nothing");
+        String user = properties.getOrDefault("user", properties.getOrDefault("userName", ""));
+        String destination = properties.getOrDefault("destination", "");
+        user(file, bean, user, "The bean receives nothing");
+        deadQueueReader(file, bean, user, properties.getOrDefault("destinationLookup", destination));
         if (properties.getOrDefault("connectionParameters", "").contains("host=")) {
             report.problem(
                     file,
@@ -109,7 +108,6 @@ record ApplicationChecks(Set<String> adapters, Destinations destinations, Securi
                             "The bean consumes from Reprise, whatever that factory connects to.",
                             "Remove the property, or name a factory in the server's configuration."));
         }
-        String destination = properties.getOrDefault("destination", "");
         if (destination.matches(".*(#|\\.\\*|\\*\\.).*")) {
             report.problem(
                     file,
@@ -132,14 +130,20 @@ record ApplicationChecks(Set<String> adapters, Destinations destinations, Securi
 
     /** Checks the user that a part of an application logs in as; empty for none. */
     void user(String file, String element, String user, String consequence) {
-        if (!user.isEmpty() && !security.isClient(user)) {
+        security.checkUser(file, element, user, consequence);
+    }
+
+    private void deadQueueReader(String file, String bean, String user, String destination) {
+        if (!user.isEmpty()
+                && !security.isAdministrator(user)
+                && destination.matches("(.*[:/]|jms\\.queue\\.)?(DLQ|ExpiryQueue)")) {
             report.problem(
                     file,
                     new Finding(
-                            element,
-                            "user=" + user,
-                            consequence + ", because Reprise checks the user inside the server too.",
-                            "Give the user the role reprise-client, or remove the user and password."));
+                            bean,
+                            "destination=" + destination,
+                            "The bean receives nothing, because the user " + user + " may not read that queue.",
+                            "Remove the user and password, or " + SecurityChecks.OPEN_DEAD_QUEUES));
         }
     }
 

@@ -93,7 +93,7 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
     /** Only the properties that a check reads are resolved, so that nobody has to pass a password to this command. */
     private static boolean isRead(String property) {
         return property.matches(
-                "(?i)server|selector|durable|user(Name)?|destination|connect.*|discoveryAddress|jgroups.*|useDLQ|dLQ.*");
+                "(?i)server|selector|durable|user(Name)?|destination(Lookup)?|connect.*|discoveryAddress|jgroups.*|useDLQ|dLQ.*");
     }
 
     private void readClass(ApplicationFiles.Entry entry) {

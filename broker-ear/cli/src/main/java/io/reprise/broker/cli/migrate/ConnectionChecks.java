@@ -2,11 +2,14 @@ package io.reprise.broker.cli.migrate;
 
 import io.reprise.broker.model.spi.artemis.Finding;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks the ways by which clients reach Artemis: connection factories, acceptors, bridges and clusters. */
-record ConnectionChecks(ServerFile configuration, Report report) {
+record ConnectionChecks(ServerFile configuration, SecurityChecks security, Report report) {
+    private static final String STAYS = "The factory stays on Artemis, and beans on Reprise do not get what it sends.";
     private static final Set<String> STOCK_CONNECTORS = Set.of("http-connector", "http-connector-throughput");
     private static final List<String> FACTORY_SETTINGS = List.of(
             "client-id",
@@ -20,7 +23,9 @@ record ConnectionChecks(ServerFile configuration, Report report) {
         if (!configuration.isSetUp()) {
             new SetupChecks(configuration, report).run();
             configuration.servers().forEach(this::checkFactories);
+            configuration.messaging().all("jms-bridge").forEach(this::checkBridge);
         }
+        checkSubsystemFactories();
         configuration.servers().forEach(this::checkNetwork);
         configuration.messaging().children().stream()
                 .filter(child -> child.tag().startsWith("external-jms-"))
@@ -43,10 +48,59 @@ record ConnectionChecks(ServerFile configuration, Report report) {
                 .collect(Collectors.toSet());
     }
 
-    private static boolean isInVm(Xml server, Xml factory) {
-        return server.all("in-vm-connector").stream()
-                .map(Xml::name)
-                .anyMatch(factory.words("connectors").get(0)::equals);
+    private static boolean isInVm(Xml parent, Xml factory) {
+        return inVmConnector(parent, factory).isPresent();
+    }
+
+    /** @param parent the server or subsystem that contains the factory */
+    private static Optional<Xml> inVmConnector(Xml parent, Xml factory) {
+        return parent.all("in-vm-connector").stream()
+                .filter(connector ->
+                        connector.name().equals(factory.words("connectors").get(0)))
+                .findFirst();
+    }
+
+    /** Set-up redirects only the factories inside a server. */
+    private void checkSubsystemFactories() {
+        ServerFile.factories(configuration.messaging())
+                .filter(factory -> isInVm(configuration.messaging(), factory))
+                .forEach(factory -> report.problem(
+                        factory.file(),
+                        new Finding(
+                                elementOf(factory),
+                                "outside a server",
+                                STAYS,
+                                "Move it to the server 'default' before set-up.")));
+    }
+
+    /** An end without a JNDI context follows its factory. One that stays on Artemis is reported with that factory. */
+    private void checkBridge(Xml bridge) {
+        for (Xml end : bridge.children()) {
+            if (end.all(end.tag() + "-context", "property").isEmpty() && isInVmName(end.get("connection-factory"))) {
+                String element = end.tag() + " of " + elementOf(bridge);
+                security.checkUser(end.file(), element, end.get("user"), "The bridge moves nothing");
+                report.note(
+                        end.file(),
+                        new Finding(
+                                element,
+                                "",
+                                "It moves to Reprise with its factory, so the bridge runs only while the broker is deployed.",
+                                "Let the bridge empty its source before the move, or drain that queue afterwards."));
+            }
+        }
+    }
+
+    private boolean isInVmName(String jndiName) {
+        return configuration.servers().stream()
+                .flatMap(server -> ServerFile.factories(server).filter(factory -> isInVm(server, factory)))
+                .flatMap(factory -> Stream.of(factory.raw("entries").split("\\s+", -1)))
+                .map(ConnectionChecks::relative)
+                .anyMatch(relative(jndiName)::equals);
+    }
+
+    /** WildFly treats {@code java:/a}, {@code /a} and {@code a} as one name. */
+    private static String relative(String jndiName) {
+        return jndiName.replaceFirst("^(java:)?/?", "");
     }
 
     private void checkFactories(Xml server) {
@@ -67,7 +121,8 @@ record ConnectionChecks(ServerFile configuration, Report report) {
 
     private void checkInVmFactory(Xml server, Xml factory) {
         boolean stock = SetupChecks.STOCK_FACTORIES.containsKey(factory.name());
-        String stays = "The factory stays on Artemis, and beans on Reprise do not get what it sends.";
+        String serverId =
+                inVmConnector(server, factory).orElseThrow().raw("server-id").strip();
         FACTORY_SETTINGS.stream()
                 .filter(factory::has)
                 .forEach(setting -> report.problem(
@@ -75,13 +130,21 @@ record ConnectionChecks(ServerFile configuration, Report report) {
                         new Finding(
                                 elementOf(factory),
                                 setting,
-                                stock ? "The setting is dropped." : stays,
+                                stock ? "The setting is dropped." : STAYS,
                                 "Remove it before set-up, and set the value in the application.")));
         if (!server.name().equals("default")) {
             report.problem(
                     factory.file(),
                     new Finding(
-                            elementOf(factory), "server=" + server.name(), stays, "Move it to the server 'default'."));
+                            elementOf(factory), "server=" + server.name(), STAYS, "Move it to the server 'default'."));
+        } else if (!stock && !serverId.matches("0+")) {
+            report.problem(
+                    factory.file(),
+                    new Finding(
+                            elementOf(factory),
+                            "server-id=" + serverId,
+                            STAYS,
+                            "Give its in-vm-connector, and the server's in-vm-acceptor, the server-id 0 without an expression."));
         } else if (!stock
                 && (factory.raw("entries").contains("${") || factory.name().contains(" "))) {
             report.problem(
@@ -89,7 +152,7 @@ record ConnectionChecks(ServerFile configuration, Report report) {
                     new Finding(
                             elementOf(factory),
                             "name or entries",
-                            stays,
+                            STAYS,
                             "Use a name without spaces, and entries without expressions."));
         }
     }

@@ -39,7 +39,7 @@ public final class MigrationCheck {
         server.addDestinationsTo(destinations);
         SecurityChecks security = SecurityChecks.beside(configurationFile, report);
         server.servers().forEach(security::check);
-        ConnectionChecks connections = new ConnectionChecks(server, report);
+        ConnectionChecks connections = new ConnectionChecks(server, security, report);
         connections.run();
         ApplicationReader reader = new ApplicationReader(
                 new ApplicationChecks(connections.inVmAdapters(), destinations, security, report), expressions);

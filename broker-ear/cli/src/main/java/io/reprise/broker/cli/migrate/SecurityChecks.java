@@ -20,6 +20,8 @@ import java.util.TreeSet;
  * @param rolesByUser from {@code application-roles.properties}; empty if there is no such file
  */
 record SecurityChecks(Map<String, Set<String>> rolesByUser, Report report) {
+    static final String OPEN_DEAD_QUEUES = "set permission=consume on #DEAD_MSG_QUEUE or ExpiryQueue after the move.";
+
     private static final Set<String> OWN_ROLES = Set.of("reprise-client", "reprise-admin");
 
     /** Reads the roles of the users that {@code add-user.sh} created, from the folder of the configuration. */
@@ -40,8 +42,25 @@ record SecurityChecks(Map<String, Set<String>> rolesByUser, Report report) {
         return new SecurityChecks(rolesByUser, report);
     }
 
-    boolean isClient(String user) {
+    private boolean isClient(String user) {
         return rolesByUser.getOrDefault(user, Set.of()).stream().anyMatch(OWN_ROLES::contains);
+    }
+
+    boolean isAdministrator(String user) {
+        return usersWith("reprise-admin").contains(user);
+    }
+
+    /** Checks the user that an application or bridge logs in as inside the server; empty for none. */
+    void checkUser(String file, String element, String user, String consequence) {
+        if (!user.isEmpty() && !isClient(user)) {
+            report.problem(
+                    file,
+                    new Finding(
+                            element,
+                            "user=" + user,
+                            consequence + ", because Reprise checks the user inside the server too.",
+                            "Give the user the role reprise-client, or remove the user and password."));
+        }
     }
 
     void check(Xml server) {
@@ -63,15 +82,14 @@ record SecurityChecks(Map<String, Set<String>> rolesByUser, Report report) {
                 }
             }
         }
-        if (!rolesByUser.isEmpty()) {
-            report.note(
-                    server.file(),
-                    new Finding(
-                            "queues DLQ and ExpiryQueue",
-                            "",
-                            "Only administrators and the applications in the server can read them.",
-                            "If other users consume from one, set its permission to consume."));
-        }
+        // The users can be in any realm, so the roles file does not show whether there are any.
+        report.note(
+                server.file(),
+                new Finding(
+                        "queues DLQ and ExpiryQueue",
+                        "",
+                        "Remote clients, and applications that log in with a user name, cannot read them unless they are administrators.",
+                        "If they must, " + OPEN_DEAD_QUEUES));
         if (!remoteOnly.isEmpty() || server.all("security-setting", "role").size() > 1) {
             report.note(
                     server.file(),

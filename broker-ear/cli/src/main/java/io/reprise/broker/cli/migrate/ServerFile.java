@@ -40,8 +40,8 @@ record ServerFile(Xml root, Xml messaging) {
         return messaging.all("server");
     }
 
-    static Stream<Xml> factories(Xml server) {
-        return Stream.of("connection-factory", "pooled-connection-factory").flatMap(tag -> server.all(tag).stream());
+    static Stream<Xml> factories(Xml parent) {
+        return Stream.of("connection-factory", "pooled-connection-factory").flatMap(tag -> parent.all(tag).stream());
     }
 
     boolean isSetUp() {

@@ -29,6 +29,7 @@ class MigrationCheckTest {
                   <server name="default-server"><http-listener name="default"/><https-listener name="https"/></server>
                 </subsystem>
                 <subsystem xmlns="urn:jboss:domain:messaging-activemq:13.0">
+                  <!--subsystem-->
                   <server name="default">
                     <address-setting name="#" max-delivery-attempts="${attempts:10}"/>
                     <in-vm-connector name="in-vm" server-id="0"/>
@@ -78,6 +79,9 @@ class MigrationCheckTest {
             <!--more--> | </server><server name="two"><jms-queue name="orders"/> | address jms.queue.orders
             <!--more--> | <legacy-connection-factory name="old"/> | legacy-connection-factory old
             <!--more--> | <connection-factory name="f" connectors="in-vm" deserialization-white-list="a"/> | connection-factory f: deserialization-white-list
+            <!--more--> | <in-vm-connector name="c" server-id="1"/><connection-factory name="f" connectors="c"/> | connection-factory f: server-id=1
+            <!--subsystem--> | <in-vm-connector name="c" server-id="0"/><pooled-connection-factory name="f" connectors="c"/> | pooled-connection-factory f: outside a server
+            <!--subsystem--> | <jms-bridge name="b"><target connection-factory="ConnectionFactory" user="ann"/></jms-bridge> | target of jms-bridge b: user=ann
             """)
     void changeThatDoesNotCarryOverIsAProblem(String text, String replacement, String expected) {
         assertThat(String.join(", ", problems(SAFE.replace(text, replacement)))).isEqualTo(expected);
@@ -106,6 +110,50 @@ class MigrationCheckTest {
                 """);
 
         assertThat(problems(SAFE, descriptor)).containsExactly("bean Mailer: user=ann");
+    }
+
+    @Test
+    void bridgeToAnotherServerAndTheDeadMessageQueuesAreNotes() {
+        Report report =
+                check(SAFE.replace("server-id=\"0\"", "server-id=\"1\"").replace("<!--subsystem-->", """
+                <remote-connector name="far" socket-binding="far"/>
+                <connection-factory name="far" entries="java:/far" connectors="far"/>
+                <jms-bridge name="out">
+                  <source connection-factory="java:/ConnectionFactory" destination="java:/orders"/>
+                  <target connection-factory="ConnectionFactory" destination="orders" user="ann">
+                    <target-context><property name="java.naming.provider.url" value="remote+http://far"/></target-context>
+                  </target>
+                </jms-bridge>
+                """), Map.of());
+
+        assertThat(report.problems()).isEmpty();
+        assertThat(report.notes())
+                .extracting(note -> note.finding().subject())
+                .containsExactly("queues DLQ and ExpiryQueue", "source of jms-bridge out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "reprise-client, java:/jms/queue/DLQ, 1",
+        "reprise-client, jms.queue.ExpiryQueue, 1",
+        "reprise-client, java:/OrdersDLQ, 0",
+        "reprise-admin, DLQ, 0"
+    })
+    void beanWithAUserCannotReadTheDeadMessageQueues(String role, String destination, int expected) throws IOException {
+        Files.writeString(folder.resolve("application-roles.properties"), "ann=" + role);
+        Path descriptor = Files.writeString(folder.resolve("ejb-jar.xml"), """
+                <ejb-jar><message-driven><ejb-name>Reader</ejb-name><activation-config><activation-config-property>
+                  <activation-config-property-name>user</activation-config-property-name>
+                  <activation-config-property-value>ann</activation-config-property-value>
+                </activation-config-property><activation-config-property>
+                  <activation-config-property-name>destinationLookup</activation-config-property-name>
+                  <activation-config-property-value>%s</activation-config-property-value>
+                </activation-config-property></activation-config></message-driven></ejb-jar>
+                """.formatted(destination));
+
+        assertThat(problems(SAFE, descriptor))
+                .hasSize(expected)
+                .allMatch(("bean Reader: destination=" + destination)::equals);
     }
 
     @Test
