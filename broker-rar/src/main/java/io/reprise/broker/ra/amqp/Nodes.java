@@ -69,12 +69,16 @@ final class Nodes {
         vpn.requirePublish(Message.to(topic).build());
         if (address.queue() && find(EndpointKind.QUEUE, address.name()).isEmpty()) {
             // The queue may have been declared a moment ago.
-            DeclarationRefresh.of(context.broker()).run(vpn.name());
+            applyDeclarations();
             if (find(EndpointKind.QUEUE, address.name()).isEmpty()) {
                 throw new BrokerException(ErrorCode.NO_SUCH_QUEUE, "Queue '" + address.name() + "' does not exist");
             }
         }
         return topic;
+    }
+
+    void applyDeclarations() {
+        DeclarationRefresh.of(context.broker()).run(vpn.name());
     }
 
     Address createTemporary(boolean queue) {

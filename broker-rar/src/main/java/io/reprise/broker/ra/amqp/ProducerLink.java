@@ -40,6 +40,9 @@ final class ProducerLink extends IncomingLink {
             topic = connection
                     .nodes()
                     .requireTarget(Address.parse(target.getAddress(), Termini.isTopic(target.getCapabilities())));
+        } else {
+            // The messages name their queues, and a transfer cannot block to create one that was just declared.
+            connection.nodes().applyDeclarations();
         }
     }
 
