@@ -8,6 +8,9 @@ import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.Installation;
 import io.reprise.broker.it.setup.ShippedServer;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.StringReader;
@@ -18,11 +21,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.qpid.jms.JmsConnectionFactory;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator sees of the declarations on Reprise: the management API, the alarms and the offline check. */
 interface DeclarationCases {
@@ -85,6 +93,99 @@ interface DeclarationCases {
         }
         Installation.client().sendToQueue("cfg.unused", "over HTTP");
         assertThat(Installation.client().depth("cfg.unused")).isOne();
+    }
+
+    private static String declareQueue(ServerManagement management, String name) {
+        ModelNode add = Operations.createAddOperation(ServerSettingsCases.address("jms-queue", name));
+        add.get("entries").add("java:/" + name);
+        management.call(add);
+        return name;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"amqp", "core"})
+    default void remoteClientAttachesToAnUnusedQueueAndIsMonitored(String protocol) throws Exception {
+        String client = "first-" + protocol;
+        try (ServerManagement management = ShippedServer.management();
+                var core = new ActiveMQConnectionFactory(
+                        "tcp://" + ShippedServer.HTTP_URI.getAuthority()
+                                + "?httpUpgradeEnabled=true&httpUpgradeEndpoint=reprise&useEpoll=false&enable1xPrefixes=true")) {
+            ConnectionFactory factory = protocol.equals("core")
+                    ? core
+                    : new JmsConnectionFactory(Installation.client().awaitListener(protocol, ALARM_WAIT));
+            try (JMSContext context = factory.createContext(Installation.USER, Installation.PASSWORD)) {
+                context.setClientID(client);
+
+                String written = declareQueue(management, protocol + ".written");
+                context.createProducer().send(context.createQueue(written), "sent");
+                String read = declareQueue(management, protocol + ".read");
+                JMSConsumer consumer = context.createConsumer(context.createQueue(read));
+                Installation.client().sendToQueue(read, "received");
+
+                assertThat(consumer.receive(ALARM_WAIT.toMillis())).isNotNull();
+                assertThat(Installation.client().depth(written)).isOne();
+                await().atMost(ALARM_WAIT).untilAsserted(() -> assertMonitored(protocol, client, read));
+            }
+        }
+    }
+
+    /** Reads what the console's views read, for a client that has sent one message and acknowledged one. */
+    private static void assertMonitored(String protocol, String client, String queue) throws Exception {
+        String named = "?where=clientName==" + client;
+        assertThat(fields("connections" + named, "protocol", "clientUsername", "receivedMsgs", "sentMsgs"))
+                .containsExactly(protocol, Installation.USER, "1", "1");
+        assertThat(fields("clients" + named, "publishedMsgs")).containsExactly("1");
+        assertThat(fields(
+                        "queues/" + queue + "/txFlows",
+                        "clientName",
+                        "clientUsername",
+                        "presentedMsgCount",
+                        "ackedMsgCount"))
+                .containsExactly(client, Installation.USER, "1", "1");
+        String metrics = Installation.get("metrics").body();
+        for (String metric : List.of(
+                "connections",
+                "received_messages_total",
+                "sent_messages_total",
+                "received_bytes_total",
+                "sent_bytes_total")) {
+            assertThat(metrics).containsPattern("reprise_wire_%s\\{protocol=\"%s\"} [1-9]".formatted(metric, protocol));
+        }
+    }
+
+    private static List<String> fields(String path, String... names) throws Exception {
+        return monitor(path).stream()
+                .flatMap(row -> Stream.of(names)
+                        .map(name -> String.valueOf(row.get(name)).replace("\"", "")))
+                .toList();
+    }
+
+    @Test
+    default void jmsBridgeOnARedirectedFactoryReadsFromReprise() {
+        try (ServerManagement management = ShippedServer.management()) {
+            String source = declareQueue(management, "bridge.source");
+            String target = declareQueue(management, "bridge.target");
+            ModelNode bridge = Operations.createAddress("subsystem", "messaging-activemq", "jms-bridge", "out");
+            ModelNode add = Operations.createAddOperation(bridge);
+            Map.of(
+                            "module", "org.apache.activemq.artemis",
+                            "source-connection-factory", "java:/ConnectionFactory",
+                            "source-destination", "java:/" + source,
+                            "target-connection-factory", "java:/ArtemisConnectionFactory",
+                            "target-destination", "java:/" + target,
+                            "quality-of-service", "DUPLICATES_OK",
+                            "add-messageID-in-header", "true")
+                    .forEach((name, value) -> add.get(name).set(value));
+            management.call(add);
+            try {
+                Installation.client().sendToQueue(source, "across");
+
+                await().atMost(ALARM_WAIT).until(() -> ShippedServer.artemisCounter(target, "message-count") == 1);
+                await().atMost(ALARM_WAIT).until(() -> Installation.client().depth(source) == 0);
+            } finally {
+                management.call(Operations.createRemoveOperation(bridge));
+            }
+        }
     }
 
     @Test

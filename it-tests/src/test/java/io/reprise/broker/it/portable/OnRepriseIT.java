@@ -3,12 +3,15 @@ package io.reprise.broker.it.portable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.server.ServerFailure;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.Installation;
 import io.reprise.broker.it.setup.ShippedServer;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.wire.Listeners;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +60,18 @@ class OnRepriseIT extends PortableApplications implements DeclarationCases {
     static void install() throws IOException {
         installation = new Installation(ShippedServer.unpack());
         NamedAdapters.configureServer();
+        RemoteClient.addHttpsFactory();
         installation.offline("reprise-setup.cli").assertSuccess();
         installation.addUser();
     }
 
     @Override
     void serverStarted(ServerManagement management) {
+        Listeners.onFreePort("amqp").forEach((name, value) -> {
+            ModelNode add = Operations.createAddOperation(Operations.createAddress("system-property", name));
+            add.get("value").set(value);
+            management.call(add);
+        });
         management.deploy(BrokerEar.file());
     }
 
@@ -73,14 +82,24 @@ class OnRepriseIT extends PortableApplications implements DeclarationCases {
     }
 
     @Test
-    void aRemoteClientUpgradesAnHttpsConnection() {
+    void aRemoteClientUpgradesAnHttpsConnection() throws Exception {
         RemoteClient.assertHttpsWorks();
     }
 
     @Test
     void applicationsSurviveABrokerUpgrade() throws Exception {
         try (ServerManagement management = ShippedServer.management()) {
-            management.deploy(BrokerEar.file());
+            try {
+                management.deploy(BrokerEar.file());
+            } catch (ServerFailure rolledBack) {
+                // An application can lose a race inside WildFly. docs/operations.md says to repeat the command then.
+                assertThat(rolledBack)
+                        .hasMessageMatching("(?s).*phase INSTALL of deployment \"(?!broker-)\\w+\\.war\".*");
+                assertThat(ShippedServer.HOME.resolve("standalone/log/server.log"))
+                        .content(StandardCharsets.ISO_8859_1)
+                        .contains("getDefaulResourceAdapter");
+                management.deploy(BrokerEar.file());
+            }
         }
 
         assertAllApplicationsWork();

@@ -105,8 +105,30 @@ public enum RemoteClient {
                 .isEqualTo(EXPECTED);
     }
 
-    /** The stock HTTPS listener has a self-signed certificate. The endpoint is that of a server on which Artemis keeps its acceptors. */
-    static void assertHttpsWorks() {
+    /**
+     * Adds a factory for the HTTPS port to the unpacked server. The stock listener has a self-signed certificate. The endpoint is that
+     * of a server on which Artemis keeps its acceptors.
+     */
+    static void addHttpsFactory() throws IOException {
+        ShippedServer.editConfiguration("<in-vm-connector ", """
+                <http-connector name="secure" socket-binding="https" endpoint="reprise">
+                <param name="ssl-enabled" value="true"/><param name="trustAll" value="true"/><param name="verifyHost" value="false"/>
+                </http-connector>
+                <in-vm-connector\s""");
+        ShippedServer.editConfiguration("<connection-factory name=\"InVm", """
+                <connection-factory name="Secure" entries="java:jboss/exported/jms/Secure" connectors="secure"/>
+                <connection-factory name="InVm""");
+    }
+
+    /** Needs {@link #addHttpsFactory}. */
+    static void assertHttpsWorks() throws IOException, InterruptedException {
+        assertThat(CURRENT.run(
+                        "remote+" + ShippedServer.HTTP_URI,
+                        GUEST.name(),
+                        GUEST.password(),
+                        RemoteProgram.TOPIC_ONLY,
+                        "jms/Secure"))
+                .containsExactly("topics: [wanted]");
         String url = "tcp://127.0.0.1:" + (8443 + ShippedServer.PORT_OFFSET)
                 + "?httpUpgradeEnabled=true&httpUpgradeEndpoint=reprise&useEpoll=false&sslEnabled=true&trustAll=true&verifyHost=false";
         String text = "x".repeat(3_000_000);
@@ -124,6 +146,11 @@ public enum RemoteClient {
     /** Returns the program's results, or fails with its whole output. */
     public List<String> run(String url, String user, String password, String part)
             throws IOException, InterruptedException {
+        return run(url, user, password, part, "jms/RemoteConnectionFactory");
+    }
+
+    private List<String> run(String url, String user, String password, String part, String factory)
+            throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -134,7 +161,8 @@ public enum RemoteClient {
                         url,
                         user,
                         password,
-                        part)
+                        part,
+                        factory)
                 .redirectErrorStream(true)
                 .start();
         try {

@@ -48,7 +48,10 @@ import javax.naming.NamingException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
-/** An ordinary remote client of WildFly, which prints what it observes. Arguments: URL, user, password, and {@link #TOPIC_ONLY} or {@code all}. */
+/**
+ * An ordinary remote client of WildFly, which prints what it observes. Arguments: URL, user, password, {@link #TOPIC_ONLY} or
+ * {@code all}, and the factory's JNDI name.
+ */
 @SuppressWarnings("BanJNDI")
 public final class RemoteProgram {
     public static final String TOPIC_ONLY = "topic";
@@ -69,7 +72,7 @@ public final class RemoteProgram {
 
     private record TestXid(int getFormatId, byte[] getGlobalTransactionId, byte[] getBranchQualifier) implements Xid {}
 
-    private RemoteProgram(String url, String user, String password) throws NamingException {
+    private RemoteProgram(String url, String user, String password, String factoryName) throws NamingException {
         this.user = user;
         this.password = password;
         Properties environment = new Properties();
@@ -79,13 +82,13 @@ public final class RemoteProgram {
         environment.setProperty(Context.SECURITY_PRINCIPAL, user);
         environment.setProperty(Context.SECURITY_CREDENTIALS, password);
         names = new InitialContext(environment);
-        factory = (ConnectionFactory) names.lookup("jms/RemoteConnectionFactory");
+        factory = (ConnectionFactory) names.lookup(factoryName);
     }
 
     /** Exits explicitly, because the client's threads would keep the process alive. */
     public static void main(String[] arguments) {
         try {
-            RemoteProgram program = new RemoteProgram(arguments[0], arguments[1], arguments[2]);
+            RemoteProgram program = new RemoteProgram(arguments[0], arguments[1], arguments[2], arguments[4]);
             if (arguments[3].equals(TOPIC_ONLY)) {
                 program.print(
                         "topics",

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 
 /** The unpacked {@code reprise-server.zip}, filled in for a new schema, and the commands of docs/installation.md. */
 public final class Installation {
-    static final String USER = "alice";
-    static final String PASSWORD = "a-Password-of-hers-1";
+    public static final String USER = "alice";
+    public static final String PASSWORD = "a-Password-of-hers-1";
     static final String AUTHORIZATION =
             "Basic " + Base64.getEncoder().encodeToString((USER + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
 

@@ -100,6 +100,28 @@ class SetupScriptIT {
         assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(original);
     }
 
+    /** The server is not started, because the HA profile uses multicast. */
+    @Test
+    @Tag("campaign")
+    void aClusteredArtemisKeepsItsAcceptorsAndIsRestored() throws IOException {
+        String profile = "standalone-full-ha.xml";
+        List<String> original = server.configuration(profile);
+        installation.properties().setProperty("reprise.server.config", profile);
+
+        installation.offline("reprise-setup.cli").assertSuccess();
+
+        assertThat(server.configuration(profile))
+                .containsAll(original.stream()
+                        .filter(line -> line.matches("<(http-acceptor|http-connector|cluster-connection) .*"))
+                        .toList())
+                .contains("<property name=\"reprise.wire.core.httpEndpoints\" value=\"reprise\"/>")
+                .anyMatch(line -> line.matches(".*name=\"RemoteConnectionFactory\".* connectors=\"reprise\".*"));
+
+        installation.offline("reprise-undo.cli").assertSuccess();
+
+        assertThat(server.configuration(profile)).containsExactlyInAnyOrderElementsOf(original);
+    }
+
     private void drainAQueueOfTheApplication() throws IOException {
         String[] bridge = {"-Dreprise.bridge.name=unread", "-Dreprise.bridge.destination=" + UNREAD};
         assertThat(ShippedServer.artemisCounter(UNREAD, "message-count")).isOne();
