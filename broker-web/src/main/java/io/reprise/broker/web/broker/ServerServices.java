@@ -54,8 +54,20 @@ public final class ServerServices implements ServiceActivator {
     /** Returns the value of a running service, or null. */
     @SuppressWarnings("deprecation") // A service dependency would make the service mandatory.
     public static @Nullable Object find(String name) {
+        ServiceController<?> service = running(name);
+        return service == null ? null : service.getValue();
+    }
+
+    /** Returns the object that implements a running service, or null. */
+    @SuppressWarnings("deprecation")
+    static @Nullable Object implementation(String name) {
+        ServiceController<?> service = running(name);
+        return service == null ? null : service.getService();
+    }
+
+    private static @Nullable ServiceController<?> running(String name) {
         ServiceRegistry services = registry;
         ServiceController<?> service = services == null ? null : services.getService(ServiceName.parse(name));
-        return service != null && service.getState() == ServiceController.State.UP ? service.getValue() : null;
+        return service != null && service.getState() == ServiceController.State.UP ? service : null;
     }
 }

@@ -3,7 +3,6 @@ package io.reprise.broker.it.portable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.server.ServerFailure;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.Installation;
 import io.reprise.broker.it.setup.ShippedServer;
@@ -89,20 +88,13 @@ class OnRepriseIT extends PortableApplications implements DeclarationCases {
     @Test
     void applicationsSurviveABrokerUpgrade() throws Exception {
         try (ServerManagement management = ShippedServer.management()) {
-            try {
-                management.deploy(BrokerEar.file());
-            } catch (ServerFailure rolledBack) {
-                // An application can lose a race inside WildFly. docs/operations.md says to repeat the command then.
-                assertThat(rolledBack)
-                        .hasMessageMatching("(?s).*phase INSTALL of deployment \"(?!broker-)\\w+\\.war\".*");
-                assertThat(ShippedServer.HOME.resolve("standalone/log/server.log"))
-                        .content(StandardCharsets.ISO_8859_1)
-                        .contains("getDefaulResourceAdapter");
-                management.deploy(BrokerEar.file());
-            }
+            management.deploy(BrokerEar.file());
         }
 
         assertAllApplicationsWork();
+        assertThat(ShippedServer.HOME.resolve("standalone/log/server.log"))
+                .content(StandardCharsets.ISO_8859_1)
+                .doesNotContain("Applications may fail to restart");
     }
 
     @Test
