@@ -411,6 +411,9 @@ final class MessageStateTable {
     /** Makes the messages that {@link HeldDeadMessages#release} selects deliverable or delayed again; returns whether there were any. */
     boolean releaseDead(DeathReason reason, DeadLetterCapacity capacity, int maxDeliveries, long nowMillis) {
         return undeliverable.dead(reason).release(capacity, maxDeliveries, (msgId, dueMillis) -> {
+            if (dueMillis > nowMillis && attempts(msgId) > 0) {
+                block(msgId);
+            }
             offer(msgId, dueMillis, nowMillis);
             assert transitions.check(msgId, deliveryState(msgId));
         });

@@ -208,6 +208,23 @@ class KeyOrderTest {
     }
 
     @Test
+    void aFailedMessageBlocksItsKeyAgainWhenItIsNoLongerHeld() {
+        broker.change("#DEAD_MSG_QUEUE", EndpointAttributes.INGRESS_ENABLED, false);
+        broker.publish(message("k0").ttlMillis(DELAY.toMillis() / 2).build());
+        fail(next(session));
+        broker.clock.advance(DELAY.dividedBy(2));
+        broker.backgroundTasks.runAll();
+        assertThat(broker.queueStatistics("q").heldMsgCount()).isOne();
+
+        broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, false);
+        publish("k1", "a0");
+
+        assertThat(broker.drain(session)).containsExactly("a0");
+        broker.clock.advance(DELAY);
+        assertThat(broker.drain(session)).containsExactly("k0", "k1");
+    }
+
+    @Test
     void onlyAHigherPriorityOvertakesTheFailedMessage() {
         publish("k0");
         fail(next(session));
