@@ -62,12 +62,11 @@ final class OpenDelivery {
         }
         copy.preparedBy.remove(client);
         copy.sinceStep = copy.endpoint.ledger.step();
+        copy.endpoint.mayHaveSuspectMessages |= batched;
         if (copy.voided) {
             copy.maxAttempts++;
             mayCount();
-        } else if (batched) {
-            copy.endpoint.mayHaveSuspectMessages = true;
-        } else {
+        } else if (!batched) {
             count();
             copy.waitUntil(nowMillis() + backOffMillis());
         }
@@ -94,12 +93,12 @@ final class OpenDelivery {
     }
 
     void failed() {
+        copy.endpoint.mayHaveSuspectMessages |= batched;
         if (isVoid()) {
             end();
             mayCount();
         } else if (batched) {
             end();
-            copy.endpoint.mayHaveSuspectMessages = true;
         } else {
             end();
             count();
