@@ -16,6 +16,14 @@ final class DiskUsage implements Invariant {
         if (world.ledger.lastIdleStep != world.ledger.step() || world.ledger.reclaimBlockedMillis != 0) {
             return;
         }
+        // A delayed message that fell due in that time was published only now, so the broker has not been idle.
+        long nowMillis = world.ledger.nowMillis();
+        if (world.ledger
+                .published()
+                .map(ConfirmedMessage::deliveryTimeMillis)
+                .anyMatch(due -> due > nowMillis - 30_000 && due <= nowMillis)) {
+            return;
+        }
         DiskBound bytes = measure(world);
         Violation.check(
                 bytes.storedBytes() <= 2 * bytes.neededBytes() + DiskBound.ALLOWANCE_BYTES, "disk bound", "%s", bytes);

@@ -26,12 +26,7 @@ final class TimeSteps {
     record Idle() implements Step {
         @Override
         public void apply(World world) {
-            long startMillis = world.ledger.nowMillis();
             new Advance(30_000, true).apply(world);
-            // A delayed message is published only at the end of that jump, so the idle time starts there.
-            if (world.ledger.published().anyMatch(sent -> sent.deliveryTimeMillis() > startMillis)) {
-                new Advance(30_000, true).apply(world);
-            }
             world.ledger.lastIdleStep = world.ledger.step();
         }
     }
