@@ -26,7 +26,6 @@ const test = base.extend({
  * @param {import("mqtt").IClientOptions} options
  */
 async function connect(page, origin, options) {
-  
   await page.goto(`${origin}/`);
   await page.addScriptTag({ path: "node_modules/mqtt/dist/mqtt.min.js" });
   await page.evaluate(
