@@ -70,6 +70,7 @@ public final class Reprise {
         root.addSubcommand(new StatusCommand(session))
                 .addSubcommand(new NodesCommand(session))
                 .addSubcommand(new QueueCommands(session))
+                .addSubcommand(new MessageCommands(session))
                 .addSubcommand(new PublishCommand(session))
                 .addSubcommand(new ConsumeCommand(session))
                 .addSubcommand(new WatchCommand(session))
