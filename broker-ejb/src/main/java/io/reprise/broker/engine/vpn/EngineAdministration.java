@@ -37,6 +37,7 @@ import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
+import io.reprise.broker.model.spi.management.TrafficSample;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.List;
@@ -94,6 +95,16 @@ final class EngineAdministration implements AdministrationSpi {
     @Override
     public VpnTraffic traffic() {
         return new EngineTraffic(supervisor.epoch());
+    }
+
+    @Override
+    public List<TrafficSample> recentTraffic() {
+        return new TrafficSampler(supervisor).ofVpn();
+    }
+
+    @Override
+    public List<TrafficSample> recentEndpointTraffic(EndpointKind kind, String name) {
+        return new TrafficSampler(supervisor).ofEndpoint(kind, name);
     }
 
     @Override

@@ -266,6 +266,7 @@ final class VpnRegistry {
             // On this thread, because an exhausted pool blocks the background tasks.
             capacity.recheck(supervisor);
             monitor.runOnce();
+            new TrafficSampler(supervisor).runOnce();
         });
 
         long millis = context.settings().backgroundTaskInterval().toMillis();

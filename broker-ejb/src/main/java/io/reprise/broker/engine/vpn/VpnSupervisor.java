@@ -10,6 +10,7 @@ import io.reprise.broker.engine.feature.LocalVpn;
 import io.reprise.broker.engine.owner.Owner;
 import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.engine.traffic.RecentTraffic;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveStatistics;
@@ -46,6 +47,7 @@ final class VpnSupervisor implements LocalVpn {
     private final CommitListener listener;
     private final ClientRegistry clients;
     private final ClientAccessCache accesses;
+    private final RecentTraffic recentTraffic = new RecentTraffic();
     private VpnStatus status = VpnStatus.STARTING;
     private String detail = "starting";
     /** Why the last attempt to open the VPN failed; empty if it succeeded or another broker owns the VPN. */
@@ -126,6 +128,11 @@ final class VpnSupervisor implements LocalVpn {
     @Override
     public ClientRegistry clients() {
         return clients;
+    }
+
+    /** Returns the data of the VPN's charts. It outlives ownership epochs. */
+    RecentTraffic recentTraffic() {
+        return recentTraffic;
     }
 
     /** Returns the cached permissions of the VPN's clients. They outlive ownership epochs. */

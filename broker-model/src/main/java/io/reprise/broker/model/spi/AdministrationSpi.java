@@ -22,6 +22,7 @@ import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
+import io.reprise.broker.model.spi.management.TrafficSample;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +68,13 @@ public interface AdministrationSpi {
 
     @Forwarded(HANDLE)
     VpnTraffic traffic();
+
+    /** Returns up to an hour of samples, oldest first. The last one is current. */
+    @Forwarded(QUERY)
+    List<TrafficSample> recentTraffic();
+
+    @Forwarded(QUERY)
+    List<TrafficSample> recentEndpointTraffic(EndpointKind kind, String name);
 
     @Forwarded(HANDLE)
     SessionRecords sessionRecords();

@@ -23,6 +23,7 @@ import io.reprise.broker.web.management.client.FlowResource;
 import io.reprise.broker.web.management.client.MqttSessionResource;
 import io.reprise.broker.web.management.client.RejectionResource;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
+import io.reprise.broker.web.management.endpoint.RecentTrafficResource;
 import io.reprise.broker.web.management.endpoint.SettingResource;
 import io.reprise.broker.web.management.message.EndpointActions;
 import io.reprise.broker.web.management.message.Messages;
@@ -74,6 +75,7 @@ public final class RepriseApplication extends Application {
                 new Subscriptions(),
                 new MonitorVpns(),
                 new MonitorEndpoints(),
+                new RecentTrafficResource(),
                 new EndpointActions(),
                 new ReplayActions(clock),
                 objects,

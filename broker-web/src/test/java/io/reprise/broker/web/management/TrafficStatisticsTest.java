@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
+import jakarta.json.JsonNumber;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +73,41 @@ class TrafficStatisticsTest {
         expect(VPN, "rxMsgRate=2 rxMsgCount=2 rxByteCount=20 txMsgRate=3 msgSpoolRxMsgCount=1 acknowledgedMsgs=1");
         server.queue().endFlows();
         expect(VPN, "txMsgCount=3 txByteCount=30");
+    }
+
+    @Test
+    void keepsRecentTrafficForCharts() {
+        await().until(() -> {
+            server.advanceClock(Duration.ofSeconds(10));
+            return recent(VPN, "times").size() > 1;
+        });
+        send();
+        send();
+        String consumer = consumer();
+        receiveAnd(consumer, "fail");
+        receiveAnd(consumer, "accept");
+
+        for (String object : List.of(VPN, QUEUE)) {
+            await().untilAsserted(() -> {
+                assertThat(Stream.of("publishedMsgs", "acknowledgedMsgs", "redeliveredMsgs"))
+                        .map(series -> recent(object, series).stream().reduce(0, Integer::sum))
+                        .containsExactly(2, 1, 1);
+                assertThat(recent(object, "spooledMsgCounts")).startsWith(0).endsWith(1);
+            });
+        }
+        String path = "SEMP/v2/monitor/" + VPN;
+        assertThat(server.as("monitor").get(path + "/queues/none/recentTraffic").sempError())
+                .contains("NOT_FOUND");
+        assertThat(server.as("monitor").get(path + "/recentTraffic?hours=2").sempError())
+                .contains("INVALID_PARAMETER");
+    }
+
+    private List<Integer> recent(String object, String series) {
+        return server.as("monitor")
+                .get("SEMP/v2/monitor/" + object + "/recentTraffic")
+                .data()
+                .getJsonArray(series)
+                .getValuesAs(JsonNumber::intValue);
     }
 
     @Test

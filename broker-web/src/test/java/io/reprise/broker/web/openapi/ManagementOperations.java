@@ -316,6 +316,10 @@ final class ManagementOperations {
                         .list("MonitorMsgVpnConnection"),
                 Description.of("ConnectionResource.read", "An AMQP or MQTT connection.")
                         .object("MonitorMsgVpnConnection"),
+                Description.of("RecentTrafficResource.ofVpn", "The last hour of a VPN's traffic.")
+                        .returns("RecentTraffic"),
+                Description.of("RecentTrafficResource.ofEndpoint", "The last hour of a {endpoint}'s traffic.")
+                        .returns("RecentTraffic"),
                 Description.of("FlowResource.list", "Lists the flows of a {endpoint} in bind order.")
                         .list("MonitorMsgVpn{Endpoint}TxFlow"),
                 Description.of("FlowResource.read", "A flow bound to a {endpoint}.")
@@ -358,10 +362,23 @@ final class ManagementOperations {
         return Fields.of("A histogram of the replay log.")
                 .number("fromTime", "The start of the first interval, in Unix seconds.")
                 .number("bucketSeconds", "The length of each interval.")
-                .add(
-                        "msgCounts",
-                        new ArraySchema().items(new IntegerSchema().format("int64")),
-                        "The messages in each interval.")
+                .add("msgCounts", numbers(), "The messages in each interval.")
                 .schema();
+    }
+
+    static Schema<?> recentTraffic() {
+        return Fields.of(
+                        "Samples about ten seconds apart, oldest first. The last is current. All arrays have the same length.")
+                .add("times", numbers(), "The time of each sample, in Unix seconds.")
+                .add("publishedMsgs", numbers(), "Messages received since the previous sample.")
+                .add("acknowledgedMsgs", numbers(), "Messages acknowledged since the previous sample.")
+                .add("redeliveredMsgs", numbers(), "Redeliveries since the previous sample.")
+                .add("spooledMsgCounts", numbers(), "Messages stored.")
+                .add("inFlightMsgCounts", numbers(), "Messages delivered and not yet settled.")
+                .schema();
+    }
+
+    private static Schema<?> numbers() {
+        return new ArraySchema().items(new IntegerSchema().format("int64"));
     }
 }

@@ -30,6 +30,7 @@ final class OpenApiDocument {
         schemas.putAll(Envelopes.all());
         schemas.putAll(ObjectSchemas.all());
         schemas.put("ReplayLogTimeline", ManagementOperations.timeline());
+        schemas.put("RecentTraffic", ManagementOperations.recentTraffic());
         schemas.putAll(ActionOperations.schemas());
         schemas.putAll(DefinitionOperations.schemas());
         schemas.putAll(MessagingOperations.schemas());
