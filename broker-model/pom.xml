@@ -36,6 +36,39 @@
     <finalName>broker-model</finalName>
     <plugins>
       <plugin>
+        <!-- Records the version and commit for BuildInfo. Neither Git nor a checkout is required. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>build-info</id>
+            <phase>process-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <property file="src/main/build/commit.properties"/>
+                <!-- The explicit folder keeps Git from answering for a repository that merely contains these sources -->
+                <exec executable="git" outputproperty="commit.checkout" errorproperty="commit.error" failifexecutionfails="false">
+                  <arg value="--git-dir=${project.basedir}/../.git"/>
+                  <arg line="rev-parse HEAD"/>
+                </exec>
+                <echo file="${project.build.directory}/build-info/build.properties">version=${project.version}
+commit.given=${reprise.commit}
+commit.archived=${commit.archived}
+commit.checkout=${commit.checkout}
+</echo>
+                <!-- Rewriting an unchanged file would rebuild every module -->
+                <copy todir="${project.build.outputDirectory}/io/reprise/broker/model/build" overwrite="true">
+                  <fileset dir="${project.build.directory}/build-info">
+                    <different targetdir="${project.build.outputDirectory}/io/reprise/broker/model/build"/>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -105,12 +105,19 @@ class ArchitectureTest {
             .resideInAPackage("io.reprise.broker.model.spi..");
 
     @ArchTest
-    static final ArchRule jsonPackageDependsOnlyOnJsonApiAndErrors = classes()
+    static final ArchRule jsonPackageDependsOnlyOnJsonApiMessagesAndErrors = classes()
             .that()
             .resideInAPackage("io.reprise.broker.model.json..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "org.jspecify..", "jakarta.json..", "io.reprise.broker.model.error..");
+            .resideInAnyPackage(
+                    "java..",
+                    "org.jspecify..",
+                    "jakarta.json..",
+                    "io.reprise.broker.model.json..",
+                    "io.reprise.broker.model.message..",
+                    "io.reprise.broker.model.topic..",
+                    "io.reprise.broker.model.error..");
 
     @ArchTest
     static final ArchRule onlyEntitiesAndJsonUseJakartaInTheModel = noClasses()

@@ -1,4 +1,4 @@
-/** Strict JSON parsing, and conversion to plain Java values. */
+/** Strict JSON parsing, and messages as JSON documents and JSON Lines. */
 @NullMarked
 package io.reprise.broker.model.json;
 

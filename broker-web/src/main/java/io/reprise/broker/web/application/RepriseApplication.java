@@ -46,6 +46,7 @@ import io.reprise.broker.web.management.vpn.RepairResource;
 import io.reprise.broker.web.management.vpn.TransactionResource;
 import io.reprise.broker.web.messaging.DestinationPath;
 import io.reprise.broker.web.messaging.PublishResource;
+import io.reprise.broker.web.messaging.UploadResource;
 import io.reprise.broker.web.openapi.OpenApiResource;
 import io.reprise.broker.web.receive.ConsumerResource;
 import io.reprise.broker.web.request.DuplicateHeaderFilter;
@@ -103,6 +104,7 @@ public final class RepriseApplication extends Application {
                 new ClearStats(),
                 new UnsupportedCollections(),
                 new PublishResource(clock),
+                new UploadResource(clock),
                 new ConsumerResource(),
                 new ProduceResource(clock),
                 new ConsumeResource(),

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management;
 
+import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
@@ -27,8 +28,15 @@ public final class AboutResource extends EngineResource {
     /** The SEMP version whose names are used. VMR is SEMP's word for a software broker, and the Terraform provider requires it. */
     private static final Map<String, Object> API = new TreeMap<>(Map.of("platform", "VMR", "sempVersion", "2.36"));
 
+    private static final Map<String, Object> BUILD = new TreeMap<>(Map.of(
+            "version",
+            BuildInfo.current().version(),
+            "commit",
+            BuildInfo.current().commit()));
+
     private static final String ABOUT = "{api:config|monitor|action}/about";
 
+    static final Columns BUILD_COLUMNS = Columns.none().andTypesOf(BUILD);
     static final Columns API_COLUMNS = Columns.none().andTypesOf(API);
     static final Columns USER_COLUMNS =
             Columns.none().and("username", String.class).and("globalAccessLevel", String.class);
@@ -39,7 +47,7 @@ public final class AboutResource extends EngineResource {
     @Path(ABOUT)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response index(@BeanParam VpnCall call, @PathParam("api") String api) {
-        return respond(call, Columns.none(), Map.of(), call.semp().links(List.of("api", "user"), api, "about"));
+        return respond(call, BUILD_COLUMNS, BUILD, call.semp().links(List.of("api", "user"), api, "about"));
     }
 
     @GET

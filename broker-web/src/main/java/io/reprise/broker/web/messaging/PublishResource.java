@@ -78,7 +78,7 @@ public final class PublishResource extends EngineResource {
         }
     }
 
-    private static Response publish(VpnSpi vpn, Message message) {
+    static Response publish(VpnSpi vpn, Message message) {
         Map<String, Object> result =
                 message.deliveryMode().isGuaranteed() ? publishGuaranteed(vpn, message) : publishDirect(vpn, message);
         return Response.ok(JsonText.writeObject(result), MediaType.APPLICATION_JSON_TYPE)

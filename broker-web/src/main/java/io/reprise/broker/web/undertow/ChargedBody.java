@@ -54,6 +54,11 @@ public final class ChargedBody extends FilterInputStream {
         return read;
     }
 
+    /** Stops counting bytes that have been read and are no longer in memory. */
+    public void release(int bytes) {
+        memory.release((long) COPIES * bytes);
+    }
+
     /** The container closes the request's own stream. */
     @Override
     public void close() {

@@ -29,6 +29,19 @@ public final class ClientConnection {
         });
     }
 
+    /** Raises the listener's {@code max-post-size} for this thread's request, whose body must not have been opened. */
+    public static void allowRequestBytes(long maxBytes) {
+        HttpServerExchange exchange = exchange();
+        if (exchange.getMaxEntitySize() > 0 && exchange.getMaxEntitySize() < maxBytes) {
+            exchange.setMaxEntitySize(maxBytes);
+        }
+    }
+
+    /** Closes the connection of this thread's request at once, so that the client sees its response as incomplete. */
+    public static void abortResponse() {
+        IoUtils.safeClose(exchange().getConnection());
+    }
+
     private static HttpServerExchange exchange() {
         return ServletRequestContext.requireCurrent().getExchange();
     }

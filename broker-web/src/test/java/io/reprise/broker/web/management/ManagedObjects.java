@@ -55,7 +55,7 @@ public final class ManagedObjects {
         Map<String, ManagedObject> objects = new LinkedHashMap<>();
         objects.put("MsgVpn", new ManagedObject(ConfigVpns.COLUMNS, VpnAttributes.ALL.all()));
         objects.put("MonitorMsgVpn", new ManagedObject(MonitorVpns.COLUMNS, VpnAttributes.ALL.all()));
-        objects.put("About", readOnly(Columns.none()));
+        objects.put("About", readOnly(AboutResource.BUILD_COLUMNS));
         objects.put("AboutApi", readOnly(AboutResource.API_COLUMNS));
         objects.put("AboutUser", readOnly(AboutResource.USER_COLUMNS));
         objects.put("AboutUserMsgVpn", readOnly(AboutResource.VPN_COLUMNS));

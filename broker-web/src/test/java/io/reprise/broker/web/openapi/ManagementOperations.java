@@ -241,6 +241,25 @@ final class ManagementOperations {
                 payload("Messages.payload", "a message on a {endpoint}"),
                 payload("LoggedMessages.payload", "a logged message"),
                 payload("Snapshots.payload", "a snapshot").failsWith(ErrorCode.INVALID_TOPIC),
+                Description.of(
+                                "LoggedMessages.export",
+                                "Downloads a range of the replay log. Operators and monitors also need the browse role.")
+                        .with(List.of(
+                                Parameters.query("fromTime", Parameters.text(), "The start, as for a replay."),
+                                Parameters.query("afterMsg", Parameters.text(), "Starts after this message id."),
+                                Parameters.query("toTime", Parameters.text(), "The end, as for a replay."),
+                                Parameters.query("toMsg", Parameters.text(), "Ends with this message id."),
+                                Parameters.query(
+                                        "topic",
+                                        new ArraySchema().items(Parameters.text()),
+                                        "Exports only the topics that match one of these filters.")))
+                        .plain(
+                                "application/jsonl",
+                                Parameters.text().format("binary"),
+                                "A message file. If the export fails, the connection breaks before the response ends.",
+                                "")
+                        .roles(Roles.ADMIN)
+                        .failsWith(ErrorCode.INVALID_TOPIC),
                 Description.of("LoggedMessages.timeline", "Counts the logged messages in equal intervals of time.")
                         .with(List.of(
                                 Parameters.query(

@@ -54,6 +54,20 @@ final class MessagingOperations {
                                 "")
                         .failsWith(nacks()),
                 Description.of(
+                                "UploadResource.upload",
+                                "Publishes one message of any size: its fields as one line of JSON, then its body.")
+                        .id("uploadMessage")
+                        .acceptsPayload(
+                                "application/octet-stream",
+                                "{\"destination\":\"/TOPIC/orders/new\",\"bodyKind\":\"text\",\"bodyLength\":8}\nan order")
+                        .plain(
+                                JSON,
+                                Fields.reference("Published"),
+                                "The message was stored, accepted as direct, or recognised as a duplicate.",
+                                "")
+                        .failsWith(nacks())
+                        .failsWith(ErrorCode.PARSE_ERROR),
+                Description.of(
                                 "ProduceResource.produce",
                                 "Publishes the body as the content of a message on a subject.")
                         .with(List.of(Parameters.subject()))

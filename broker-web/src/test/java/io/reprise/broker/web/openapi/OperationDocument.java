@@ -79,7 +79,7 @@ final class OperationDocument {
         if (method.isSemp()) {
             return path.split("/")[2];
         }
-        if (path.startsWith("rest/v1")) {
+        if (path.startsWith("rest/v1") || path.startsWith("rest/upload")) {
             return "messaging";
         }
         return path.startsWith("rest/") ? "subjects" : "server";

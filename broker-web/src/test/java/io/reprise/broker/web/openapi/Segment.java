@@ -93,6 +93,7 @@ enum Segment {
             "orders/eu"),
     READY_VPN("ready", "", "msgVpnName", "string", "The name of the VPN.", "default"),
     REST_VPN("v1", "", "msgVpnName", "string", "The name of the VPN.", "default"),
+    UPLOAD_VPN("upload", "", "msgVpnName", "string", "The name of the VPN.", "default"),
     REST_QUEUE("QUEUE", "", "queueName", "string", "The name of the queue. Encode / as %2F.", "orders/eu"),
     REST_TOPIC_ENDPOINT(
             "TOPIC_ENDPOINT", "", "topicEndpointName", "string", "The name of the topic endpoint.", "audit"),

@@ -11,7 +11,7 @@ final class SempToolOperations {
 
     static List<Description> all() {
         return List.of(
-                Description.of("AboutResource.index", "Links to the API's version and the caller's access.")
+                Description.of("AboutResource.index", "The broker's version and commit.")
                         .object("About"),
                 Description.of("AboutResource.api", "The SEMP version that the API follows.")
                         .object("AboutApi"),

@@ -40,8 +40,12 @@ public final class Payloads {
         problems.throwIfAny();
         Message message = lookup.get()
                 .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, description + " does not exist"));
-        return content(message, maxBytes)
-                .type(MediaType.APPLICATION_OCTET_STREAM_TYPE)
+        return asDownload(content(message, maxBytes), MediaType.APPLICATION_OCTET_STREAM);
+    }
+
+    /** Completes a response with message content, which a browser must neither show nor keep. */
+    public static Response asDownload(Response.ResponseBuilder content, String mediaType) {
+        return content.type(mediaType)
                 .header("Content-Disposition", "attachment")
                 .header("X-Content-Type-Options", "nosniff")
                 .header("Cache-Control", "no-store")
@@ -69,7 +73,7 @@ public final class Payloads {
         return Map.of("uri", uri, "payloadUri", uri + "/payload");
     }
 
-    static void requireAccess(VpnCall call) {
+    public static void requireAccess(VpnCall call) {
         if (!call.maySeePayloads()) {
             throw new BrokerException(
                     ErrorCode.ACCESS_DENIED, "reading message content requires the role " + Roles.BROWSE);

@@ -48,21 +48,26 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
                     Optional.ofNullable(time)
                             .flatMap(text -> problems.parse(() -> ReplayTime.parse("parameter " + FROM_TIME, text)
                                     .resolve(clock))),
-                    Optional.ofNullable(message).flatMap(text -> msgId(text, origin, problems)));
+                    LoggedMessageListing.msgId(parameters, FROM_MSG, origin, problems));
         }
+    }
 
-        private static Optional<Long> msgId(String text, long origin, Problems problems) {
-            try {
-                ReplicationGroupMsgId id = ReplicationGroupMsgId.parse(text);
-                if (id.origin() == origin) {
-                    return Optional.of(id.msgId());
-                }
-                problems.addInvalid("parameter " + FROM_MSG, "'" + text + "'", "the id of a message of this VPN");
-            } catch (BrokerException malformed) {
-                problems.addInvalid("parameter " + FROM_MSG, "'" + text + "'", JsonFields.MESSAGE_ID);
-            }
+    /** Parses a parameter that holds the id of a message of this VPN. Returns empty if it is absent or invalid. */
+    static Optional<Long> msgId(QueryParameters parameters, String name, long origin, Problems problems) {
+        String text = parameters.get(name);
+        if (text == null) {
             return Optional.empty();
         }
+        try {
+            ReplicationGroupMsgId id = ReplicationGroupMsgId.parse(text);
+            if (id.origin() == origin) {
+                return Optional.of(id.msgId());
+            }
+            problems.addInvalid("parameter " + name, "'" + text + "'", "the id of a message of this VPN");
+        } catch (BrokerException malformed) {
+            problems.addInvalid("parameter " + name, "'" + text + "'", JsonFields.MESSAGE_ID);
+        }
+        return Optional.empty();
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.reprise.broker.web.management.replay;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.json.MessageLineWriter;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.web.broker.EngineResource;
@@ -11,6 +13,7 @@ import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.undertow.ClientConnection;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
@@ -19,6 +22,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
 import java.time.InstantSource;
 
 /** Browses the replay log in either direction, starting from a time or a message. */
@@ -27,6 +31,8 @@ import java.time.InstantSource;
 public final class LoggedMessages extends EngineResource {
     private static final String COLLECTION =
             "monitor/msgVpns/{vpn}/" + ReplayLogCall.SEGMENT + "/{name}/" + LoggedMessageRows.SEGMENT;
+
+    private static final System.Logger LOG = SafeLogger.of(LoggedMessages.class);
 
     private final InstantSource clock;
 
@@ -80,6 +86,27 @@ public final class LoggedMessages extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response timeline(@BeanParam ReplayLogCall call) {
         return LogTimeline.respond(call.semp(), log(call), clock);
+    }
+
+    /** An export that fails ends with a broken connection, so that no client takes a part for the whole. */
+    @GET
+    @Path("monitor/msgVpns/{vpn}/" + ReplayLogCall.SEGMENT + "/{name}/export")
+    @Produces(MediaType.WILDCARD)
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response export(@BeanParam ReplayLogCall call) {
+        Payloads.requireAccess(call);
+        long origin = broker().administration(call.vpn()).vpn().origin();
+        LogExport export = LogExport.read(call.semp().parameters(), log(call), origin, clock);
+        StreamingOutput lines = out -> {
+            try {
+                export.writeTo(new MessageLineWriter(out));
+            } catch (RuntimeException failure) {
+                LOG.log(System.Logger.Level.WARNING, "An export of " + call.description() + " failed: " + failure);
+                out.flush();
+                ClientConnection.abortResponse();
+            }
+        };
+        return Payloads.asDownload(Response.ok(lines), "application/jsonl");
     }
 
     private ReplayLog log(ReplayLogCall call) {

@@ -1,0 +1,51 @@
+package io.reprise.broker.model.build;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Properties;
+
+/**
+ * Identifies a build of Reprise. A value that the build could not determine is {@code unknown}.
+ *
+ * @param version the Maven version
+ * @param commit the first 12 digits of the Git commit
+ */
+public record BuildInfo(String version, String commit) {
+    private static final String UNKNOWN = "unknown";
+    private static final BuildInfo CURRENT = load();
+
+    /** Returns the build that this class belongs to. */
+    public static BuildInfo current() {
+        return CURRENT;
+    }
+
+    /** Maven writes the file; see the pom.xml of broker-model. */
+    private static BuildInfo load() {
+        Properties values = new Properties();
+        try (InputStream file = BuildInfo.class.getResourceAsStream("build.properties")) {
+            if (file != null) {
+                values.load(file);
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        return of(values);
+    }
+
+    /** Takes the first commit that is known: the one given to Maven, the one of a source archive, or the checkout's. */
+    static BuildInfo of(Properties values) {
+        String version = values.getProperty("version", UNKNOWN);
+        for (String source : new String[] {"commit.given", "commit.archived", "commit.checkout"}) {
+            String commit = values.getProperty(source, "").strip();
+            if (commit.matches("\\p{XDigit}{4,}")) {
+                return new BuildInfo(version, commit.substring(0, Math.min(commit.length(), 12)));
+            }
+        }
+        return new BuildInfo(version, UNKNOWN);
+    }
+
+    public String describe() {
+        return version + " (commit " + commit + ")";
+    }
+}

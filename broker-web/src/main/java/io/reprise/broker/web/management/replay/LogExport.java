@@ -1,0 +1,116 @@
+package io.reprise.broker.web.management.replay;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.json.MessageLineWriter;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.replay.LoggedMessage;
+import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.replay.ReplayTime;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.web.request.Problems;
+import io.reprise.broker.web.request.QueryParameters;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A range of the replay log to export. It is read one message at a time.
+ *
+ * @param afterMsgId the exclusive start
+ * @param throughMsgId the inclusive end
+ * @param filters the topics to export; all if there are none
+ */
+record LogExport(ReplayLog log, long afterMsgId, long throughMsgId, List<TopicFilter> filters) {
+    private static final String FROM_TIME = "fromTime";
+    private static final String AFTER_MSG = "afterMsg";
+    private static final String TO_TIME = "toTime";
+    private static final String TO_MSG = "toMsg";
+    private static final String TOPIC = "topic";
+    private static final int PAGE_SIZE = 1_000;
+
+    /** The parameters mean the same as the fields of a replay request. A message id must have the prefix {@code origin}. */
+    static LogExport read(MultivaluedMap<String, String> parameters, ReplayLog log, long origin, InstantSource clock) {
+        Problems problems = new Problems();
+        QueryParameters query = QueryParameters.read(
+                parameters, Set.of(FROM_TIME, AFTER_MSG, TO_TIME, TO_MSG, TOPIC), Set.of(TOPIC), problems);
+        Optional<Instant> from = time(query, FROM_TIME, AFTER_MSG, clock, problems);
+        Optional<Instant> to = time(query, TO_TIME, TO_MSG, clock, problems);
+        Optional<Long> after = LoggedMessageListing.msgId(query, AFTER_MSG, origin, problems);
+        Optional<Long> through = LoggedMessageListing.msgId(query, TO_MSG, origin, problems);
+        if ((from.isPresent() && to.isPresent() && to.get().isBefore(from.get()))
+                || through.orElse(Long.MAX_VALUE) < after.orElse(0L)) {
+            problems.addInvalid("end of the range", "before its start", "at or after its start");
+        }
+        List<TopicFilter> filters = new ArrayList<>();
+        query.all(TOPIC).forEach(text -> problems.check(() -> filters.add(TopicFilter.of(text))));
+        problems.throwIfAny();
+
+        long newest = log.status().newestMsgId();
+        return new LogExport(
+                log,
+                after.or(() -> from.map(log::beforeTime)).orElse(0L),
+                Math.min(
+                        newest,
+                        through.or(() -> to.map(time -> log.beforeTime(time.plusMillis(1))))
+                                .orElse(newest)),
+                filters);
+    }
+
+    private static Optional<Instant> time(
+            QueryParameters query, String name, String alternative, InstantSource clock, Problems problems) {
+        String text = query.get(name);
+        if (text == null) {
+            return Optional.empty();
+        }
+        if (query.get(alternative) != null) {
+            problems.addInvalid("parameters " + name + " and " + alternative, "both", "one of the two");
+        }
+        boolean endsWithWholeSecond =
+                name.equals(TO_TIME) && ReplayTime.UNIX_SECONDS.matcher(text).matches();
+        return problems.parse(() ->
+                ReplayTime.parse("parameter " + name, text).resolve(clock).plusMillis(endsWithWholeSecond ? 999 : 0));
+    }
+
+    /** Throws if trimming overtakes the export and would leave a gap. Before the first message, it only moves the start. */
+    void writeTo(MessageLineWriter out) throws IOException {
+        boolean started = false;
+        List<LoggedMessage> page = log.after(afterMsgId, PAGE_SIZE);
+        for (int index = 0; index < page.size() && page.get(index).msgId() <= throughMsgId; index++) {
+            LoggedMessage logged = page.get(index);
+            if (index == PAGE_SIZE - 1) {
+                // The pages overlap by one message, which proves that none was trimmed between them.
+                page = log.after(logged.msgId() - 1, PAGE_SIZE);
+                if (started && (page.isEmpty() || page.get(0).msgId() != logged.msgId())) {
+                    throw trimmed(logged);
+                }
+                index = -1;
+            } else if (matches(TopicName.of(logged.topic()))) {
+                Optional<Message> message = log.message(logged.msgId());
+                if (message.isPresent()) {
+                    out.write(message.get(), logged.id().format(), logged.spooledTimeMillis());
+                    started = true;
+                } else if (started) {
+                    throw trimmed(logged);
+                }
+            }
+        }
+    }
+
+    private boolean matches(TopicName topic) {
+        return filters.stream().noneMatch(filter -> filter.isException() && filter.matches(topic))
+                && (filters.stream().allMatch(TopicFilter::isException)
+                        || filters.stream().anyMatch(filter -> filter.matches(topic)));
+    }
+
+    private static BrokerException trimmed(LoggedMessage message) {
+        return new BrokerException(
+                ErrorCode.NOT_FOUND, "message " + message.msgId() + " was trimmed before it could be exported");
+    }
+}

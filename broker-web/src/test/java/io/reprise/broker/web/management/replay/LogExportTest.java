@@ -1,0 +1,114 @@
+package io.reprise.broker.web.management.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.model.json.StrictJson;
+import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ReplayLogSpi;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.web.HttpServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LogExportTest {
+    private static final String EXPORT = "SEMP/v2/monitor/msgVpns/default/replayLogs/all/export?";
+
+    @RegisterExtension
+    final HttpServer server = new HttpServer();
+
+    /** Logs a, b and c, ten seconds apart. The clock ends at second 30. */
+    @BeforeEach
+    void fillTheLog() {
+        server.vpn()
+                .createReplayLog(
+                        "all", ReplayLogSettings.DEFAULTS.with(Map.of("ingressEnabled", true, "maxSpoolUsage", 1)));
+        for (String name : List.of("a", "b", "c")) {
+            server.engine().publish(message(name));
+            server.engine().advance(Duration.ofSeconds(10));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', abc",
+        "fromTime=-PT20S, bc",
+        "fromTime=-PT5S, ''",
+        "fromTime=-PT9H&toTime=1700000010, ab",
+        "toTime=-PT9H, ''",
+        "afterMsg=ID1&toMsg=ID2, b",
+        "topic=t/a&topic=t/c, ac",
+        "topic=!t/b, ac"
+    })
+    void exportsTheSelectedRange(String query, String expected) {
+        assertThat(String.join("", bodies(withIds(query)))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fromTime=soon, fromTime",
+        "fromTime=-PT1S&toTime=-PT2S, before its start",
+        "afterMsg=ID2&toMsg=ID1, before its start",
+        "toTime=-PT1S&toMsg=ID1, one of the two"
+    })
+    void rejectsAnInvalidRange(String query, String cause) {
+        assertThat(server.as("admin").get(EXPORT + withIds(query)).sempDescription())
+                .contains(cause);
+    }
+
+    @Test
+    void exportsEveryMessageOnceAcrossPages() {
+        List<String> numbers = IntStream.range(0, 2_100).mapToObj(n -> "" + n).toList();
+        server.engine().publish(numbers.stream().map(LogExportTest::message).toArray(Message[]::new));
+
+        assertThat(bodies("fromTime=-PT1S")).isEqualTo(numbers);
+    }
+
+    @Test
+    void trimmingBeforeTheFirstMessageOnlyMovesTheStart() {
+        server.engine().beforeNext(ReplayLogSpi.class, "message", this::trimAllButTheLast);
+
+        assertThat(bodies("")).containsExactly("c");
+    }
+
+    @Test
+    void exportThatWouldHaveAGapBreaksTheConnection() {
+        server.engine()
+                .beforeNext(
+                        ReplayLogSpi.class,
+                        "message",
+                        () -> server.engine().beforeNext(ReplayLogSpi.class, "message", this::trimAllButTheLast));
+
+        assertThatThrownBy(() -> bodies("")).hasStackTraceContaining("IOException");
+    }
+
+    private void trimAllButTheLast() {
+        server.vpn().replayLog().trimBefore(server.engine().id(3));
+    }
+
+    private String withIds(String query) {
+        return query.replace("ID1", server.engine().id(1).format())
+                .replace("ID2", server.engine().id(2).format());
+    }
+
+    private List<String> bodies(String query) {
+        return server.as("admin")
+                .get(EXPORT + query)
+                .text()
+                .lines()
+                .map(line -> StrictJson.parse(line, "line").getString("body"))
+                .toList();
+    }
+
+    private static Message message(String name) {
+        return Message.to(TopicName.of("t/" + name)).text(name).build();
+    }
+}
