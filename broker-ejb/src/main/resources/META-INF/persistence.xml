@@ -25,6 +25,7 @@
     <class>io.reprise.broker.model.store.KeyBlock</class>
     <class>io.reprise.broker.model.store.PreparedBranch</class>
     <class>io.reprise.broker.model.store.EntryBlock</class>
+    <class>io.reprise.broker.model.store.MessageHistoryBlock</class>
     <exclude-unlisted-classes>true</exclude-unlisted-classes>
     <properties>
       <property name="jboss.as.jpa.managed" value="false"/>

@@ -41,6 +41,7 @@ public final class TestEngine implements AutoCloseable {
 
     private final Spy spy = new Spy();
     private final AtomicReference<Instant> now;
+    private volatile Duration stepPerReading = Duration.ZERO;
     private final BrokerSpi broker;
     private final Runnable stop;
     private final BrokerSpi observed;
@@ -95,7 +96,12 @@ public final class TestEngine implements AutoCloseable {
     }
 
     public Instant now() {
-        return Objects.requireNonNull(now.get());
+        return Objects.requireNonNull(now.updateAndGet(before -> before.plus(stepPerReading)));
+    }
+
+    /** Makes work that watches the clock seem slow. */
+    public void advanceAtEachReading(Duration step) {
+        stepPerReading = step;
     }
 
     public void advance(Duration time) {

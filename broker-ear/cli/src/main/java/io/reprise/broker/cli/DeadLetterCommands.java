@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "dead", description = "See why messages failed, and retry them.")
 record DeadLetterCommands(Session session) {
-    private static final String DEFAULT_QUEUE = "#DEAD_MSG_QUEUE";
+    static final String DEFAULT_QUEUE = "#DEAD_MSG_QUEUE";
 
     /** Selects the dead message queue, and optionally the messages from one source. */
     static final class Source {
@@ -34,18 +34,23 @@ record DeadLetterCommands(Session session) {
         }
 
         String deadQueue(Semp semp) {
-            return deadQueue != null
-                    ? deadQueue
-                    : origin().map(name -> Fields.text(semp.monitor(Semp.queue(name)), "deadMsgQueue"))
-                            .filter(name -> !name.isEmpty())
-                            .orElse(DEFAULT_QUEUE);
+            return deadQueue != null ? deadQueue : DeadLetterCommands.deadQueue(semp, queue);
         }
+    }
+
+    /** Returns the dead message queue of a queue, or the default one. */
+    static String deadQueue(Semp semp, @Nullable String queue) {
+        return Optional.ofNullable(queue)
+                .filter(name -> !name.equals(DEFAULT_QUEUE))
+                .map(name -> Fields.text(semp.monitor(Semp.queue(name)), "deadMsgQueue"))
+                .filter(name -> !name.isEmpty())
+                .orElse(DEFAULT_QUEUE);
     }
 
     @Command(description = "List dead messages with the reason and the last exception.")
     void list(@Mixin Source source, @Mixin MessageList messages) {
         String where = source.origin()
-                .map(name -> "deathEndpointName==" + name.replaceAll("[,*\\\\]", "\\\\$0"))
+                .map(name -> Semp.equalTo("deathEndpointName", name))
                 .orElse(null);
         session.print(
                 messages.read(session, source.deadQueue(session.semp()), where),

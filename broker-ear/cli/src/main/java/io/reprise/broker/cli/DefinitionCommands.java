@@ -79,8 +79,10 @@ record DefinitionCommands(Session session) {
         if (!etag.isEmpty()) {
             headers.put("If-Match", etag);
         }
-        return Fields.child(
-                session.http().send("PUT", path() + query, headers, document).json(), "data");
+        JsonObject envelope =
+                session.http().send("PUT", path() + query, headers, document).json();
+        // Every import is planned first, so its warnings come before the question.
+        return Fields.child(query.endsWith("dryRun=true") ? session.warn(envelope) : envelope, "data");
     }
 
     private String path() {

@@ -76,7 +76,7 @@ record LogCommands(Session session) {
         session.print(result, "Trimmed " + Fields.messages(result, "trimmedMsgCount") + ".");
     }
 
-    private static String path(JsonObject log) {
+    static String path(JsonObject log) {
         return "/replayLogs/" + BrokerHttp.encode(Fields.text(log, "replayLogName"));
     }
 }

@@ -75,6 +75,10 @@ record QueueCommands(Session session) {
                     .column("Note", QueueCommands::problem)
                     .describe(queue, session.terminal());
             new Table().column("SUBSCRIPTION", "subscriptionTopic").append(subscriptions, session.terminal());
+            subscriptions.stream()
+                    .map(row -> Fields.text(row, "warning"))
+                    .filter(text -> !text.isEmpty())
+                    .forEach(text -> session.terminal().note("Warning: " + text));
             new Table()
                     .column("CONSUMER", "clientName")
                     .column("STATE", "activityState")
@@ -127,7 +131,7 @@ record QueueCommands(Session session) {
             @Parameters(index = "0", paramLabel = "QUEUE") String name,
             @Parameters(index = "1..*", arity = "1..*", paramLabel = "FILTER") List<String> filters) {
         for (String filter : filters) {
-            session.semp().put(subscription(name, filter));
+            session.warn(session.semp().put(subscription(name, filter)));
             session.print(
                     Fields.object(Map.of("queueName", name, "subscriptionTopic", filter)),
                     "Subscribed " + name + " to " + filter);

@@ -14,16 +14,27 @@ record Semp(BrokerHttp http, String vpn) {
         return "/queues/" + BrokerHttp.encode(name);
     }
 
+    /** Returns a comparison for {@code where} in which no character of the value is special. */
+    static String equalTo(String attribute, String value) {
+        return attribute + "==" + value.replaceAll("[,*\\\\]", "\\\\$0");
+    }
+
     JsonObject monitor(String path) {
         return Fields.child(http.get(path("monitor", path)), "data");
+    }
+
+    /** Returns the whole envelope. */
+    JsonObject monitorPage(String pathAndQuery) {
+        return http.get(path("monitor", pathAndQuery));
     }
 
     JsonObject create(String collection, Map<String, ?> attributes) {
         return Fields.child(http.send("POST", path("config", collection), attributes), "data");
     }
 
-    void put(String path) {
-        http.send("PUT", path("config", path), Map.of());
+    /** Returns the whole envelope. */
+    JsonObject put(String path) {
+        return http.send("PUT", path("config", path), Map.of());
     }
 
     void delete(String path) {

@@ -2,7 +2,9 @@ package io.reprise.broker.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.Base64;
 import java.util.List;
@@ -117,6 +119,14 @@ final class Session implements AutoCloseable {
             throw ExitCode.USAGE.failure(
                     terminal.isInteractive() ? "Cancelled." : consequence + " Add --yes to confirm.");
         }
+    }
+
+    /** Shows the warnings in the envelope of a management response, and returns the envelope. */
+    JsonObject warn(JsonObject envelope) {
+        if (Fields.child(envelope, "meta").get("warnings") instanceof JsonArray warnings) {
+            warnings.getValuesAs(JsonString.class).forEach(warning -> terminal.note("Warning: " + warning.getString()));
+        }
+        return envelope;
     }
 
     void print(JsonValue result, Runnable asText) {

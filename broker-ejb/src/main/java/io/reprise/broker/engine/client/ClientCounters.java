@@ -50,6 +50,11 @@ public final class ClientCounters {
         }
     }
 
+    /** Returns the name that the client reports, which is empty for {@link #ANONYMOUS}. */
+    public String name() {
+        return name;
+    }
+
     public String username() {
         return username;
     }

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.commit;
 import io.reprise.broker.engine.deliver.LoadedEntry;
 import io.reprise.broker.engine.deliver.MessageReader;
 import io.reprise.broker.engine.deliver.VpnDispatch;
+import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.live.LiveFeed;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
@@ -46,6 +47,7 @@ final class Committer implements Runnable {
 
     private final VpnStore store;
     private final VpnState state;
+    private final EndpointDirectory directory;
     private final VpnDispatch dispatch;
     private final MessageReader reader;
     private final Intake intake;
@@ -73,6 +75,7 @@ final class Committer implements Runnable {
             ParkedPublishes parked) {
         this.store = dependencies.store();
         this.state = dependencies.state();
+        this.directory = dependencies.directory();
         this.dispatch = dependencies.dispatch();
         this.reader = dependencies.reader();
         this.clock = dependencies.clock();
@@ -84,13 +87,14 @@ final class Committer implements Runnable {
         this.logQuota = logQuota;
         this.parked = parked;
         this.heads = dependencies.heads();
-        this.currentDraft = new Draft(state, heads, dispatch, 0);
+        this.currentDraft = new Draft(state, heads, dispatch, directory, 0);
         this.summary = VpnSummary.of(state);
     }
 
     record Dependencies(
             VpnStore store,
             VpnState state,
+            EndpointDirectory directory,
             SubjectHeads heads,
             VpnDispatch dispatch,
             MessageReader reader,
@@ -180,7 +184,7 @@ final class Committer implements Runnable {
     }
 
     private Draft newDraft() {
-        Draft draft = new Draft(state, heads, dispatch, clock.millis());
+        Draft draft = new Draft(state, heads, dispatch, directory, clock.millis());
         currentDraft = draft;
         return draft;
     }

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.deliver.VpnDispatch;
+import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
@@ -57,6 +58,7 @@ public final class Draft {
     private final DraftSubjects subjects;
     private final DraftKeys keys;
     private final DraftDuplicateIds duplicateIds;
+    private final DraftHistory history;
     private final Set<AckRef> prepared = new HashSet<>();
     private final Map<Long, EndpointDelta> added = new HashMap<>();
     private final Set<PublisherAccepted> publishers = new HashSet<>();
@@ -100,7 +102,7 @@ public final class Draft {
      * @param nowMillis the wall-clock time, from which deadlines are computed. The spooled time is the later of this
      *     and the previous entry's time, so that it never goes backwards [LOG.md L20].
      */
-    Draft(VpnState state, SubjectHeads heads, VpnDispatch dispatch, long nowMillis) {
+    Draft(VpnState state, SubjectHeads heads, VpnDispatch dispatch, EndpointDirectory directory, long nowMillis) {
         this.state = state;
         this.subjects = new DraftSubjects(heads, state);
         this.nowMillis = nowMillis;
@@ -109,6 +111,7 @@ public final class Draft {
         this.horizons = new DraftHorizons(state);
         this.keys = new DraftKeys(this, dispatch);
         this.duplicateIds = new DraftDuplicateIds(state, timeMillis);
+        this.history = new DraftHistory(directory);
     }
 
     public VpnState state() {
@@ -128,6 +131,7 @@ public final class Draft {
                 && effects.isEmpty()
                 && removals.isEmpty()
                 && horizons.isEmpty()
+                && history.bytes() == 0
                 && trimmed.messages() == 0;
     }
 
@@ -142,7 +146,7 @@ public final class Draft {
 
     /** Returns whether the given number of bytes still fits. The first operation of an entry always fits. */
     boolean hasRoomFor(int bytes, int maxBytes) {
-        return !sealed && (entryBytes == 0 || (long) entryBytes + bytes <= maxBytes);
+        return !sealed && (entryBytes == 0 || (long) entryBytes + history.bytes() + bytes <= maxBytes);
     }
 
     /** Returns the maximum number of bytes that recording this many destinations adds to an entry. */
@@ -486,6 +490,10 @@ public final class Draft {
         return duplicateIds;
     }
 
+    public DraftHistory history() {
+        return history;
+    }
+
     public boolean touchesBranch(BranchId branch) {
         return branches.contains(branch);
     }
@@ -501,6 +509,7 @@ public final class Draft {
         horizons.forEach(all::add);
         duplicateIds.forEach(all::add);
         all.addAll(ReplayLogTrim.effects(state.log(), trimmed));
+        history.addTo(all);
         return new EntryHead(
                 nextMsgId - 1,
                 timeMillis,

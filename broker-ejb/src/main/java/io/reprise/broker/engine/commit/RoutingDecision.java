@@ -2,6 +2,7 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.commit.ReplayLogQuota.Verdict;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
+import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
@@ -17,6 +18,7 @@ public sealed interface RoutingDecision {
      * @param senderExpirationMillis the expiry time set by the publisher; 0 for never
      * @param publisher the publisher sequence number to record; null if there is none
      * @param logged whether the message is added to the replay log
+     * @param skips the first subscribers that did not take it, if the VPN keeps a message history
      */
     record Accepted(
             EncodedMessage message,
@@ -24,7 +26,8 @@ public sealed interface RoutingDecision {
             long senderExpirationMillis,
             @Nullable PublisherAccepted publisher,
             boolean logged,
-            MessageKeys keys)
+            MessageKeys keys,
+            List<HistoryNote.Skip> skips)
             implements RoutingDecision {}
 
     /**

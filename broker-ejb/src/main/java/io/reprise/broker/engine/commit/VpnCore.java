@@ -117,7 +117,7 @@ public final class VpnCore {
         this.counters = counters;
         this.listener = listener;
         this.committer = new Committer(
-                new Committer.Dependencies(store, state, heads, dispatch, reader, clock, counters, listener),
+                new Committer.Dependencies(store, state, directory, heads, dispatch, reader, clock, counters, listener),
                 intake,
                 marks,
                 logQuota,

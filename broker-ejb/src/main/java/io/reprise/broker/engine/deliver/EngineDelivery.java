@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
@@ -65,6 +66,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
     /** Set when it is sent to a remote consumer. */
     private volatile @Nullable Runnable onOutcome;
 
+    private volatile @Nullable DeliveryFailure failure;
     private volatile boolean enlisted;
     private volatile boolean voided;
 
@@ -179,7 +181,17 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
 
     @Override
     public void recordFailure(DeliveryFailure failure) {
+        this.failure = failure;
         failures().record(msgId(), failure);
+    }
+
+    /** Returns what the consumer threw in this attempt, if that is known. */
+    public @Nullable DeliveryFailure failure() {
+        return failure;
+    }
+
+    public HistoryNote.Client consumer() {
+        return session.flow().consumer();
     }
 
     public RecentFailures failures() {

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.access.Revocable;
 import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.FlowEnd;
@@ -154,6 +155,10 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
             policy = cached;
         }
         return cached.policy();
+    }
+
+    HistoryNote.Client consumer() {
+        return new HistoryNote.Client(request.clientName(), client.username());
     }
 
     RedeliveryOverride redeliveryOverride() {

@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,20 +66,37 @@ public final class Diverts {
      * topic that the message came through, or to a queue that does not exist, so the result is never empty.
      */
     public Set<TopicName> destinations(TopicName topic, Message message, RoutingTable routing) {
-        Walk walk = new Walk(message, routing);
+        return destinations(topic, divert -> divert.selects(message), routing);
+    }
+
+    /** Returns the {@link #destinations} of a message that matches no divert's selector, all of them, and each one alone. */
+    public Set<Set<TopicName>> alternatives(TopicName topic, RoutingTable routing) {
+        Set<Set<TopicName>> alternatives = new LinkedHashSet<>();
+        alternatives.add(destinations(topic, divert -> divert.selector() == null, routing));
+        alternatives.add(destinations(topic, divert -> true, routing));
+        bySource.values().stream()
+                .flatMap(List::stream)
+                .filter(divert -> divert.selector() != null)
+                .forEach(only -> alternatives.add(
+                        destinations(topic, divert -> divert.selector() == null || divert.equals(only), routing)));
+        return alternatives;
+    }
+
+    private Set<TopicName> destinations(TopicName topic, Predicate<Divert> selects, RoutingTable routing) {
+        Walk walk = new Walk(selects, routing);
         walk.visit(topic);
         return walk.destinations;
     }
 
     private final class Walk {
-        private final Message message;
+        private final Predicate<Divert> selects;
         private final RoutingTable routing;
         private final Set<TopicName> visited = new HashSet<>();
         private final Set<TopicName> path = new HashSet<>();
         private final Set<TopicName> destinations = new LinkedHashSet<>();
 
-        Walk(Message message, RoutingTable routing) {
-            this.message = message;
+        Walk(Predicate<Divert> selects, RoutingTable routing) {
+            this.selects = selects;
             this.routing = routing;
         }
 
@@ -104,7 +122,7 @@ public final class Diverts {
             return path.size() <= MAX_HOPS
                     && !path.contains(divert.target())
                     && !routing.addressesMissingQueue(divert.target())
-                    && divert.selects(message);
+                    && selects.test(divert);
         }
     }
 }

@@ -168,6 +168,9 @@ public sealed interface Effect {
      */
     record ReplayEnded(long endpointId, int generation, ReplayFailure failure, long timeMillis) implements Effect {}
 
+    /** Marks an entry for the message history, and adds what its other parts do not record. Changes no state [LOG.md L33]. */
+    record HistoryNotes(List<HistoryNote> notes) implements Effect {}
+
     /** A change to the VPN's message keys [LOG.md L31]. */
     sealed interface KeyChange extends Effect {}
 

@@ -72,6 +72,7 @@ public final class EntryCodec {
     private static final int REPLACEABLE = 61;
     private static final int WITHDRAWN = 62;
     private static final int DUPLICATE_IDS_FORGOTTEN = 63;
+    private static final int HISTORY_NOTES = 70;
 
     /** Precedes the work of a prepared batch. It cannot be a count of acknowledgements, with which other work begins. */
     private static final int BATCH_MARKER = Integer.MAX_VALUE;
@@ -212,6 +213,8 @@ public final class EntryCodec {
             out.writeByte(WITHDRAWN).writeVarLong(withdrawn.msgId());
         } else if (effect instanceof Effect.DuplicateIdsForgotten forgotten) {
             out.writeByte(DUPLICATE_IDS_FORGOTTEN).writeVarLong(forgotten.throughMsgId());
+        } else if (effect instanceof Effect.HistoryNotes notes) {
+            HistoryNoteCodec.write(out.writeByte(HISTORY_NOTES), notes);
         } else if (effect instanceof EpochOpened opened) {
             out.writeByte(EPOCH_OPENED).writeVarLong(opened.epoch());
         } else {
@@ -252,6 +255,7 @@ public final class EntryCodec {
             case GROUPED -> KeyCodec.readGrouped(in);
             case REPLACEABLE -> KeyCodec.readReplaceable(in);
             case WITHDRAWN -> new Effect.Withdrawn(in.readVarLong());
+            case HISTORY_NOTES -> HistoryNoteCodec.read(in);
             case DUPLICATE_IDS_FORGOTTEN -> new Effect.DuplicateIdsForgotten(in.readVarLong());
             default -> throw new MalformedWireException("effect " + tag + " is unknown: written by a newer broker");
         };

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.maintenance;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.state.CheckpointCopier;
 import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.engine.state.VpnState;
@@ -15,6 +16,7 @@ public final class Checkpointer implements BackgroundTask {
     private final VpnCore core;
     private final String vpn;
     private final AtomicLong durableTailFrom;
+    private final HistoryWriter messageHistory;
     private boolean written;
 
     /** Changes to the recent messages kept for subscribers. They apply only once a checkpoint has stored their lower bound [LOG.md L28]. */
@@ -24,7 +26,8 @@ public final class Checkpointer implements BackgroundTask {
     private HistoryChanges unapplied = new HistoryChanges();
 
     /** @param durableTailFrom set after each checkpoint to the first commit that recovery needs */
-    public Checkpointer(VpnCore core, AtomicLong durableTailFrom) {
+    public Checkpointer(VpnCore core, AtomicLong durableTailFrom, HistoryWriter messageHistory) {
+        this.messageHistory = messageHistory;
         this.core = core;
         this.vpn = core.store().vpn();
         this.durableTailFrom = durableTailFrom;
@@ -64,6 +67,8 @@ public final class Checkpointer implements BackgroundTask {
 
         boolean done = false;
         try {
+            // The entries before the new tail may be reclaimed, and a takeover does not look at them [LOG.md L33].
+            messageHistory.catchUp();
             core.store().writeCheckpoint(batch);
             done = true;
             unapplied = history;

@@ -13,11 +13,13 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.spi.MessagesSpi;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +46,11 @@ record EngineMessages(CallScope scope, EndpointKind kind, String name) implement
     @Override
     public Optional<Message> content(long msgId) {
         return withListing(listing -> listing.content(msgId));
+    }
+
+    @Override
+    public MessageMatches search(MessageSearch search) {
+        return withListing(listing -> listing.search(search));
     }
 
     @Override

@@ -3,20 +3,24 @@ package io.reprise.broker.engine.redelivery;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.MessageStatus;
+import io.reprise.broker.engine.deliver.TimedSearch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.search.MessageSearch;
+import io.reprise.broker.model.search.SearchProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists an endpoint's messages for an administrator. Only {@link #content} reads bodies. Not thread-safe. */
+/** Lists an endpoint's messages for an administrator. Only {@link #content} and {@link #search} read bodies. Not thread-safe. */
 record MessageListing(VpnCore core, long originBits, EndpointConfig endpoint, EndpointDispatch dispatch) {
 
     long count() {
@@ -47,6 +51,18 @@ record MessageListing(VpnCore core, long originBits, EndpointConfig endpoint, En
             from = ids.get(ids.size() - 1);
         }
         return views;
+    }
+
+    MessageMatches search(MessageSearch request) {
+        TimedSearch search = new TimedSearch(request, core.reader(), core.clock());
+        List<MessageView> found = new ArrayList<>();
+        SearchProgress progress = search.run(
+                this::after,
+                MessageView::msgId,
+                view -> search.matches(
+                        view.msgId(), view.deliveryCount(), view.deadLetter().orElse(null)),
+                found);
+        return new MessageMatches(found, progress);
     }
 
     private boolean isPresent(long msgId) {

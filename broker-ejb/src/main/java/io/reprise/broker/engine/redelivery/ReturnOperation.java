@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.DraftHistory;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EngineDelivery;
@@ -8,6 +9,7 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Presented;
+import io.reprise.broker.engine.log.HistoryNote.Outcome;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -51,6 +53,7 @@ final class ReturnOperation extends Operation {
         boolean current = !delivery.wasClaimedAgain();
         int deadLettered = 0;
         if (current && draft.isAcknowledgeable(ref)) {
+            noteAttempt(draft.history());
             delivery.strikesAfterLoss()
                     .ifPresent(strikes -> draft.addEffect(
                             new Effect.Doubted(ref.endpointId(), ref.generation(), ref.msgId(), strikes)));
@@ -73,6 +76,19 @@ final class ReturnOperation extends Operation {
         }
         draft.include(this, new Stored(0, deadLettered));
         return true;
+    }
+
+    /** A message that was only prefetched and then released has had no attempt. */
+    private void noteAttempt(DraftHistory history) {
+        if (delivery.isRejected()) {
+            history.attempt(delivery, Outcome.REJECTED);
+        } else if (delivery.isBatched()) {
+            history.attempt(delivery, Outcome.BATCH_FAILED);
+        } else if (delivery.strikesAfterLoss().isPresent()) {
+            history.attempt(delivery, counts ? Outcome.CONNECTION_LOST : Outcome.CONNECTION_LOST_UNCOUNTED);
+        } else if (counts) {
+            history.attempt(delivery, Outcome.FAILED);
+        }
     }
 
     private boolean tryDeadLetter(Draft draft) {

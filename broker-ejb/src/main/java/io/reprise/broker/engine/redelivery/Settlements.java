@@ -10,6 +10,7 @@ import io.reprise.broker.engine.deliver.SettlementSink;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.AttemptsCounted;
 import io.reprise.broker.engine.log.Effect.Presented;
+import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.delivery.DeathReason;
@@ -65,7 +66,11 @@ public record Settlements(VpnCore core) implements SettlementSink {
 
     private static void countUnsettled(EndpointState endpoint, Draft draft) {
         endpoint.forEachPresented((generation, msgId, attempt) -> {
-            if (draft.isAcknowledgeable(new AckRef(endpoint.id(), generation, msgId, 0))) {
+            AckRef ref = new AckRef(endpoint.id(), generation, msgId, 0);
+            if (draft.isAcknowledgeable(ref)) {
+                draft.history()
+                        .add(new HistoryNote.Attempt(
+                                ref, attempt, HistoryNote.Outcome.INTERRUPTED, HistoryNote.Client.UNKNOWN));
                 draft.addEffect(new AttemptsCounted(endpoint.id(), generation, msgId, attempt));
             }
         });

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.replay;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.StoredContent;
+import io.reprise.broker.engine.deliver.TimedSearch;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;
@@ -16,8 +17,11 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.LoggedMatches;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLogStatus;
+import io.reprise.broker.model.search.MessageSearch;
+import io.reprise.broker.model.search.SearchProgress;
 import io.reprise.broker.model.spi.ReplayLogSpi;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,6 +89,19 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
     public List<LoggedMessage> before(long msgId, int limit) {
         LogAccess access = access();
         return page(access, msgId, limit, from -> access.reader().before(from));
+    }
+
+    @Override
+    public LoggedMatches search(MessageSearch request, boolean descending) {
+        VpnCore core = access().core();
+        TimedSearch search = new TimedSearch(request, core.reader(), core.clock());
+        List<LoggedMessage> found = new ArrayList<>();
+        SearchProgress progress = translatingReadFailures(() -> search.run(
+                descending ? this::before : this::after,
+                LoggedMessage::msgId,
+                message -> search.matches(message.msgId(), 0, null),
+                found));
+        return new LoggedMatches(found, progress);
     }
 
     private static List<LoggedMessage> page(LogAccess access, long fromMsgId, int limit, LongFunction<Page> pages) {

@@ -18,6 +18,7 @@ import io.reprise.broker.engine.log.Effect.Doubted;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.HistoryNote.Outcome;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.redelivery.RollbackDelays;
@@ -33,10 +34,17 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** Prepares, commits and rolls back XA branches [LOG.md L26]. Used only by the committer thread. */
 record BranchDecider(
-        VpnState state, PublishAcceptor acceptor, ReplayLogQuota log, RecentBranches recent, RollbackDelays delays) {
+        VpnState state,
+        PublishAcceptor acceptor,
+        ReplayLogQuota log,
+        RecentBranches recent,
+        RollbackDelays delays,
+        Map<BranchId, BranchNotes> notes) {
 
     /** Prepares an XA branch. Returns false if that must wait for the next log entry (one commit's row). */
     boolean prepare(PrepareOperation prepare, Draft draft) {
@@ -71,7 +79,11 @@ record BranchDecider(
                 }
             } else if (next instanceof RoutingDecision.Duplicate duplicate) {
                 draft.addDuplicate(duplicate);
+                draft.history().duplicate(duplicate, work.publisher());
             }
+        }
+        if (draft.history().isOn()) {
+            prepare.noted(BranchNotes.of(work, planned));
         }
         acks.forEach(draft::addPreparedAck);
         draft.markBranchTouched(prepare.branch());
@@ -99,9 +111,10 @@ record BranchDecider(
         draft.markBranchTouched(completion.branch());
         draft.addEffect(new BranchDecided(completion.branch(), completion.isCommit()));
         branch.work().messages().forEach(draft::unreserve);
+        BranchNotes noted = Objects.requireNonNullElse(notes.remove(completion.branch()), BranchNotes.UNKNOWN);
         CommitOutcome outcome = completion.isCommit()
-                ? commitBranch(branch, completion, draft)
-                : rollBackBranch(completion.branch(), branch, draft);
+                ? commitBranch(branch, completion, noted, draft)
+                : rollBackBranch(completion.branch(), branch, noted, draft);
         delays.decided(completion.branch());
         TransactionView heuristic = completion.heuristic();
         if (heuristic != null) {
@@ -137,18 +150,24 @@ record BranchDecider(
         return true;
     }
 
-    private CommitOutcome commitBranch(BranchState branch, BranchCompletion completion, Draft draft) {
+    private CommitOutcome commitBranch(
+            BranchState branch, BranchCompletion completion, BranchNotes noted, Draft draft) {
         long firstMsgId = 0;
         List<MessageSlot> messages = branch.work().messages();
         for (int i = 0; i < messages.size(); i++) {
             MessageSlot slot = acceptor.place(
                     committedSlot(messages.get(i), completion.bodies().get(i), draft), draft);
             firstMsgId = firstMsgId == 0 ? slot.msgId() : firstMsgId;
+            if (draft.history().isOn()) {
+                draft.history()
+                        .add(noted.sent(i, slot.msgId(), completion.bodies().get(i)));
+            }
         }
         branch.work().publishers().forEach(draft::acceptSequence);
         for (AckRef ack : branch.work().acknowledgements()) {
             if (draft.isOnEndpoint(ack) || draft.isSetAside(ack)) {
                 draft.remove(ack, Removal.ACKNOWLEDGED);
+                draft.history().add(noted.attempt(ack, Outcome.ACKNOWLEDGED));
             }
         }
         return new Stored(firstMsgId, messages.size());
@@ -188,11 +207,12 @@ record BranchDecider(
                 prepared.keys());
     }
 
-    private CommitOutcome rollBackBranch(BranchId id, BranchState branch, Draft draft) {
+    private CommitOutcome rollBackBranch(BranchId id, BranchState branch, BranchNotes noted, Draft draft) {
         for (AckRef ack : branch.work().acknowledgements()) {
             EndpointState endpointState = state.endpoint(ack.endpointId());
             if (endpointState != null && (draft.isOnEndpoint(ack) || draft.isSetAside(ack))) {
                 boolean batch = branch.work().batch();
+                draft.history().add(noted.attempt(ack, batch ? Outcome.BATCH_FAILED : Outcome.ROLLED_BACK));
                 if (batch) {
                     draft.addEffect(new Doubted(
                             ack.endpointId(),

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.access.PublishRight;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.log.HistoryNote.Client;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.List;
 
@@ -12,6 +13,10 @@ record EncodedUnit(
         List<EngineDelivery> acknowledgements,
         PublishRight right,
         PublishRecorder recorder) {
+    Client publisher() {
+        return new Client(recorder.clientName(), right.username());
+    }
+
     /** Counts the outcome, and returns the deliveries of a rejected work unit to their consumers. */
     void settled(CommitOutcome outcome) {
         recorder.settled(outcome);

@@ -8,6 +8,7 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 final class PrepareOperation extends Operation {
     private final BranchDecider branches;
@@ -16,6 +17,7 @@ final class PrepareOperation extends Operation {
     private final int entryBytes;
     private final List<BranchBody> bodies = new ArrayList<>();
     private boolean uploaded;
+    private @Nullable BranchNotes notes;
 
     PrepareOperation(BranchId branch, EncodedUnit work, BranchDecider branches, long timeoutMillis) {
 
@@ -41,6 +43,10 @@ final class PrepareOperation extends Operation {
         uploaded |= message.upload() != null;
     }
 
+    void noted(BranchNotes forHistory) {
+        notes = forHistory;
+    }
+
     @Override
     protected boolean hasWaitingCaller() {
         return true;
@@ -57,6 +63,9 @@ final class PrepareOperation extends Operation {
             work.settled(outcome);
         } else if (outcome instanceof CommitOutcome.Stored) {
             branches.delays().prepared(branch, work.acknowledgements());
+            if (notes != null) {
+                branches.notes().put(branch, notes);
+            }
             if (!uploaded) {
                 branches.recent().add(branch, bodies);
             }

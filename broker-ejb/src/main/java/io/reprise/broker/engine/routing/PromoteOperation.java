@@ -6,6 +6,7 @@ import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.RoutingDecision;
+import io.reprise.broker.engine.log.HistoryNote.Client;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.List;
@@ -64,7 +65,9 @@ final class PromoteOperation extends Operation {
         }
         for (RoutingDecision next : planned) {
             if (next instanceof RoutingDecision.Accepted accepted) {
-                acceptor.place(acceptor.buildSlot(accepted, draft), draft);
+                long msgId = acceptor.place(acceptor.buildSlot(accepted, draft), draft)
+                        .msgId();
+                draft.history().sent(msgId, accepted, new Client(client.name(), client.username()));
             }
         }
         draft.addPromotedBytes(entryBytes());

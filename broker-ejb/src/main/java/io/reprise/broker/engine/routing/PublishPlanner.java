@@ -15,6 +15,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
+import io.reprise.broker.engine.log.HistoryNote.Skip;
 import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.Placement;
@@ -44,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * changes none of them. Used only by the committer thread.
  */
 final class PublishPlanner {
+    private static final int MAX_NOTED_SKIPS = 20;
+
     private final VpnState state;
     private final EndpointDirectory directory;
     private final VpnDispatch dispatch;
@@ -119,9 +122,18 @@ final class PublishPlanner {
         @Nullable
         Rejection tooBig;
 
+        /** The subscribers that the current message skips, for its history. */
+        final List<Skip> skips = new ArrayList<>(0);
+
         UnitTotals(String username, UnitKeys keys) {
             this.username = username;
             this.keys = keys;
+        }
+
+        void noteSkip(long endpointId, String reason, Draft draft) {
+            if (draft.history().isOn() && skips.size() < MAX_NOTED_SKIPS) {
+                skips.add(new Skip(endpointId, reason));
+            }
         }
 
         /** Makes the quota of the messages that a key replaces available to the unit. */
@@ -198,7 +210,7 @@ final class PublishPlanner {
             totals.replace(keys.schedule(), StoredKeys.ANYWHERE);
         }
         if (keys.cancels()) {
-            return new RoutingDecision.Accepted(encoded, List.of(), 0, publisher, false, keys);
+            return new RoutingDecision.Accepted(encoded, List.of(), 0, publisher, false, keys, List.of());
         }
         boolean isGuaranteed = message.deliveryMode().isGuaranteed();
         if (targets.length == 0 && isGuaranteed && directory.vpn().settings().rejectsUnmatched()) {
@@ -210,6 +222,7 @@ final class PublishPlanner {
         List<Placement> placements = new ArrayList<>(targets.length);
         Map<Long, KeyDigest> lastValues = new HashMap<>(0);
         totals.tooBig = null;
+        totals.skips.clear();
         for (long target : targets) {
             RoutingDecision refused = place(target, encoded, expirationMillis, draft, totals, placements, lastValues);
             if (refused != null) {
@@ -230,7 +243,8 @@ final class PublishPlanner {
                 expirationMillis,
                 publisher,
                 logged,
-                lastValues.isEmpty() ? keys : keys.withLastValues(lastValues));
+                lastValues.isEmpty() ? keys : keys.withLastValues(lastValues),
+                List.copyOf(totals.skips));
     }
 
     private @Nullable RoutingDecision checkDuplicate(
@@ -274,7 +288,11 @@ final class PublishPlanner {
             Map<Long, KeyDigest> lastValues) {
         EndpointConfig endpoint = directory.byId(target);
         EndpointState endpointState = state.endpoint(target);
-        if (endpoint == null || endpointState == null || !directory.matchesSelector(endpoint, encoded.message())) {
+        if (endpoint == null || endpointState == null) {
+            return null;
+        }
+        if (!directory.matchesSelector(endpoint, encoded.message())) {
+            totals.noteSkip(target, "its selector does not match", draft);
             return null;
         }
         if (!encoded.message().deliveryMode().isGuaranteed() && !endpoint.acceptsDirect()) {
@@ -300,6 +318,7 @@ final class PublishPlanner {
             if (refusal.code() == ErrorCode.MESSAGE_TOO_BIG && encoded.sizeBytes() > LargeBody.MAX_WHOLE_BYTES) {
                 totals.tooBig = refusal;
             }
+            totals.noteSkip(target, refusal.text().replace(endpoint.label() + " refused", "it refused"), draft);
             boolean isDirect = !encoded.message().deliveryMode().isGuaranteed();
             return recordRejection(target, isDirect ? refusal.silent() : refusal, totals);
         }

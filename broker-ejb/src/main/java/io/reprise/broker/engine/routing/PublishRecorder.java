@@ -30,6 +30,10 @@ final class PublishRecorder {
         this.startNanos = messages == 0 ? 0 : System.nanoTime();
     }
 
+    String clientName() {
+        return client.name();
+    }
+
     void settled(CommitOutcome outcome) {
         if (messages == 0) {
             return;

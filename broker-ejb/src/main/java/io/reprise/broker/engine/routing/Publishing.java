@@ -11,6 +11,7 @@ import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /** Queues publishes and XA steps for the VPN's commit thread, while this server owns the VPN. Thread-safe. */
@@ -27,7 +28,12 @@ public final class Publishing {
         this.core = core;
         this.acceptor = new PublishAcceptor(core, state);
         this.branches = new BranchDecider(
-                state, acceptor, core.replayLogQuota(), new RecentBranches(core), new RollbackDelays(core));
+                state,
+                acceptor,
+                core.replayLogQuota(),
+                new RecentBranches(core),
+                new RollbackDelays(core),
+                new ConcurrentHashMap<>());
     }
 
     /** Returns the operations that store direct and retained messages. */

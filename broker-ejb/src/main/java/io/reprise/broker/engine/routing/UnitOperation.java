@@ -8,6 +8,7 @@ import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.HistoryNote.Outcome;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -139,15 +140,20 @@ final class UnitOperation extends Operation {
                 MessageSlot slot = acceptor.place(acceptor.buildSlot(accepted, draft), draft);
                 firstMsgId = firstMsgId == 0 ? slot.msgId() : firstMsgId;
                 stored++;
+                draft.history().sent(slot.msgId(), accepted, work.publisher());
                 draft.subjects().applyDeletion(accepted.message().message(), draft);
                 if (accepted.publisher() != null) {
                     draft.acceptSequence(accepted.publisher());
                 }
             } else if (next instanceof RoutingDecision.Duplicate duplicate) {
                 draft.addDuplicate(duplicate);
+                draft.history().duplicate(duplicate, work.publisher());
             }
         }
         acks.forEach(ack -> acknowledge(ack, draft));
+        if (!acks.isEmpty()) {
+            work.acknowledgements().forEach(delivery -> draft.history().attempt(delivery, Outcome.ACKNOWLEDGED));
+        }
         sessionChanges.forEach(change -> draft.addEffect(new Effect.SessionChanged(change)));
         if (ticket != null) {
             TicketDecider.commit(ticket, draft);

@@ -35,6 +35,7 @@ record DeletedVpnCleaner(SessionRunner sessions, String vpn) {
             "key_block",
             "prepared_branch",
             "entry_block",
+            "message_history",
             "body_chunk");
 
     /**

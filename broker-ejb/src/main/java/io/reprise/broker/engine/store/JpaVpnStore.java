@@ -23,6 +23,7 @@ class JpaVpnStore implements VpnStore {
     private final Uploads uploads;
     private final EntryCleaner cleaner;
     private final CheckpointStore checkpoints;
+    private final MessageHistoryTable messageHistory;
 
     JpaVpnStore(
             OwnerWrites writes,
@@ -41,6 +42,7 @@ class JpaVpnStore implements VpnStore {
         uploads = new Uploads(sessions, writes);
         cleaner = new EntryCleaner(writes, openingCommitNos);
         checkpoints = new CheckpointStore(sessions, writes);
+        messageHistory = new JpaMessageHistoryTable(sessions, writes);
     }
 
     @Override
@@ -164,6 +166,11 @@ class JpaVpnStore implements VpnStore {
     @Override
     public List<Object> loadConfiguration() {
         return checkpoints.loadConfiguration();
+    }
+
+    @Override
+    public MessageHistoryTable messageHistory() {
+        return messageHistory;
     }
 
     @Override

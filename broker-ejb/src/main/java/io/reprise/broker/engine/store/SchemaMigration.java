@@ -36,7 +36,8 @@ final class SchemaMigration {
             "V13__history_floor.sql",
             "V14__message_keys.sql",
             "V15__large_bodies.sql",
-            "V16__branches_of_remote_clients.sql");
+            "V16__branches_of_remote_clients.sql",
+            "V17__message_history.sql");
 
     private SchemaMigration() {}
 

@@ -161,6 +161,9 @@ public interface VpnStore extends AutoCloseable {
      */
     List<Object> loadConfiguration();
 
+    /** Returns the blocks of the message history. Any thread; never blocks. */
+    MessageHistoryTable messageHistory();
+
     /** Returns the database's epoch milliseconds, to confirm jumps of the clock [LOG.md L20]. Any thread. */
     long databaseMillis();
 

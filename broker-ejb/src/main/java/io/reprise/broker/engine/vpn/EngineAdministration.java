@@ -11,22 +11,29 @@ import io.reprise.broker.engine.deliver.DispatchTotals;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.history.HistoryReader;
+import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.metrics.EngineTraffic;
 import io.reprise.broker.engine.metrics.ReplayLogMetrics;
 import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.routing.EngineTransactions;
+import io.reprise.broker.engine.routing.RouteTester;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.state.VpnSummary;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.history.MessageHistoryPage;
+import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.LogDamage;
 import io.reprise.broker.model.management.ReplayLogAdministration;
+import io.reprise.broker.model.management.RouteView;
 import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnStatistics;
@@ -38,6 +45,7 @@ import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
 import io.reprise.broker.model.spi.management.TrafficSample;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.List;
@@ -258,5 +266,16 @@ final class EngineAdministration implements AdministrationSpi {
                             && content.contains(msgId)
                             && AckRef.replayOf(content.generationOf(msgId)) == replay;
                 });
+    }
+
+    @Override
+    public MessageHistoryPage messageHistory(MessageHistoryQuery query) {
+        VpnEpoch epoch = supervisor.epoch();
+        return HistoryReader.read(epoch.core(), epoch.originBits(), epoch.state(HistoryWriter.class), query);
+    }
+
+    @Override
+    public List<RouteView> testRoute(TopicName topic) {
+        return RouteTester.test(core(), topic);
     }
 }

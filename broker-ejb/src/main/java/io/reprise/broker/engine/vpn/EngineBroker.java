@@ -141,8 +141,7 @@ public final class EngineBroker implements BrokerSpi {
                         .ifPresent(epoch -> sink.accept(supervisor.vpn(), EndpointSeries.of(epoch)))));
         metrics.registerStorage(sink -> vpns.supervisors()
                 .forEach(supervisor -> Optional.ofNullable(supervisor.epochOrNull())
-                        .ifPresent(epoch -> sink.accept(
-                                supervisor.vpn(), epoch.core().entries().storage()))));
+                        .ifPresent(epoch -> sink.accept(supervisor.vpn(), epoch.storage()))));
         metrics.registerDatabaseHistory(historyMonitor::length);
         metrics.registerCluster(() -> forClients().cluster().nodes());
         metrics.registerReplayLogs(sink -> vpns.supervisors()

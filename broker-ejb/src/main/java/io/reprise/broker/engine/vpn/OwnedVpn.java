@@ -12,6 +12,7 @@ import io.reprise.broker.engine.endpoint.EndpointEntities;
 import io.reprise.broker.engine.feature.AccessRevoker;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.live.LiveContext;
 import io.reprise.broker.engine.live.LiveEngine;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
@@ -29,6 +30,7 @@ import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.routing.SubscriptionChanges;
 import io.reprise.broker.engine.routing.TemporaryEndpoints;
 import io.reprise.broker.engine.state.Recovery;
+import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.engine.vpn.EngineThreads.RepeatingTask;
 import io.reprise.broker.model.error.ErrorCode;
@@ -62,6 +64,7 @@ final class OwnedVpn implements VpnEpoch {
     private final VpnStore store;
     private final VpnCore core;
     private final LiveEngine live;
+    private final HistoryWriter messageHistory;
     private final long originBits;
     private final EngineThreads threads;
     private final EngineSettings settings;
@@ -130,8 +133,11 @@ final class OwnedVpn implements VpnEpoch {
                 this::recoverFrom));
         this.ownershipWatch = faultTolerant(
                 "ownership watch", new OwnershipWatch(store, this::ownershipLost, core.dispatch()::resume));
+        this.messageHistory = new HistoryWriter(core, recoveredCommitNo - recoveredEntries + 1);
         this.features = context.features();
         this.featureState = Map.of(
+                HistoryWriter.class,
+                messageHistory,
                 Publishing.class,
                 publishing,
                 TemporaryEndpoints.class,
@@ -190,7 +196,9 @@ final class OwnedVpn implements VpnEpoch {
         Thread committer = threads.committers().newThread(() -> commitUntilEnd(onEnd));
         committer.setName("reprise-committer-" + store.vpn());
 
-        scheduleEvery(settings.checkpointInterval(), "checkpoint", new Checkpointer(core, durableTailFrom));
+        scheduleEvery(
+                settings.checkpointInterval(), "checkpoint", new Checkpointer(core, durableTailFrom, messageHistory));
+        scheduleEvery(settings.backgroundTaskInterval(), "message history", messageHistory::trim);
         scheduleEvery(settings.backgroundTaskInterval(), "reclaiming", new Reclaimer(core, durableTailFrom));
         scheduleEvery(settings.backgroundTaskInterval(), "compaction", new Compactor(core, durableTailFrom));
         scheduleEvery(settings.backgroundTaskInterval(), "snapshots", new SnapshotSweeper(core, clock));
@@ -398,6 +406,11 @@ final class OwnedVpn implements VpnEpoch {
         long lastCommitNo = core.summary().lastCommitNo();
         long tailFrom = durableTailFrom.get();
         return tailFrom == 0 ? recoveredEntries + lastCommitNo - recoveredCommitNo : lastCommitNo + 1 - tailFrom;
+    }
+
+    /** Returns the size of the log and the message history. Never blocks. */
+    StorageUsage storage() {
+        return messageHistory.addTo(core.entries().storage());
     }
 
     long durableTailFrom() {

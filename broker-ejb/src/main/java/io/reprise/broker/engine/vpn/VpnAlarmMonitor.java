@@ -82,8 +82,7 @@ final class VpnAlarmMonitor implements BackgroundTask {
         OwnedVpn ownedVpn = supervisor.epochOrNull();
         checkDatabase(ownedVpn);
         committer(ownedVpn);
-        String excess = storage.check(
-                ownedVpn == null ? null : ownedVpn.core().entries().storage(), clock.instant());
+        String excess = storage.check(ownedVpn == null ? null : ownedVpn.storage(), clock.instant());
         setAlarm(AlarmCode.STORAGE_NOT_RECLAIMED, !excess.isEmpty(), excess);
         checkPreparedBranches(ownedVpn == null ? null : ownedVpn.core().summary());
         if (ownedVpn != null) {

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.TransactionState;
 import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.message.KeyProperties;
@@ -46,8 +47,19 @@ class StoredEffectsFormat1Test {
                         List.of(new Effect.Replaceable(
                                 new AckRef(300, 2, 900_000, 70_000), new KeyDigest(-2, 3), TIME, true, 899_995))),
                 Arguments.of(62, List.of(new Effect.Withdrawn(900_000))),
+                Arguments.of(70, List.of(historyNotes())),
                 Arguments.of(63, List.of(new Effect.DuplicateIdsForgotten(900_000))),
                 Arguments.of(50, List.of(new Effect.PublisherForgotten("sensor-ü"))));
+    }
+
+    private static Effect historyNotes() {
+        HistoryNote.Client client = new HistoryNote.Client("shop-ü", "alice");
+        HistoryNote.Headers headers = new HistoryNote.Headers("ID:1", "order-1");
+        return new Effect.HistoryNotes(List.of(
+                new HistoryNote.Sent(900_000, client, headers, List.of(new HistoryNote.Skip(300, "full"))),
+                new HistoryNote.Duplicate("t", HistoryNote.Client.UNKNOWN, headers),
+                new HistoryNote.Attempt(300, 900_000, 2, HistoryNote.Outcome.BATCH_FAILED, client, "E", "no"),
+                new HistoryNote.DeletedName(300, EndpointKind.QUEUE, "q")));
     }
 
     private static Effect resolved(TransactionState state) {

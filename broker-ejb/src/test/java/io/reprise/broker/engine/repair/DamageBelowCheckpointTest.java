@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.maintenance.Checkpointer;
 import io.reprise.broker.engine.maintenance.Reclaimer;
 import io.reprise.broker.engine.maintenance.UploadSweeper;
@@ -78,7 +79,7 @@ class DamageBelowCheckpointTest {
         AtomicLong tailFrom = new AtomicLong();
 
         new UploadSweeper(broker.core()).runOnce();
-        new Checkpointer(broker.core(), tailFrom).runOnce();
+        new Checkpointer(broker.core(), tailFrom, new HistoryWriter(broker.core(), 1)).runOnce();
         new Reclaimer(broker.core(), tailFrom).runOnce();
 
         assertThat(broker.core().callOnCommitter(VpnState::spooledBytes)).isZero();

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.fixture.TestSettings;
+import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.log.CommitBlock;
 import io.reprise.broker.engine.maintenance.Checkpointer;
 import io.reprise.broker.engine.store.MariaDbServer;
@@ -74,7 +75,7 @@ class KeyCrashTest {
                     .commit(WorkUnit.publishing(TestVpn.message("unrouted", "fills the index block")))
                     .orThrow();
         }
-        new Checkpointer(broker.core(), new AtomicLong()).runOnce();
+        new Checkpointer(broker.core(), new AtomicLong(), new HistoryWriter(broker.core(), 1)).runOnce();
         sendKeys(broker, HALVES.get(1));
         System.out.println("ready");
         System.in.readAllBytes();

@@ -59,6 +59,7 @@ final class Ledger {
 
     final DivertLedger diverts = new DivertLedger(this);
 
+    boolean keepsMessageHistory;
     boolean logging = true;
     boolean mayPublish = true;
     boolean maySubscribe = true;

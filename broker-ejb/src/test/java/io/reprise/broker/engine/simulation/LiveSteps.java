@@ -2,7 +2,6 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.LiveStart;
-import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -148,7 +147,7 @@ final class LiveSteps {
         @Override
         public void apply(World world) {
             Map<String, ?> limits = Map.of("maxCacheBytes", maxCacheBytes, "cacheExpireTime", cacheExpireTime);
-            world.administration().changeVpn(VpnSettings.DEFAULTS.with(limits), -1);
+            world.administration().changeVpn(world.monitor().vpn().settings().with(limits), -1);
         }
     }
 }

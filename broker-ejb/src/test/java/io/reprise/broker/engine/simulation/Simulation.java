@@ -32,6 +32,7 @@ final class Simulation {
                 new Conflation(),
                 new Snapshots(),
                 new TemporaryLifetimes(),
+                new MessageHistories(),
                 new DiskUsage(),
                 new ExpectedAlarms(),
                 new Progress());

@@ -71,6 +71,7 @@ final class StepCatalog {
         RandomChoices choices = new RandomChoices(clustered ? ~seed : seed);
         List<Step> steps = new ArrayList<>(EndpointSteps.setUp(choices));
         steps.addAll(DivertLedger.setUp(new RandomChoices(seed * 0x9E3779B97F4A7C15L), choices.endpoints()));
+        steps.addAll(MessageHistories.setUp(new RandomChoices(seed * 0xC2B2AE3D27D4EB4FL)));
         List<Kind> weighted = new ArrayList<>();
         for (Kind kind : KINDS) {
             boolean required = kind.feature().equals(ALWAYS)

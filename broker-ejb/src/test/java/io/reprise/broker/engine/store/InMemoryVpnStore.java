@@ -5,6 +5,7 @@ import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.store.Checkpoint;
 import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.store.MessageHistoryBlock;
 import io.reprise.broker.model.store.ReplayLogEntity;
 import io.reprise.broker.model.store.ReplayLogFilterEntity;
 import io.reprise.broker.model.store.SubscriptionEntity;
@@ -18,6 +19,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +58,9 @@ public final class InMemoryVpnStore implements VpnStore {
         DELETE_UPLOADS,
         DELETE_ENTRIES,
         REWRITE_ENTRY,
-        WRITE_CHECKPOINT
+        WRITE_CHECKPOINT,
+        READ_HISTORY,
+        WRITE_HISTORY
     }
 
     /** How a call fails. An append is abandoned, and the other calls throw {@link StoreUnavailableException}. */
@@ -472,6 +476,46 @@ public final class InMemoryVpnStore implements VpnStore {
             result.add(rows.configuration.getOrDefault(Vpn.class, new Vpn(vpn, rows.originBits, 0, 0, "{}", 1)));
             return result;
         });
+    }
+
+    @Override
+    public MessageHistoryTable messageHistory() {
+        return new MessageHistoryTable() {
+            @Override
+            public List<MessageHistoryBlock> list(long from, long to, boolean newestFirst, int limit) {
+                return runWithFaults(Call.READ_HISTORY, () -> {
+                    NavigableMap<Long, MessageHistoryBlock> range = rows.messageHistory.subMap(from, true, to, false);
+                    return (newestFirst ? range.descendingMap() : range)
+                            .values().stream()
+                                    .limit(limit)
+                                    .map(block -> block.withContent(new byte[0]))
+                                    .toList();
+                });
+            }
+
+            @Override
+            public byte[] content(long startOffset) {
+                return runWithFaults(Call.READ_HISTORY, () -> Optional.ofNullable(rows.messageHistory.get(startOffset)))
+                        .map(MessageHistoryBlock::content)
+                        .orElse(new byte[0]);
+            }
+
+            @Override
+            public void insert(MessageHistoryBlock block) {
+                writeIfOwner(Call.WRITE_HISTORY, () -> {
+                    if (rows.messageHistory.putIfAbsent(block.startOffset(), block) != null) {
+                        throw new AssertionError("a block starts at " + block.startOffset());
+                    }
+                });
+            }
+
+            @Override
+            public void deleteBefore(long offset) {
+                writeIfOwner(
+                        Call.WRITE_HISTORY,
+                        () -> rows.messageHistory.headMap(offset).clear());
+            }
+        };
     }
 
     @Override

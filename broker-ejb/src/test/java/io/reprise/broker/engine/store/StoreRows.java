@@ -12,6 +12,7 @@ import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
 import io.reprise.broker.model.store.KeyBlock;
 import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.store.MessageHistoryBlock;
 import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
 import io.reprise.broker.model.store.ReplayLogEntity;
@@ -38,6 +39,7 @@ final class StoreRows {
 
     final TreeMap<Long, LogEntry> log = new TreeMap<>();
     final Map<UploadRef, Upload> uploads = new HashMap<>();
+    final TreeMap<Long, MessageHistoryBlock> messageHistory = new TreeMap<>();
     final Map<Object, Object> configuration = new LinkedHashMap<>();
     private final Map<Object, Object> checkpointRows = new LinkedHashMap<>();
     /** Shuffles the checkpoint rows on each read, because the store guarantees no order. */

@@ -10,6 +10,7 @@ import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.fixture.TestSettings;
+import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.log.CommitBlock;
 import io.reprise.broker.engine.log.EntryCodec;
@@ -17,6 +18,7 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.maintenance.Checkpointer;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.routing.Publishing;
+import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.access.ClientIdentity;
@@ -419,6 +421,10 @@ public final class TestVpn implements AutoCloseable {
         return queueStatistics(queue).spooledMsgCount();
     }
 
+    public StorageUsage storage() {
+        return supervisor.epoch().storage();
+    }
+
     public VpnCore core() {
         return supervisor.epoch().core();
     }
@@ -446,7 +452,7 @@ public final class TestVpn implements AutoCloseable {
         while (lastCommitNo() <= last) {
             publish("unrouted", "filler").orThrow();
         }
-        new Checkpointer(core(), new AtomicLong()).runOnce();
+        new Checkpointer(core(), new AtomicLong(), new HistoryWriter(core(), 1)).runOnce();
     }
 
     public long lastCommitNo() {

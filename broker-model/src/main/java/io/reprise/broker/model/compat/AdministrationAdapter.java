@@ -3,6 +3,8 @@ package io.reprise.broker.model.compat;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.history.MessageHistoryPage;
+import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
 import io.reprise.broker.model.management.EndpointMessages;
@@ -13,6 +15,7 @@ import io.reprise.broker.model.management.LogDamage;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
+import io.reprise.broker.model.management.RouteView;
 import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnEndpoints;
@@ -27,6 +30,7 @@ import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.Singletons;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import java.util.Map;
@@ -236,5 +240,15 @@ public record AdministrationAdapter(
     @Override
     public boolean isQueued(String queueName, long msgId, int replay) {
         return administration.isQueued(queueName, msgId, replay);
+    }
+
+    @Override
+    public MessageHistoryPage messageHistory(MessageHistoryQuery query) {
+        return administration.messageHistory(query);
+    }
+
+    @Override
+    public List<RouteView> testRoute(TopicName topic) {
+        return administration.testRoute(topic);
     }
 }

@@ -6,6 +6,7 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.search.MessageSearch;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +37,12 @@ public interface EndpointMessages {
     @Forwarded(QUERY)
     default Optional<Message> content(long msgId) {
         throw new UnsupportedOperationException("content");
+    }
+
+    /** Returns the next matching messages in id order, including those in flight. It reads the content of each one that it examines. */
+    @Forwarded(QUERY)
+    default MessageMatches search(MessageSearch search) {
+        throw new UnsupportedOperationException("search");
     }
 
     /** Returns the number of messages on the endpoint. */

@@ -3,10 +3,13 @@ package io.reprise.broker.model.management;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.history.MessageHistoryPage;
+import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.session.SessionRecords;
+import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,5 +119,19 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
      */
     default boolean isQueued(String queueName, long msgId, int replay) {
         throw new UnsupportedOperationException("This implementation has no client sessions");
+    }
+
+    /**
+     * Returns what happened to the messages with an id, including every commit made before the call.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_ALLOWED} if the VPN keeps no message history
+     */
+    default MessageHistoryPage messageHistory(MessageHistoryQuery query) {
+        throw new UnsupportedOperationException("messageHistory");
+    }
+
+    /** Returns the endpoints that would get a guaranteed message on a topic, and then those that nearly would. Sends nothing. */
+    default List<RouteView> testRoute(TopicName topic) {
+        throw new UnsupportedOperationException("testRoute");
     }
 }

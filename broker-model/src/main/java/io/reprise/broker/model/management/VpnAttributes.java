@@ -86,5 +86,19 @@ public final class VpnAttributes {
             0L,
             "How long a duplicate id is remembered; 0 means until maxDuplicateIds newer ones have arrived.");
 
+    public static final Attribute<Long> MAX_MSG_HISTORY_USAGE = ALL.declare(
+            "maxMsgHistoryUsage",
+            new AttributeType.Whole(0, 10_000),
+            "MB",
+            0L,
+            "Quota for the record of what happened to each message, in 10^6 bytes; 0 records nothing and deletes the record.");
+
+    public static final Attribute<Long> MSG_HISTORY_EXPIRE_TIME = ALL.declare(
+            "msgHistoryExpireTime",
+            new AttributeType.Whole(1, 315_360_000),
+            "s",
+            604_800L,
+            "How long the events of a message's history are kept.");
+
     private VpnAttributes() {}
 }

@@ -91,4 +91,14 @@ public record VpnSettings(AttributeValues values) {
     public Duration duplicateIdWindow() {
         return Duration.ofSeconds(values.get(VpnAttributes.DUPLICATE_ID_WINDOW));
     }
+
+    /** Returns the quota of the message history, which records what happened to each message; 0 means that it is off. */
+    public long maxMsgHistoryBytes() {
+        return values.get(VpnAttributes.MAX_MSG_HISTORY_USAGE) * BYTES_PER_MB;
+    }
+
+    /** Returns how long the events of the message history are kept. */
+    public Duration msgHistoryExpireTime() {
+        return Duration.ofSeconds(values.get(VpnAttributes.MSG_HISTORY_EXPIRE_TIME));
+    }
 }

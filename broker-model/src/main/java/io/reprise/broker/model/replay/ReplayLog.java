@@ -6,6 +6,7 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.search.MessageSearch;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,16 @@ public interface ReplayLog {
     @Forwarded(QUERY)
     default long count(Instant from, Instant to) {
         throw new UnsupportedOperationException("count");
+    }
+
+    /**
+     * Returns the next matching messages. It reads the content of each one that it examines.
+     *
+     * @param descending whether to search as {@link #before} lists, rather than as {@link #after} does
+     */
+    @Forwarded(QUERY)
+    default LoggedMatches search(MessageSearch search, boolean descending) {
+        throw new UnsupportedOperationException("search");
     }
 
     /** Returns a message with its properties and body; empty if it is not in the log. */

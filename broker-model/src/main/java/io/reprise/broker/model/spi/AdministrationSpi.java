@@ -8,10 +8,13 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.STATUS;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.forwarding.Forwarded;
+import io.reprise.broker.model.history.MessageHistoryPage;
+import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.LogDamage;
+import io.reprise.broker.model.management.RouteView;
 import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
@@ -23,6 +26,7 @@ import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
 import io.reprise.broker.model.spi.management.TrafficSample;
+import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,4 +110,10 @@ public interface AdministrationSpi {
 
     @Forwarded(STATUS)
     VpnStatistics statistics();
+
+    @Forwarded(QUERY)
+    MessageHistoryPage messageHistory(MessageHistoryQuery query);
+
+    @Forwarded(QUERY)
+    List<RouteView> testRoute(TopicName topic);
 }

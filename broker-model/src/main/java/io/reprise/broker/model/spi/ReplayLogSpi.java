@@ -1,10 +1,15 @@
 package io.reprise.broker.model.spi;
 
+import io.reprise.broker.model.replay.LoggedMatches;
 import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.search.MessageSearch;
 import java.time.Instant;
 
 /** {@link ReplayLog} without default methods. The product implements this interface instead. */
 public interface ReplayLogSpi extends ReplayLog {
     @Override
     long count(Instant from, Instant to);
+
+    @Override
+    LoggedMatches search(MessageSearch search, boolean descending);
 }

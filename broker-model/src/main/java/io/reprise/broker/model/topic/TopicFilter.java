@@ -1,6 +1,8 @@
 package io.reprise.broker.model.topic;
 
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A pattern that matches topics level by level. {@code *} matches exactly one level, and {@code abc*} a level that
@@ -13,6 +15,9 @@ import java.util.Objects;
  * flag are equal.
  */
 public final class TopicFilter implements Comparable<TopicFilter> {
+    /** Includes the no-break and zero-width spaces that come with text copied from a document. */
+    private static final Pattern OUTER_SPACE = Pattern.compile("^[\\h\\v\\u200b\\ufeff]+|[\\h\\v\\u200b\\ufeff]+\\z");
+
     private final String text;
     private final boolean exception;
 
@@ -58,6 +63,23 @@ public final class TopicFilter implements Comparable<TopicFilter> {
         String[] filterLevels = pattern().split("/", -1);
         String[] topicLevels = topic.text().split("/", -1);
         return mayMatchFirstLevel(filterLevels, topic.text()) && levelsMatch(filterLevels, topicLevels);
+    }
+
+    /** Returns the filter without white space at its start and end; empty if it has none there, or consists of nothing else. */
+    public Optional<TopicFilter> stripped() {
+        String pattern = OUTER_SPACE.matcher(pattern()).replaceAll("");
+        if (pattern.equals(pattern()) || pattern.isEmpty() || pattern.equals("!")) {
+            return Optional.empty();
+        }
+        return Optional.of(exception ? new TopicFilter("!" + pattern, true) : of(pattern));
+    }
+
+    /** Returns why the filter is probably a mistake. It is valid all the same, because a topic may contain spaces. */
+    public Optional<String> warning() {
+        return stripped()
+                .map(intended -> "The filter '" + text
+                        + "' begins or ends with white space, which a topic must have too. Did you mean '" + intended
+                        + "'?");
     }
 
     private static boolean mayMatchFirstLevel(String[] filterLevels, String topic) {

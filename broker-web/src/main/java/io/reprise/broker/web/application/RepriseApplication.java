@@ -26,7 +26,9 @@ import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
 import io.reprise.broker.web.management.endpoint.RecentTrafficResource;
 import io.reprise.broker.web.management.endpoint.SettingResource;
 import io.reprise.broker.web.management.message.EndpointActions;
+import io.reprise.broker.web.management.message.MessageHistories;
 import io.reprise.broker.web.management.message.Messages;
+import io.reprise.broker.web.management.message.RouteResource;
 import io.reprise.broker.web.management.message.Snapshots;
 import io.reprise.broker.web.management.object.ConfigObjects;
 import io.reprise.broker.web.management.object.DeliveryPointParts;
@@ -86,6 +88,8 @@ public final class RepriseApplication extends Application {
                 new LoggedMessages(clock),
                 new ReplayLogActions(clock),
                 new Messages(),
+                new MessageHistories(),
+                new RouteResource(),
                 new ActivationResource(),
                 new ConnectionResource(),
                 new Snapshots(),

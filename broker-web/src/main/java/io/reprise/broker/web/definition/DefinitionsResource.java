@@ -172,6 +172,6 @@ public final class DefinitionsResource extends EngineResource {
             plan.problems().forEach(problem -> problems.add(problem.code(), problem.text()));
             problems.throwIfAny();
         }
-        return SempResponses.done(call, DefinitionsText.plan(plan));
+        return SempResponses.done(call, DefinitionsText.plan(plan), DefinitionsText.warnings(plan));
     }
 }

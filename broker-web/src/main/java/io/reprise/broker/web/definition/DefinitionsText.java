@@ -6,6 +6,7 @@ import io.reprise.broker.model.definition.DefinitionsWriter;
 import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.definition.PlannedChange;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.json.JsonText;
 import jakarta.ws.rs.core.EntityTag;
 import java.security.MessageDigest;
@@ -18,6 +19,7 @@ import java.util.Map;
 /** Writes definitions documents and import plans as JSON. Stateless. */
 final class DefinitionsText {
     private static final int TAG_BYTES = 16;
+    private static final int MAX_WARNINGS = 100;
 
     private DefinitionsText() {}
 
@@ -56,6 +58,19 @@ final class DefinitionsText {
                                 problem.text()))
                         .toList());
         return json;
+    }
+
+    /** Returns the warnings about the first topic filters that an import adds. */
+    static List<String> warnings(ImportPlan plan) {
+        return plan.changes().stream()
+                .filter(change -> change.action() == PlannedAction.CREATE
+                        && change.collection().matches("subscriptions|topicFilterSubscriptions"))
+                .flatMap(change -> TopicFilter.of(change.name())
+                        .warning()
+                        .map(text -> "'" + change.owner() + "' of VPN '" + change.vpn() + "': " + text)
+                        .stream())
+                .limit(MAX_WARNINGS)
+                .toList();
     }
 
     private static long count(ImportPlan plan, PlannedAction action) {

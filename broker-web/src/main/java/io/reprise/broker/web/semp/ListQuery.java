@@ -36,13 +36,15 @@ public final class ListQuery {
         Set<String> known = new TreeSet<>(STANDARD_PARAMETERS);
         known.addAll(extraParameters);
         this.parameters = QueryParameters.read(call.parameters(), known, problems);
-        this.listing = factory.open(parameters, problems);
+        Listing all = factory.open(parameters, problems);
         this.count = readCount(parameters.get("count"), problems);
         this.afterName = readCursor(parameters.get("cursor"), problems);
         String whereText = parameters.get("where");
-        this.where = whereText == null || whereText.isEmpty()
+        Where whole = whereText == null || whereText.isEmpty()
                 ? Where.EVERYTHING
-                : Where.read(whereText, listing.searchableColumns(), problems);
+                : Where.read(whereText, comparableColumns(all), problems);
+        this.where = whole.without(all.selectorFields().keySet());
+        this.listing = all.selecting(whole.asSelector(all.selectorFields(), problems));
         String selectText = parameters.get("select");
         this.select = selectText == null
                 ? Select.everything(listing.columns())
@@ -64,6 +66,14 @@ public final class ListQuery {
         ListQuery query = new ListQuery(call, extraParameters, factory, problems);
         problems.throwIfAny();
         return query.page();
+    }
+
+    private static Columns comparableColumns(Listing listing) {
+        Columns columns = listing.searchableColumns();
+        for (String name : new TreeSet<>(listing.selectorFields().keySet())) {
+            columns = columns.and(name, String.class);
+        }
+        return columns;
     }
 
     private int readCount(@Nullable String text, Problems problems) {
@@ -92,14 +102,7 @@ public final class ListQuery {
 
     private Response page() {
         List<Row> page = new ArrayList<>();
-        boolean hasMore = collect(page);
-        Map<String, Object> meta = new LinkedHashMap<>();
-        if (where.isEverything() || listing.countsMatching()) {
-            meta.put("count", where.isEverything() ? listing.total() : countMatching());
-        }
-        if (hasMore) {
-            meta.put("paging", paging(page.get(page.size() - 1).name()));
-        }
+        Map<String, Object> meta = listing instanceof SearchListing search ? search(search, page) : list(page);
         List<Map<String, Object>> data = page.stream()
                 .map(row -> select.applyTo(loadSelected(row).attributes()))
                 .toList();
@@ -111,6 +114,33 @@ public final class ListQuery {
             envelope.put("collections", collections);
         }
         return SempResponses.ok(envelope).build();
+    }
+
+    /** Fills the page, and returns what it adds to the envelope's {@code meta}. */
+    private Map<String, Object> list(List<Row> page) {
+        boolean hasMore = collect(page);
+        Map<String, Object> meta = new LinkedHashMap<>();
+        if (where.isEverything() || listing.countsMatching()) {
+            meta.put("count", where.isEverything() ? listing.total() : countMatching());
+        }
+        if (hasMore) {
+            meta.put("paging", paging(page.get(page.size() - 1).name()));
+        }
+        return meta;
+    }
+
+    /** Like {@link #list}, but does not look beyond the page for another match, and stops when the time is up. */
+    private Map<String, Object> search(SearchListing search, List<Row> page) {
+        String last = afterName;
+        do {
+            Listing.Batch batch = search.readAfter(last, count - page.size());
+            batch.rows().stream().filter(row -> where.matches(row.attributes())).forEach(page::add);
+            if (batch.atEnd()) {
+                return Map.of();
+            }
+            last = batch.lastName();
+        } while (page.size() < count && !search.time().isUp());
+        return Map.of("paging", paging(last), "timeLimitReached", page.size() < count);
     }
 
     private Row loadSelected(Row row) {

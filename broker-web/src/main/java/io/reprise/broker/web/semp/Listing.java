@@ -1,6 +1,7 @@
 package io.reprise.broker.web.semp;
 
 import java.util.List;
+import java.util.Map;
 
 /** A collection that is read in batches, in name order unless the implementation defines another. */
 public interface Listing {
@@ -9,6 +10,16 @@ public interface Listing {
     /** Returns the columns that {@code where} can filter on. These exclude the ones that {@link #loadDetails} adds. */
     default Columns searchableColumns() {
         return columns();
+    }
+
+    /** Returns further text attributes that {@code where} can compare, with their names in a message selector. */
+    default Map<String, String> selectorFields() {
+        return Map.of();
+    }
+
+    /** Returns the listing to read, given the selector that {@code where} makes of the {@link #selectorFields}; it may be empty. */
+    default Listing selecting(String selector) {
+        return this;
     }
 
     /** Adds the attributes that are too expensive to read for rows that are not returned. */

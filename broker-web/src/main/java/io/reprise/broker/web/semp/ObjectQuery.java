@@ -3,6 +3,7 @@ package io.reprise.broker.web.semp;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -33,9 +34,14 @@ public final class ObjectQuery {
     }
 
     public Response.ResponseBuilder respond(Row row) {
+        return respond(row, List.of());
+    }
+
+    /** @param warnings why a change that succeeded may not do what was meant */
+    public Response.ResponseBuilder respond(Row row, List<String> warnings) {
         Map<String, Object> data = select.applyTo(row.attributes());
         Map<String, Object> collections = CollectionCounts.takeFrom(data);
-        Map<String, Object> envelope = SempEnvelope.success(call, data, row.links(), Map.of());
+        Map<String, Object> envelope = SempEnvelope.success(call, data, row.links(), SempEnvelope.warnings(warnings));
         if (!collections.isEmpty()) {
             envelope.put("collections", collections);
         }

@@ -3,6 +3,7 @@ package io.reprise.broker.web.semp;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -41,6 +42,10 @@ public final class SempEnvelope {
         envelope.put("links", links);
         envelope.put("meta", meta);
         return envelope;
+    }
+
+    static Map<String, Object> warnings(List<String> warnings) {
+        return warnings.isEmpty() ? Map.of() : Map.of("warnings", warnings);
     }
 
     private static String withoutSecrets(String uri) {

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,33 @@ final class Where {
 
     boolean matches(Map<String, Object> row) {
         return comparisons.stream().allMatch(comparison -> holds(comparison, row.get(comparison.attribute())));
+    }
+
+    Where without(Set<String> attributes) {
+        return new Where(comparisons.stream()
+                .filter(comparison -> !attributes.contains(comparison.attribute()))
+                .toList());
+    }
+
+    /** Translates the comparisons of some attributes. {@code fields} has their names in a message selector. */
+    String asSelector(Map<String, String> fields, Problems problems) {
+        List<String> terms = new ArrayList<>();
+        for (Comparison comparison : comparisons) {
+            String field = fields.get(comparison.attribute());
+            if (field == null) {
+                continue;
+            }
+            if (!comparison.operator().matches("[=!]=")) {
+                problems.addInvalid(
+                        "parameter where, attribute " + comparison.attribute(), comparison.operator(), "== and !=");
+            }
+            // A missing header is listed as empty text, but is unknown to a selector.
+            Wildcard pattern = Wildcard.of(comparison.operand());
+            boolean equal = comparison.operator().equals("==");
+            terms.add("(" + field + (equal ? " " : " NOT ") + pattern.asLike()
+                    + (pattern.matches("") == equal ? " OR " + field + " IS NULL)" : ")"));
+        }
+        return String.join(" AND ", terms);
     }
 
     boolean isEverything() {

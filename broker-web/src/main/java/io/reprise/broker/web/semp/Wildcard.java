@@ -2,6 +2,7 @@ package io.reprise.broker.web.semp;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** A pattern in which {@code *} matches any characters, and a backslash escapes the next character. Immutable. */
 final class Wildcard {
@@ -28,6 +29,13 @@ final class Wildcard {
         }
         literals.add(literal.toString());
         return new Wildcard(literals);
+    }
+
+    /** Returns the same pattern as a comparison in a message selector. */
+    String asLike() {
+        return literals.stream()
+                .map(literal -> literal.replaceAll("[!%_]", "!$0").replace("'", "''"))
+                .collect(Collectors.joining("%", "LIKE '", "' ESCAPE '!'"));
     }
 
     boolean matches(String text) {

@@ -17,7 +17,9 @@ import io.reprise.broker.web.management.endpoint.EndpointCollection;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
 import io.reprise.broker.web.management.endpoint.SettingResource;
 import io.reprise.broker.web.management.message.MessageContentFields;
+import io.reprise.broker.web.management.message.MessageHistories;
 import io.reprise.broker.web.management.message.MessageRows;
+import io.reprise.broker.web.management.message.RouteResource;
 import io.reprise.broker.web.management.message.SnapshotListing;
 import io.reprise.broker.web.management.object.ObjectCall;
 import io.reprise.broker.web.management.replay.LoggedMessageRows;
@@ -90,6 +92,9 @@ public final class ManagedObjects {
             }
         }
         objects.put("MonitorMsgVpnReplayLogMsg", readOnly(LoggedMessageRows.columns(true)));
+        objects.put("MonitorMsgVpnMsgHistory", readOnly(MessageHistories.COLUMNS));
+        objects.put("MonitorMsgVpnMsgEvent", readOnly(MessageHistories.EVENT_COLUMNS));
+        objects.put("MonitorMsgVpnRoute", readOnly(RouteResource.COLUMNS));
         objects.put("MonitorMsgVpnActivation", readOnly(ActivationResource.COLUMNS));
         objects.put("MonitorMsgVpnSnapshot", readOnly(SnapshotListing.columns(true)));
         objects.put("MonitorMsgVpnMqttSession", readOnly(MqttSessionResource.COLUMNS));
@@ -118,7 +123,8 @@ public final class ManagedObjects {
         return Columns.none()
                 .and(VpnCall.VPN_NAME, String.class)
                 .and(ownerAttribute, String.class)
-                .and(filterAttribute, String.class);
+                .and(filterAttribute, String.class)
+                .and("warning", String.class);
     }
 
     private static Collection<Attribute<?>> settings(EndpointKind kind) {

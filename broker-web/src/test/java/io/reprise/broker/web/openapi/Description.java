@@ -20,6 +20,7 @@ final class Description {
     private final String summary;
     private final Map<String, List<String>> pathValues = new LinkedHashMap<>();
     private final List<Parameter> parameters = new ArrayList<>();
+    private final List<Parameter> lastParameters = new ArrayList<>();
     private final List<ErrorCode> errors = new ArrayList<>();
     private final List<List<String>> excluded = new ArrayList<>();
     private List<String> roles = List.of();
@@ -114,6 +115,12 @@ final class Description {
         return this;
     }
 
+    /** Adds parameters after the standard ones, so that generated methods keep the order of their released arguments. */
+    Description withLast(List<Parameter> additional) {
+        lastParameters.addAll(additional);
+        return this;
+    }
+
     /** Declares that the object has an {@code ETag}. */
     Description versioned() {
         versioned = true;
@@ -172,6 +179,10 @@ final class Description {
 
     List<Parameter> parameters() {
         return parameters;
+    }
+
+    List<Parameter> lastParameters() {
+        return lastParameters;
     }
 
     List<ErrorCode> errors() {

@@ -27,11 +27,18 @@ final class Envelopes {
                         .text("cursorQuery", "The query of the next page.")
                         .text("nextPageUri", "The URI of the next page.")
                         .schema());
-        schemas.put("SempMeta", meta().schema());
+        schemas.put(
+                "SempMeta",
+                meta().add(
+                                "warnings",
+                                new ArraySchema().items(new StringSchema()),
+                                "Why a change may not do what was meant. Absent if there are none.")
+                        .schema());
         schemas.put(
                 "SempListMeta",
                 meta().number("count", "The current number of matching objects.")
                         .object("paging", "SempPaging")
+                        .flag("timeLimitReached", "Whether a search stopped before it filled the page.")
                         .schema());
         schemas.put(
                 "SempErrorDetail",

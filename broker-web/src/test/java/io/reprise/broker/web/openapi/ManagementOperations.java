@@ -237,7 +237,31 @@ final class ManagementOperations {
                                 "content",
                                 Parameters.flag(false),
                                 "Adds headers, properties and a preview. Requires the admin or browse role.")))
+                        .withLast(Parameters.forSearches())
+                        .failsWith(ErrorCode.INVALID_SELECTOR)
                         .list("MonitorMsgVpn{Endpoint}Msg"),
+                Description.of(
+                                "MessageHistories.list",
+                                "Lists what happened to the messages with an id, newest message first. Without an id, all match. The ids other than msgId require the admin or browse role.")
+                        .with(List.of(
+                                Parameters.query("id", Parameters.text(), "Any of the following ids."),
+                                Parameters.query("correlationId", Parameters.text(), "The whole correlation id."),
+                                Parameters.query(
+                                        "messageId", Parameters.text(), "The message id that the publisher set."),
+                                Parameters.query(
+                                        "msgId",
+                                        Parameters.text(),
+                                        "A msgId on any endpoint, or a replicationGroupMsgId."),
+                                Parameters.timeLimit()))
+                        .list("MonitorMsgVpnMsgHistory")
+                        .failsWith(ErrorCode.NOT_ALLOWED),
+                Description.of(
+                                "RouteResource.list",
+                                "Lists the endpoints that would get a message on a topic, and then those that nearly would.")
+                        .with(List.of(Parameters.required(Parameters.query("topic", Parameters.text(), "The topic.")
+                                .example("orders/eu/42"))))
+                        .list("MonitorMsgVpnRoute")
+                        .failsWith(ErrorCode.MISSING_PARAMETER, ErrorCode.INVALID_TOPIC),
                 payload("Messages.payload", "a message on a {endpoint}"),
                 payload("LoggedMessages.payload", "a logged message"),
                 payload("Snapshots.payload", "a snapshot").failsWith(ErrorCode.INVALID_TOPIC),
@@ -292,6 +316,8 @@ final class ManagementOperations {
                                         Parameters.text(),
                                         "The replicationGroupMsgId at which the first page "
                                                 + "starts. It may already be trimmed.")))
+                        .withLast(Parameters.forSearches())
+                        .failsWith(ErrorCode.INVALID_SELECTOR)
                         .list("MonitorMsgVpnReplayLogMsg"),
                 Description.of("LoggedMessages.read", "A message in the replay log.")
                         .object("MonitorMsgVpnReplayLogMsg"),

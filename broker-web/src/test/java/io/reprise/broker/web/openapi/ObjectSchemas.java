@@ -4,6 +4,7 @@ import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.web.management.ManagedObjects;
 import io.reprise.broker.web.management.ManagedObjects.ManagedObject;
+import io.swagger.v3.oas.models.media.ArraySchema;
 import io.swagger.v3.oas.models.media.BooleanSchema;
 import io.swagger.v3.oas.models.media.IntegerSchema;
 import io.swagger.v3.oas.models.media.ObjectSchema;
@@ -46,6 +47,11 @@ final class ObjectSchemas {
     }
 
     private static Schema<?> field(String schema, ManagedObject object, String attribute, Class<?> type) {
+        if (attribute.equals("events")) {
+            return new ArraySchema()
+                    .items(Fields.reference("MonitorMsgVpnMsgEvent"))
+                    .description(AttributeDescriptions.of(schema, attribute));
+        }
         Optional<Attribute<?>> setting = object.settings().stream()
                 .filter(declared -> declared.name().equals(attribute))
                 .findFirst();

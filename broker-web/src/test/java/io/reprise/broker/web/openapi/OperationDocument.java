@@ -110,6 +110,7 @@ final class OperationDocument {
         if (method.isConditional()) {
             parameters.addAll(Parameters.preconditions(method.verb(), isVersioned()));
         }
+        parameters.addAll(description.lastParameters());
         return parameters;
     }
 

@@ -64,6 +64,19 @@ final class Parameters {
                 "Comma-separated attributes to return. * matches any text, and a leading - excludes.");
     }
 
+    static Parameter timeLimit() {
+        return query("timeLimit", integer(1, 25, 5), "Seconds after which a search returns what it has found so far.");
+    }
+
+    static List<Parameter> forSearches() {
+        return List.of(
+                query(
+                        "selector",
+                        text(),
+                        "A message selector. where can also compare correlationId and messageId. A search has no count."),
+                timeLimit());
+    }
+
     static List<Parameter> forLists() {
         return List.of(
                 query("count", integer(1, 100, 10), "Maximum page size."),

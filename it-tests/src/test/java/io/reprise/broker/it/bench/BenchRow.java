@@ -110,6 +110,10 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                 withReplayLog("batch-1", batch(1, PUBLISH_QUEUE).measurement),
                 withReplayLog("mdb-15", workloads -> workloads.deliver(STANDARD)),
                 unpaired(
+                        "mdb-15-history",
+                        "With a message history",
+                        workloads -> workloads.deliverWithMessageHistory(STANDARD)),
+                unpaired(
                         "mdb-15-limited",
                         "With a delivery limit",
                         workloads -> workloads.deliverLimited(BenchBean.STANDARD)),

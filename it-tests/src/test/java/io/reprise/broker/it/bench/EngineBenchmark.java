@@ -14,6 +14,8 @@ import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
@@ -83,6 +85,9 @@ public final class EngineBenchmark {
             publish("batch-1", 1, 100);
             publish("batch-4", 4, 100);
             deliver("mdb-15", 20, 15);
+            keepMessageHistory(10);
+            deliver("mdb-15-history", 20, 15);
+            keepMessageHistory(0);
             deliver("mdb-45", 60, 45);
         }
     }
@@ -94,6 +99,11 @@ public final class EngineBenchmark {
         Load load = new Load(threads, Window.after(options.warmUp(), options.window()));
         measure(row, load, () -> publish(messages));
         broker.administration(Broker.DEFAULT_VPN).purge(EndpointKind.QUEUE, QUEUE);
+    }
+
+    private void keepMessageHistory(long quotaMb) {
+        broker.administration(Broker.DEFAULT_VPN)
+                .changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.MAX_MSG_HISTORY_USAGE, quotaMb), -1);
     }
 
     private int publish(int messages) {

@@ -12,6 +12,8 @@ import org.awaitility.Awaitility;
 final class Workloads {
     private static final String LOGGED_TOPIC = "bench/logged";
     private static final int UNTRIMMED_LOG_MB = 20_000;
+
+    private static final int MESSAGE_HISTORY_MB = 10;
     private static final int MAX_AHEAD_BYTES = 20_000_000;
     private static final int MIN_BACKLOG = 3_000;
     private static final int MAX_BACKLOG = Integer.getInteger("bench.backlog", 100_000);
@@ -107,6 +109,16 @@ final class Workloads {
         });
         lastRates.put(traffic, sample.perSecond());
         return sample;
+    }
+
+    /** The quota is small, so that the measurement includes trimming. */
+    Sample deliverWithMessageHistory(Traffic traffic) throws Exception {
+        server.client().changeVpn(Map.of("maxMsgHistoryUsage", MESSAGE_HISTORY_MB));
+        try {
+            return deliver(traffic);
+        } finally {
+            server.client().changeVpn(Map.of("maxMsgHistoryUsage", 0));
+        }
     }
 
     Sample withReplayLog(BenchRow.Measurement measurement) throws Exception {

@@ -76,7 +76,8 @@ class GeneratedClientIT extends ManagementSuite {
         config.createMsgVpnQueueSubscription(
                 VPN, QUEUE, new MsgVpnQueueSubscription().subscriptionTopic("orders/eu/>"), null);
 
-        for (int i = 0; i < MESSAGES; i++) {
+        long firstMsgId = publish("orders/eu/0").getMsgId();
+        for (int i = 1; i < MESSAGES; i++) {
             assertThat(publish("orders/eu/" + i).getMsgId()).isPositive();
         }
         assertThat(queue().getSpooledMsgCount()).isEqualTo(MESSAGES);
@@ -88,10 +89,14 @@ class GeneratedClientIT extends ManagementSuite {
         assertThat(started.getLoggedMsgCount()).isEqualTo(MESSAGES);
         await("all messages on the queue once more").until(() -> queue().getReplayedTxMsgCount() == MESSAGES);
         assertThat(queue().getReplayState()).isEqualTo("pending-complete");
-        assertThat(monitor.monitorMsgVpnQueueMsgs(VPN, QUEUE, null, 2L, null, null, null)
+        assertThat(monitor.monitorMsgVpnQueueMsg(VPN, QUEUE, firstMsgId, null)
+                        .getData()
+                        .getTopic())
+                .isEqualTo("orders/eu/0");
+        assertThat(monitor.monitorMsgVpnQueueSubscriptions(VPN, QUEUE, 2L, null, null, null)
                         .getData())
-                .hasSize(2)
-                .allSatisfy(message -> assertThat(message.getTopic()).startsWith("orders/eu/"));
+                .extracting(MsgVpnQueueSubscription::getSubscriptionTopic)
+                .containsExactly("orders/eu/>");
     }
 
     @Test

@@ -66,6 +66,7 @@ class PushKillIT {
 
     @Test
     void killCountsPostsInFlightOnceAndWaitingMessagesNotAtAll() {
+        put("SEMP/v2/config/msgVpns/default", "{'maxMsgHistoryUsage':1}");
         put(CONFIG + "queues/hooked", "{'ingressEnabled':true,'egressEnabled':true,'maxRedelivery':0}");
         put(CONFIG + "restDeliveryPoints/hooked", "{}");
         put(
@@ -97,6 +98,12 @@ class PushKillIT {
                 .until(() -> acked() == 4);
         assertThat(dedicated.api().get(MONITOR + "queues/hooked").data().getInt("inFlightMsgCount"))
                 .isZero();
+        assertThat(dedicated.api().get(MONITOR + "msgHistories").column("summary"))
+                .containsExactly(
+                        "Published, acknowledged",
+                        "Published, acknowledged",
+                        "Published, failed twice, acknowledged",
+                        "Published, failed twice, acknowledged");
     }
 
     /** Releases the waiting requests. Later requests wait again only if the server is currently down. */

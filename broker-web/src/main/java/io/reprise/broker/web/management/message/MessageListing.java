@@ -3,15 +3,23 @@ package io.reprise.broker.web.management.message;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** The messages of an endpoint in id order. A row's name is its message id. */
-public record MessageListing(EndpointMessages messages, EndpointCall call, boolean withContent) implements Listing {
+/** The messages of an endpoint in id order. A row's name is its message id. {@code search} is null when one message is read. */
+public record MessageListing(
+        EndpointMessages messages,
+        EndpointCall call,
+        boolean withContent,
+        @Nullable SearchQuery search) implements Listing {
     @Override
     public Columns columns() {
         return withContent ? MessageContentFields.addTo(searchableColumns(), true) : searchableColumns();
@@ -43,6 +51,28 @@ public record MessageListing(EndpointMessages messages, EndpointCall call, boole
         long afterMsgId = afterName.isEmpty() ? 0 : parseMsgId(afterName);
         List<MessageView> views = messages.after(afterMsgId, limit);
         return Batch.of(views.stream().map(view -> MessageRows.row(call, view)).toList(), limit);
+    }
+
+    @Override
+    public Map<String, String> selectorFields() {
+        return SearchQuery.HEADERS;
+    }
+
+    @Override
+    public Listing selecting(String selector) {
+        SearchQuery query = Objects.requireNonNull(search).and(selector);
+        // The matches of a selector reveal the headers and properties that it tests.
+        if (!query.selector().isEmpty()) {
+            Payloads.requireAccess(call);
+        }
+        return query.applyTo(this, () -> 0, request -> {
+            MessageMatches matches = messages.search(request);
+            return new SearchQuery.Found(
+                    matches.messages().stream()
+                            .map(view -> MessageRows.row(call, view))
+                            .toList(),
+                    matches.progress());
+        });
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.semp.SearchTime;
 import io.reprise.broker.web.semp.SempResponses;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
@@ -37,20 +38,23 @@ public final class Messages extends EngineResource {
     @Path(MONITOR)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
-        return ListQuery.respond(call.semp(), Set.of("content"), (parameters, problems) -> {
-            boolean content = parameters.flag("content", problems);
-            if (content) {
-                Payloads.requireAccess(call);
-            }
-            return new MessageListing(call.messages(routing, redelivery), call, content);
-        });
+        return ListQuery.respond(
+                call.semp(), Set.of("content", SearchQuery.SELECTOR, SearchTime.PARAMETER), (parameters, problems) -> {
+                    boolean content = parameters.flag("content", problems);
+                    if (content) {
+                        Payloads.requireAccess(call);
+                    }
+                    return new MessageListing(
+                            call.messages(routing, redelivery), call, content, SearchQuery.read(parameters, problems));
+                });
     }
 
     @GET
     @Path(MONITOR + "/{msgId}")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam EndpointCall call, @PathParam("msgId") String msgId) {
-        MessageListing listing = new MessageListing(call.messages(routing, redelivery), call, call.maySeePayloads());
+        MessageListing listing =
+                new MessageListing(call.messages(routing, redelivery), call, call.maySeePayloads(), null);
         ObjectQuery query = ObjectQuery.read(call.semp(), listing.columns());
         MessageView message = listing.messages()
                 .message(MessageListing.parseMsgId(msgId))

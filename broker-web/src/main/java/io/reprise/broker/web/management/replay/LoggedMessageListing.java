@@ -2,30 +2,36 @@ package io.reprise.broker.web.management.replay;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.LoggedMatches;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayTime;
 import io.reprise.broker.web.management.message.MessageListing;
+import io.reprise.broker.web.management.message.SearchQuery;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.semp.SearchTime;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** The messages of the replay log. A row's name is its message id, so trimming does not shift the pages. */
-record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder order) implements Listing {
+record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder order, SearchQuery search)
+        implements Listing {
     private static final String ORDER = "order";
     private static final String FROM_TIME = "fromTime";
     private static final String FROM_MSG = "fromMsg";
 
     /** The query parameters that are accepted in addition to those of every list. */
-    static final Set<String> PARAMETERS = Set.of(ORDER, FROM_TIME, FROM_MSG);
+    static final Set<String> PARAMETERS =
+            Set.of(ORDER, FROM_TIME, FROM_MSG, SearchQuery.SELECTOR, SearchTime.PARAMETER);
 
     /**
      * The direction of the listing, and the start of its first page.
@@ -82,26 +88,34 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
 
     @Override
     public Batch readAfter(String afterName, int limit) {
-        List<LoggedMessage> messages =
-                afterName.isEmpty() ? first(limit) : next(MessageListing.parseMsgId(afterName), limit);
+        long from = afterName.isEmpty() ? start() : MessageListing.parseMsgId(afterName);
+        List<LoggedMessage> messages = order.descending() ? log.before(from, limit) : log.after(from, limit);
         return Batch.of(messages.stream().map(rows::row).toList(), limit);
     }
 
-    private List<LoggedMessage> next(long msgId, int limit) {
-        return order.descending() ? log.before(msgId, limit) : log.after(msgId, limit);
-    }
-
-    private List<LoggedMessage> first(int limit) {
+    /** Returns the id that the first page follows, in the order of the listing. */
+    private long start() {
         if (order.time().isPresent()) {
             long earlier = log.beforeTime(order.time().get());
-            return next(order.descending() ? earlier + 1 : earlier, limit);
+            return order.descending() ? earlier + 1 : earlier;
         }
-        long defaultStart = order.descending() ? Long.MAX_VALUE : 0;
-        return next(
-                order.msgId()
-                        .map(msgId -> order.descending() ? msgId + 1 : msgId - 1)
-                        .orElse(defaultStart),
-                limit);
+        return order.msgId()
+                .map(msgId -> order.descending() ? msgId + 1 : msgId - 1)
+                .orElse(order.descending() ? Long.MAX_VALUE : 0);
+    }
+
+    @Override
+    public Map<String, String> selectorFields() {
+        return SearchQuery.HEADERS;
+    }
+
+    @Override
+    public Listing selecting(String selector) {
+        return search.and(selector).applyTo(this, this::start, request -> {
+            LoggedMatches matches = log.search(request, order.descending());
+            return new SearchQuery.Found(
+                    matches.messages().stream().map(rows::row).toList(), matches.progress());
+        });
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.message.MessageListing;
 import io.reprise.broker.web.management.message.Payloads;
+import io.reprise.broker.web.management.message.SearchQuery;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
@@ -49,7 +50,7 @@ public final class LoggedMessages extends EngineResource {
         return ListQuery.respond(call.semp(), LoggedMessageListing.PARAMETERS, (parameters, problems) -> {
             LoggedMessageListing.SortOrder order = LoggedMessageListing.SortOrder.read(
                     parameters, broker().administration(call.vpn()).vpn().origin(), clock, problems);
-            return new LoggedMessageListing(rows.log(), rows, order);
+            return new LoggedMessageListing(rows.log(), rows, order, SearchQuery.read(parameters, problems));
         });
     }
 

@@ -55,11 +55,12 @@ public final class SubscriptionCall extends SpoolCall {
         return filterKind() + " '" + filter + "' of " + description();
     }
 
-    Columns columns() {
-        return Columns.none()
+    Columns columns(String api) {
+        Columns columns = Columns.none()
                 .and(VPN_NAME, String.class)
                 .and(nameAttribute(), String.class)
                 .and(filterAttribute(), String.class);
+        return api.equals("monitor") ? columns.and("warning", String.class) : columns;
     }
 
     Row row(String api, TopicFilter shown) {
@@ -67,6 +68,9 @@ public final class SubscriptionCall extends SpoolCall {
         attributes.put(VPN_NAME, vpn());
         attributes.put(nameAttribute(), name);
         attributes.put(filterAttribute(), shown.text());
+        if (api.equals("monitor")) {
+            attributes.put("warning", shown.warning().orElse(""));
+        }
         Map<String, String> links = links(List.of(), api, collection, name, segment, shown.text());
         links.put(nameAttribute().replace("Name", "Uri"), link(api, collection, name));
         return new Row(shown.text(), attributes, links);

@@ -49,7 +49,7 @@ public final class Subscriptions extends EngineResource {
                 call.requireStored(call.spool(routing, replay)).filters();
         return ListQuery.respond(
                 call.semp(),
-                new SortedListing<>(filters, TopicFilter::text, call.columns(), filter -> call.row(api, filter)));
+                new SortedListing<>(filters, TopicFilter::text, call.columns(api), filter -> call.row(api, filter)));
     }
 
     @GET
@@ -57,7 +57,7 @@ public final class Subscriptions extends EngineResource {
     @Conditional
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam SubscriptionCall call, @PathParam("api") String api) {
-        ObjectQuery query = ObjectQuery.read(call.semp(), call.columns());
+        ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(api));
         TopicFilter filter = call.requireFilter(call.spool(routing, replay));
         Response unchanged = call.preconditions().notModifiedResponseUnversioned();
         return unchanged == null ? query.respond(call.row(api, filter)).build() : unchanged;
@@ -69,14 +69,16 @@ public final class Subscriptions extends EngineResource {
     public Response create(@BeanParam SubscriptionCall call, InputStream json) {
         Spool<?> spool = call.spool(routing, replay);
         Problems problems = new Problems();
-        ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(), problems);
+        ObjectQuery query = ObjectQuery.read(call.semp(), call.columns("config"), problems);
         JsonFields body = call.body(JsonFields.readObject(json), problems);
         String text = body.takeName(call.filterAttribute(), "a topic filter", TopicFilter::of);
         body.refuseUnknown(Set.of(), "only attributes of a " + call.filterKind());
         problems.throwIfAny();
         TopicFilter filter = TopicFilter.of(text);
         spool.addFilter(filter);
-        return query.respond(call.row("config", filter)).build();
+        return query.respond(
+                        call.row("config", filter), filter.warning().stream().toList())
+                .build();
     }
 
     @PUT
@@ -86,7 +88,7 @@ public final class Subscriptions extends EngineResource {
     public Response createIfAbsent(@BeanParam SubscriptionCall call, InputStream json) {
         Spool<?> spool = call.spool(routing, replay);
         Problems problems = new Problems();
-        ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(), problems);
+        ObjectQuery query = ObjectQuery.read(call.semp(), call.columns("config"), problems);
         call.body(JsonFields.readObject(json), problems)
                 .takeSame(call.filterAttribute(), call.filter)
                 .refuseUnknown(Set.of(), "only attributes of a " + call.filterKind());
@@ -100,7 +102,10 @@ public final class Subscriptions extends EngineResource {
                 call.preconditions().requireMissing();
                 spool.addFilter(filter);
             }
-            return query.respond(call.row("config", filter)).build();
+            return query.respond(
+                            call.row("config", filter),
+                            filter.warning().stream().toList())
+                    .build();
         });
     }
 

@@ -61,6 +61,7 @@ public final class MonitorVpns extends EngineResource {
             "diverts",
             "clientProfiles",
             "alarms",
+            "msgHistories",
             "rejections");
 
     @GET

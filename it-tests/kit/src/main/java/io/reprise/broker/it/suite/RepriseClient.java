@@ -107,7 +107,13 @@ public final class RepriseClient {
     public ModelNode configure(String method, String path, Map<String, Object> attributes) {
         ModelNode body = new ModelNode();
         attributes.forEach((name, value) -> body.get(name).set(modelValue(value)));
-        return call(method, "SEMP/v2/config/msgVpns/" + vpn + "/" + path, body).get("data");
+        return call(method, "SEMP/v2/config/msgVpns/" + vpn + (path.isEmpty() ? "" : "/" + path), body)
+                .get("data");
+    }
+
+    /** Changes some of the VPN's own settings. */
+    public void changeVpn(Map<String, Object> attributes) {
+        configure("PATCH", "", attributes);
     }
 
     /** Creates a queue with ingress and egress enabled. Additional attributes use their SEMP names. */

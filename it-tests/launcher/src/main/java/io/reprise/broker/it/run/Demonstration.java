@@ -16,6 +16,7 @@ final class Demonstration {
     private final String runId = UUID.randomUUID().toString();
     private final PrintStream out;
     private final ReplayLogStep log;
+    private final MessageHistoryStep history;
     private final PublishingStep publishing;
     private final LateJoinerStep lateJoining;
     private final SubscriptionCorrectionStep correction;
@@ -25,6 +26,7 @@ final class Demonstration {
         DemonstrationClient calls = new DemonstrationClient(server.httpUri());
         this.out = out;
         this.log = new ReplayLogStep(client, out);
+        this.history = new MessageHistoryStep(client, out);
         this.publishing = new PublishingStep(calls, out);
         this.lateJoining = new LateJoinerStep(server.management(), client, calls, out);
         this.correction = new SubscriptionCorrectionStep(client, out);
@@ -34,6 +36,7 @@ final class Demonstration {
     boolean runAndVerify(@Nullable Failover failover) {
         Counts counts = new Counts();
         Step.run("create the replay log", log::enable);
+        Step.run("switch the message history on", history::enable);
         Step.run("prepare the late joiner", lateJoining::prepare);
         Step.run("prepare the correction", correction::prepare);
         Runnable publish = () -> publishing.run(runId, counts);

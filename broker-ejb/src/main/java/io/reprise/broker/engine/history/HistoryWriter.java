@@ -1,0 +1,215 @@
+package io.reprise.broker.engine.history;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.state.StorageUsage;
+import io.reprise.broker.engine.store.MessageHistoryTable;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.store.MessageHistoryBlock;
+import java.util.List;
+
+/**
+ * Copies the heads of new log entries to a VPN's message history, and keeps that within its quota and age [LOG.md L33]. It holds one
+ * page of heads and one block at a time. Thread-safe; its methods block on the database, except {@link #addTo}.
+ */
+public final class HistoryWriter {
+
+    private static final System.Logger LOG = SafeLogger.of(HistoryWriter.class);
+
+    private static final int BLOCK_BYTES = 128 << 10;
+    private static final int ROW_OVERHEAD_BYTES = 64;
+    private static final int PAGE_ENTRIES = 512;
+    private static final long PAGE_BYTES = 8 << 20;
+    private static final int BLOCKS_PER_DELETE = 100;
+
+    /** A full history is trimmed by this part of its quota at a time. */
+    private static final int TRIM_DIVISOR = 32;
+
+    private final VpnCore core;
+    private final MessageHistoryTable table;
+
+    private long nextCommitNo;
+
+    /** False until the extent has been read, and again after a write whose outcome is unknown. */
+    private boolean loaded;
+
+    private long oldestTimeMillis;
+
+    /** Offsets start at 1, because position 0 means none. */
+    private volatile Extent extent = new Extent(1, 1);
+
+    /** The offsets of the stored blocks: the first one's start, and the last one's end. */
+    record Extent(long start, long end) {}
+
+    /** @param tailFrom the first entry that recovery applied; the earlier ones were copied before their checkpoint */
+    public HistoryWriter(VpnCore core, long tailFrom) {
+        this.core = core;
+        this.table = core.store().messageHistory();
+        this.nextCommitNo = tailFrom;
+    }
+
+    /** Copies every entry committed so far. A checkpoint must call this before it lets entries be reclaimed. */
+    public synchronized void catchUp() {
+        // In this order, because the history may be switched on at any commit.
+        long lastCommitNo = core.summary().lastCommitNo();
+        VpnSettings settings = core.directory().vpn().settings();
+        if (settings.maxMsgHistoryBytes() == 0) {
+            nextCommitNo = lastCommitNo + 1;
+            return;
+        }
+        load();
+        long minTimeMillis = minTimeMillis(settings);
+        Block block = new Block();
+        for (long from = nextCommitNo; from <= lastCommitNo; ) {
+            long to = endOfPage(from, lastCommitNo);
+            for (LogEntry entry : core.store().readHeads(from, to)) {
+                EntryHead record = HistoryRecords.of(entry.head());
+                if (record != null && record.lastTimeMillis() >= minTimeMillis) {
+                    block.add(record);
+                }
+                if (block.maxBytes() >= BLOCK_BYTES) {
+                    store(block, entry.commitNo(), settings);
+                    block = new Block();
+                }
+            }
+            from = to + 1;
+        }
+        store(block, lastCommitNo, settings);
+    }
+
+    private long endOfPage(long from, long lastCommitNo) {
+        long to = from;
+        long bytes = core.entries().storedBytes(to);
+        while (to < lastCommitNo && to - from + 1 < PAGE_ENTRIES && bytes < PAGE_BYTES) {
+            bytes += core.entries().storedBytes(++to);
+        }
+        return to;
+    }
+
+    private static final class Block {
+        final WireWriter content = new WireWriter(1_024);
+        final IdHashes hashes = new IdHashes();
+        long lastTimeMillis;
+
+        void add(EntryHead record) {
+            content.writeBytes(EntryCodec.encode(record));
+            hashes.addAll(record);
+            lastTimeMillis = record.lastTimeMillis();
+        }
+
+        int maxBytes() {
+            return content.size() + hashes.maxBytes();
+        }
+    }
+
+    private void store(Block block, long lastCommitNo, VpnSettings settings) {
+        byte[] hashes = block.hashes.encode();
+        long quotaBytes = settings.maxMsgHistoryBytes();
+        long sizeBytes = ROW_OVERHEAD_BYTES + hashes.length + block.content.size();
+        if (sizeBytes > Math.min(quotaBytes, core.store().maxRowBytes())) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The message history of VPN '" + core.store().vpn() + "' omits commits " + nextCommitNo + " to "
+                            + lastCommitNo + ": their " + sizeBytes
+                            + " B exceed maxMsgHistoryUsage or max_allowed_packet");
+        } else if (block.content.size() > 0) {
+            if (extent.end() - extent.start() + sizeBytes > quotaBytes) {
+                trim(Math.max(0, quotaBytes - sizeBytes - quotaBytes / TRIM_DIVISOR), minTimeMillis(settings));
+            }
+            insert(new MessageHistoryBlock(
+                            core.store().vpn(),
+                            extent.end(),
+                            extent.end() + sizeBytes,
+                            lastCommitNo,
+                            block.lastTimeMillis,
+                            hashes)
+                    .withContent(block.content.toByteArray()));
+        }
+        nextCommitNo = Math.max(nextCommitNo, lastCommitNo + 1);
+    }
+
+    private void insert(MessageHistoryBlock block) {
+        loaded = false;
+        table.insert(block);
+        loaded = true;
+        if (extent.start() == extent.end()) {
+            oldestTimeMillis = block.lastTime();
+        }
+        extent = new Extent(extent.start(), block.endOffset());
+    }
+
+    /** Deletes what exceeds the age or the quota, which is everything once the history is switched off. */
+    public void trim() {
+        while (trimOnce()) {
+            // Releases the lock between statements, so that a long deletion does not hold up checkpoints.
+        }
+    }
+
+    private synchronized boolean trimOnce() {
+        load();
+        VpnSettings settings = core.directory().vpn().settings();
+        return deleteOldest(settings.maxMsgHistoryBytes(), minTimeMillis(settings));
+    }
+
+    private void trim(long maxBytes, long minTimeMillis) {
+        while (deleteOldest(maxBytes, minTimeMillis)) {
+            // Each call deletes a few blocks.
+        }
+    }
+
+    /** Returns false if the history was already within both limits. */
+    private boolean deleteOldest(long maxBytes, long minTimeMillis) {
+        long end = extent.end();
+        if (extent.start() == end || (end - extent.start() <= maxBytes && oldestTimeMillis >= minTimeMillis)) {
+            return false;
+        }
+        List<MessageHistoryBlock> oldest = table.list(extent.start(), end, false, BLOCKS_PER_DELETE + 1);
+        MessageHistoryBlock kept = oldest.stream()
+                .filter(block -> end - block.startOffset() <= maxBytes && block.lastTime() >= minTimeMillis)
+                .findFirst()
+                .orElse(oldest.size() > BLOCKS_PER_DELETE ? oldest.get(BLOCKS_PER_DELETE) : null);
+        long start = kept == null ? end : kept.startOffset();
+        loaded = false;
+        table.deleteBefore(start);
+        loaded = true;
+        oldestTimeMillis = kept == null ? 0 : kept.lastTime();
+        extent = new Extent(start, end);
+        return true;
+    }
+
+    private long minTimeMillis(VpnSettings settings) {
+        return core.clock().millis() - settings.msgHistoryExpireTime().toMillis();
+    }
+
+    private void load() {
+        if (loaded) {
+            return;
+        }
+        Extent stored = new Extent(extent.end(), extent.end());
+        for (MessageHistoryBlock newest : table.list(0, Long.MAX_VALUE, true, 1)) {
+            MessageHistoryBlock oldest =
+                    table.list(0, Long.MAX_VALUE, false, 1).stream().findFirst().orElse(newest);
+            stored = new Extent(oldest.startOffset(), newest.endOffset());
+            oldestTimeMillis = oldest.lastTime();
+            nextCommitNo = Math.max(nextCommitNo, newest.lastCommitNo() + 1);
+        }
+        extent = stored;
+        loaded = true;
+    }
+
+    Extent extent() {
+        return extent;
+    }
+
+    /** Adds the message history to the size of the log. Never blocks. */
+    public StorageUsage addTo(StorageUsage log) {
+        Extent stored = extent;
+        long bytes = stored.end() - stored.start();
+        long neededBytes = Math.min(bytes, core.directory().vpn().settings().maxMsgHistoryBytes());
+        return new StorageUsage(log.storedBytes() + bytes, log.neededBytes() + neededBytes, log.appendedBytes());
+    }
+}

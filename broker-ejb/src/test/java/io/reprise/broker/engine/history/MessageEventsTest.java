@@ -1,0 +1,227 @@
+package io.reprise.broker.engine.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.history.MessageEvent.Type;
+import io.reprise.broker.model.history.MessageHistory;
+import io.reprise.broker.model.history.MessageHistoryQuery;
+import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.message.KeyProperties;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.replay.Replays;
+import io.reprise.broker.model.topic.TopicName;
+import java.time.Duration;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+class MessageEventsTest extends HistoryFixture {
+
+    private static final BranchId BRANCH = new BranchId(1, new byte[] {1}, new byte[] {1});
+
+    @Test
+    void followsAMessageThroughFailuresDeadLetteringAndRetry() {
+        broker.connect(new ClientIdentity("alice", ClientIdentity.IN_SERVER, true))
+                .named("shop")
+                .commit(WorkUnit.publishing(order("order-1").messageId("ID:m-1").build()))
+                .orThrow();
+        fail("q", "no ledger");
+        fail("q", "");
+        messages(DMQ).retry("");
+        consumeAll("q");
+
+        assertThat(story("order-1"))
+                .containsExactly(
+                        "Published by client 'shop' of user 'alice'",
+                        "Queued on queue 'q' as message 1",
+                        "Failed on queue 'q' in attempt 1 by client 'test': shop.Offline: no ledger",
+                        "Failed on queue 'q' in attempt 2 by client 'test'",
+                        "Dead-lettered from queue 'q': it reached the delivery limit",
+                        "Queued on queue '#DEAD_MSG_QUEUE' as message 2",
+                        "Retried from queue '#DEAD_MSG_QUEUE'",
+                        "Queued on queue 'q' as message 3",
+                        "Acknowledged on queue 'q' in attempt 1 by client 'test'");
+        MessageHistory history = history("order-1");
+        assertThat(history.summary()).isEqualTo("Published, failed twice, dead-lettered, retried, acknowledged");
+        for (String id : new String[] {
+            "order-1",
+            "m-1",
+            "ID:m-1",
+            "1",
+            "3",
+            history.replicationGroupMsgId().format()
+        }) {
+            assertThat(find(MessageHistoryQuery.anyId(id))).as(id).containsExactly(history);
+        }
+        assertThat(find(MessageHistoryQuery.messageId("order-1"))).isEmpty();
+        assertThat(find(MessageHistoryQuery.correlationId("m-1"))).isEmpty();
+        assertThat(find(MessageHistoryQuery.msgId(4))).isEmpty();
+    }
+
+    @Test
+    void saysWhyAMessageReachedNoEndpoint() {
+        broker.createQueue("picky", TestVpn.queue().with(Map.of("selector", "vip = TRUE")), "u");
+        broker.createQueue("closed", TestVpn.queue().with(Map.of("ingressEnabled", false)), "u");
+
+        publish(Message.to(TopicName.of("typo")).correlationId("a"));
+        publish(Message.to(TopicName.of("u")).correlationId("b"));
+
+        assertThat(story("a")).endsWith("Reached no endpoint: no subscription matches its topic");
+        assertThat(story("b"))
+                .endsWith(
+                        "Skipped queue 'picky': its selector does not match",
+                        "Skipped queue 'closed': it refused: ingressEnabled=false, allowed: ingressEnabled=true",
+                        "Reached no endpoint: every subscriber skipped it");
+    }
+
+    @Test
+    void listsADroppedDuplicateBeforeTheOriginal() {
+        publish(order("a").property(KeyProperties.DUPLICATE_ID, "d"));
+        publish(order("a").property(KeyProperties.DUPLICATE_ID, "d"));
+
+        assertThat(find(MessageHistoryQuery.correlationId("a")))
+                .extracting(MessageHistory::summary)
+                .containsExactly("Dropped as a duplicate", "Published, queued");
+    }
+
+    @Test
+    void recordsExpiryDeletionAndReplacement() {
+        broker.createQueue("latest", TestVpn.queue().with(Map.of("maxMsgSpoolUsage", 0)), "t");
+        publish(order("expires").ttlMillis(1_000));
+        messages("q").deleteOne(publish(order("deleted")));
+
+        broker.clock.advance(Duration.ofSeconds(2));
+        broker.backgroundTasks.runAll();
+
+        assertThat(story("expires"))
+                .containsSubsequence(
+                        "Replaced on queue 'latest'",
+                        "Expired on queue 'q'",
+                        "Dead-lettered from queue 'q': its time to live ended");
+        assertThat(story("deleted")).endsWith("Deleted from queue 'q'");
+    }
+
+    @Test
+    void namesADeletedEndpointAndNotItsSuccessor() {
+        publish(order("a"));
+        broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q");
+        broker.createQueue("q", "t");
+        broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q");
+
+        assertThat(story("a"))
+                .endsWith("Queued on queue 'q' as message 1", "Discarded from queue 'q': the endpoint was deleted");
+    }
+
+    @Test
+    void recordsBothEndingsOfAnXaBranch() {
+        publish(order("in"));
+        DeliverySession session = broker.consume("q");
+        broker.vpn
+                .prepare(
+                        BRANCH,
+                        WorkUnit.acknowledging(TestVpn.next(session))
+                                .publish(order("undone").build()))
+                .orThrow();
+        broker.vpn.rollbackPrepared(BRANCH).orThrow();
+        broker.vpn
+                .prepare(
+                        BRANCH,
+                        WorkUnit.acknowledging(TestVpn.next(session))
+                                .publish(order("out").build()))
+                .orThrow();
+        broker.vpn.commitPrepared(BRANCH).orThrow();
+
+        assertThat(story("in"))
+                .endsWith(
+                        "Failed on queue 'q' in attempt 1 by client 'test': the prepared transaction was rolled back",
+                        "Acknowledged on queue 'q' in attempt 2 by client 'test'");
+        assertThat(story("out")).startsWith("Published by user 'default'");
+        assertThat(find(MessageHistoryQuery.correlationId("undone"))).isEmpty();
+    }
+
+    @Test
+    void findsAMessageWhoseBranchWasCommittedAfterARestart() {
+        broker.vpn.prepare(BRANCH, WorkUnit.publishing(order("out").build())).orThrow();
+        broker = broker.restarted();
+
+        broker.vpn.commitPrepared(BRANCH).orThrow();
+
+        assertThat(story("out")).containsExactly("Published", "Queued on queue 'q' as message 1");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation") // TestVpn has no other access to replays
+    void recordsWhatAReplayDeliversAgainRestoresAndDiscards() {
+        publish(order("unlogged"));
+        broker.administration.createReplayLog(
+                "all",
+                ReplayLogSettings.DEFAULTS.with(
+                        Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 1)));
+        publish(order("logged"));
+        Replays replays = broker.administration.replays();
+
+        replay(replays);
+        replays.cancel(EndpointKind.QUEUE, "q");
+        replay(replays);
+        consumeAll("q");
+        awaitReplay(replays, ReplayState.COMPLETE);
+
+        assertThat(story("unlogged"))
+                .endsWith(
+                        "Set aside on queue 'q': a replay started",
+                        "Queued on queue 'q' as message 1: the replay was cancelled",
+                        "Set aside on queue 'q': a replay started",
+                        "Discarded from queue 'q': a replay replaced the backlog");
+        assertThat(history("logged").summary()).isEqualTo("Published, set aside twice, replayed twice, acknowledged");
+    }
+
+    private void replay(Replays replays) {
+        replays.start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        awaitReplay(replays, ReplayState.PENDING_COMPLETE);
+    }
+
+    private void awaitReplay(Replays replays, ReplayState state) {
+        Awaitility.await().pollInSameThread().pollInterval(Duration.ofMillis(5)).until(() -> {
+            broker.backgroundTasks.runAll();
+            return replays.status(EndpointKind.QUEUE, "q").state() == state;
+        });
+    }
+
+    @Test
+    void keepsTheFirstAndTheLatestEventsOfAPoisonMessage() {
+        broker.createQueue("endless", "u");
+        publish(Message.to(TopicName.of("u")).correlationId("poison"));
+        for (int i = 0; i < 600; i++) {
+            fail("endless", "");
+        }
+        messages("endless").delete("");
+
+        MessageHistory history = history("poison");
+        assertThat(history.omittedEvents()).isEqualTo(603 - MessageHistory.MAX_EVENTS);
+        assertThat(history.events())
+                .extracting(event -> event.type())
+                .startsWith(Type.PUBLISHED)
+                .endsWith(Type.DELETED);
+    }
+
+    @Test
+    void findsAVeryLongIdAndStoresAMalformedClientName() {
+        String id = "x".repeat(255) + "😀".repeat(100);
+
+        broker.vpn
+                .named("\uD800")
+                .commit(WorkUnit.publishing(order(id).build()))
+                .orThrow();
+
+        assertThat(story(id)).startsWith("Published by client '?' of user 'default'");
+    }
+}
