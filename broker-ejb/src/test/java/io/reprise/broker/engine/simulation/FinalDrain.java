@@ -20,12 +20,16 @@ final class FinalDrain implements Step {
         world.clients.values().forEach(Client::revokeCredit);
         world.awaitEngine();
         List.copyOf(world.clients.values()).forEach(client -> ConsumerSteps.close(world, client));
-        List.copyOf(world.branches.keySet()).forEach(branch -> new SendSteps.Decide(branch, 0, true).apply(world));
     }
 
     /** Does the next round, and returns false once everything is consumed. */
     boolean advance(World world) {
         world.ledger.beginStep();
+        if (!world.branches.isEmpty()) {
+            // A round of its own, because a closed consumer can dead-letter a message that a branch would replace.
+            List.copyOf(world.branches.keySet()).forEach(branch -> new SendSteps.Decide(branch, 0, true).apply(world));
+            return true;
+        }
         List<EndpointLedger> owing = world.ledger.endpoints().stream()
                 .filter(endpoint -> !endpoint.copies.isEmpty() || endpoint.replay != null)
                 .toList();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs a trace, and checks the invariants after each step. */
 final class Simulation {
     /** Reclaiming space takes the longest: a checkpoint, compaction, another checkpoint and the deletion. */
-    private static final int MAINTENANCE_ROUNDS = 8;
+    static final int MAINTENANCE_ROUNDS = 8;
 
     private final World world;
     private final List<Invariant> invariants;

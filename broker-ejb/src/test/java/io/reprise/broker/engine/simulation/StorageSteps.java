@@ -22,7 +22,6 @@ final class StorageSteps {
     static List<Step> drawEnding(RandomChoices choices, boolean clustered) {
         List<Step> steps = new ArrayList<>();
         if (choices.percent(15)) {
-            // After an earlier excess, the alarm would take the garbage for recent traffic and begin its minute later.
             steps.addAll(Collections.nCopies(2, new TimeSteps.Idle()));
             steps.add(new BlockReclaiming());
             steps.addAll(Collections.nCopies(3, new TimeSteps.Idle()));
@@ -41,6 +40,10 @@ final class StorageSteps {
         public void apply(World world) {
             if (DiskUsage.measure(world).neededBytes() > GARBAGE_BYTES / 10) {
                 return;
+            }
+            // The alarm must see that an earlier excess has ended, or it takes the garbage for recent traffic.
+            for (int round = 0; round < Simulation.MAINTENANCE_ROUNDS; round++) {
+                world.threads.runBackgroundTasks();
             }
             world.deployment.store().failAlways(Call.DELETE_UPLOADS, true);
             MessageVpn vpn = world.connect(0, false);
