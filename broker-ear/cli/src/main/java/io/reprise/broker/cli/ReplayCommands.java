@@ -19,7 +19,7 @@ record ReplayCommands(Session session) {
 
     @Command(
             description =
-                    "Start a replay. It replaces the queue's backlog, so it needs confirmation unless the queue is empty.")
+                    "Start a replay. On a terminal it shows the counts and asks. A script needs --yes only to replace a backlog.")
     void start(
             @Parameters(paramLabel = "QUEUE") String queue,
             @Option(
@@ -38,6 +38,18 @@ record ReplayCommands(Session session) {
                             description = "Replay at most N messages per second.")
                     @Nullable
                     Integer rate,
+            @Option(
+                            names = "--selector",
+                            paramLabel = "SELECTOR",
+                            description = "Replay only the matching messages. Implies --keep-backlog.")
+                    @Nullable
+                    String selector,
+            @Option(
+                            names = "--keep-backlog",
+                            negatable = true,
+                            description = "Keep the waiting messages, and deliver them after the replayed ones.")
+                    @Nullable
+                    Boolean keepBacklog,
             @Option(names = "--dry-run", description = "Only count what the replay would do.") boolean dryRun,
             @Option(names = "--wait", description = "Wait until the queue has received the whole range.") boolean wait)
             throws InterruptedException {
@@ -51,12 +63,18 @@ record ReplayCommands(Session session) {
         if (rate != null) {
             request.put("ratePerSecond", rate);
         }
+        if (selector != null) {
+            request.put("selector", selector);
+        }
+        if (keepBacklog != null) {
+            request.put("keepBacklog", keepBacklog);
+        }
         JsonObject plan = plan(queue, request, from == null ? null : from.age());
         if (dryRun) {
             session.print(plan, consequences(plan));
             return;
         }
-        if (Fields.number(plan, "removedMsgCount") > 0) {
+        if (session.terminal().isInteractive() || Fields.number(plan, "removedMsgCount") > 0) {
             session.confirm(consequences(plan));
         }
         JsonObject started = session.semp().action(Semp.queue(queue) + "/startReplay", request);
@@ -100,16 +118,7 @@ record ReplayCommands(Session session) {
     }
 
     private static String consequences(JsonObject plan) {
-        String loss = Fields.number(plan, "removedNotLoggedMsgCount") == 0
-                ? ""
-                : "Warning: " + Fields.messages(plan, "removedNotLoggedMsgCount") + " not in the log would be lost. ";
-        return "The replay would deliver %s and remove %s from the queue. %s%s"
-                .formatted(
-                        Fields.messages(plan, "matchingMsgCount"),
-                        Fields.messages(plan, "removedMsgCount"),
-                        loss,
-                        Fields.text(plan, "topicFilterRemark"))
-                .strip();
+        return (Fields.text(plan, "summary") + " " + Fields.text(plan, "topicFilterRemark")).strip();
     }
 
     private JsonObject awaitEnd(String queue, long total) throws InterruptedException {

@@ -179,7 +179,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
         });
     }
 
-    /** Offers the messages published during a replay, behind the replayed ones, once its whole range is added. */
+    /** Offers the messages published during a replay, and the backlog that it keeps, once its whole range is added. */
     void replayJoined(EndpointState state, StoredKeys keys, Set<AckRef> inDoubtAcks) {
         BacklogGenerations before = monitor.backlogs();
         monitor.changeAndWakeAll(() -> {
@@ -191,6 +191,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
                     state.forEach(generation, (lane, msgId) -> load(state, lane, msgId, inDoubtAcks, nowMillis));
                 }
             }
+            monitor.voided().restore(state, monitor.messages()::raiseAttempts);
         });
         timer.schedule();
     }
@@ -198,7 +199,9 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     void replayCompleted(EndpointState state) {
         synchronized (monitor) {
             monitor.backlogs(state);
-            monitor.voided().clear();
+            if (!state.replay().scope().keepsBacklog()) {
+                monitor.voided().clear();
+            }
         }
     }
 
@@ -209,6 +212,9 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
 
     private void fill(EndpointState state, StoredKeys keys, Set<AckRef> inDoubtAcks) {
         Set.copyOf(state.liveRanges().values()).forEach(generation -> loadGroups(keys, generation));
+        if (state.replay().state().isRunning()) {
+            loadGroups(keys, state.replay().generation());
+        }
         long nowMillis = monitor.context().clock().millis();
         IdRanges free = new IdRanges(monitor.messages()::loadFree);
         state.forEach((lane, msgId) -> {

@@ -105,7 +105,9 @@ final class DispatchMonitor {
 
     /** Clears the state of all messages, and restarts the selector scans. */
     void resetMessages() {
+        partitions.endAllClaims();
         messages = new MessageStateTable(partitions, config.label());
+        messages.free().reassignPartitions();
         flows.all().stream()
                 .map(EngineFlow::scan)
                 .filter(Objects::nonNull)

@@ -97,6 +97,10 @@ final class Partitions {
         activeSessions.computeIfAbsent(partition, key -> new ActiveSession(session)).messages++;
     }
 
+    void endAllClaims() {
+        activeSessions.clear();
+    }
+
     /** Records that a message of the partition was settled or returned. */
     void claimEnded(int partition) {
         ActiveSession active = activeSessions.get(partition);

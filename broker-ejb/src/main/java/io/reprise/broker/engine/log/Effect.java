@@ -128,7 +128,8 @@ public sealed interface Effect {
             long throughMsgId,
             int ratePerSecond,
             List<String> filters,
-            long timeMillis)
+            long timeMillis,
+            ReplayScope scope)
             implements Effect {}
 
     /**
@@ -155,8 +156,8 @@ public sealed interface Effect {
             implements Effect {}
 
     /**
-     * A replay reached the end of its range. The held-back messages become the endpoint's backlog, after the remaining
-     * copies [LOG.md L21].
+     * A replay reached the end of its range. The held-back messages, and the set-aside ones if it keeps them, become the
+     * endpoint's backlog beside the remaining copies [LOG.md L21].
      */
     record ReplayJoined(long endpointId, int generation) implements Effect {}
 

@@ -67,6 +67,7 @@ public final class EntryCodec {
     private static final int BRANCH_FORGOTTEN = 22;
     private static final int BYTES_CORRECTED = 23;
     private static final int REPLAY_SKIPPED = 24;
+    private static final int SCOPED_REPLAY_STARTED = 25;
     private static final int PUBLISHER_FORGOTTEN = 50;
     private static final int GROUPED = 60;
     private static final int REPLACEABLE = 61;
@@ -196,7 +197,8 @@ public final class EntryCodec {
             out.writeByte(TRIMMED).writeVarLong(trimmed.throughMsgId());
             out.writeVarLong(trimmed.trimmedCount()).writeVarLong(trimmed.trimmedBytes());
         } else if (effect instanceof ReplayStarted started) {
-            ReplayCodec.write(out.writeByte(REPLAY_STARTED), started);
+            ReplayCodec.write(
+                    out.writeByte(ReplayCodec.isScoped(started) ? SCOPED_REPLAY_STARTED : REPLAY_STARTED), started);
         } else if (effect instanceof ReplayFed fed) {
             ReplayCodec.write(out.writeByte(REPLAY_FED), fed);
         } else if (effect instanceof ReplaySkipped skipped) {
@@ -247,7 +249,8 @@ public final class EntryCodec {
             case SESSION_CHANGED -> new Effect.SessionChanged(readSessionChange(in));
             case ENDPOINT_DELETED -> new EndpointDeleted(in.readVarLong());
             case TRIMMED -> new Trimmed(in.readVarLong(), in.readVarLong(), in.readVarLong());
-            case REPLAY_STARTED -> ReplayCodec.readStarted(in);
+            case REPLAY_STARTED -> ReplayCodec.readStarted(in, false);
+            case SCOPED_REPLAY_STARTED -> ReplayCodec.readStarted(in, true);
             case REPLAY_FED -> ReplayCodec.readFed(in);
             case REPLAY_SKIPPED -> ReplayCodec.readSkipped(in);
             case REPLAY_JOINED -> ReplayCodec.readJoined(in);

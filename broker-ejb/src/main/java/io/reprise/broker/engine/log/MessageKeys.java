@@ -84,7 +84,7 @@ public record MessageKeys(
     }
 
     /** Returns the keys of a moved or copied message. It is not a new send, so it has no duplicate id or schedule key. */
-    MessageKeys moved() {
+    public MessageKeys moved() {
         return isEmpty() ? NONE : new MessageKeys(group, null, null, false, lastValues);
     }
 }

@@ -28,9 +28,17 @@ final class ReplayCodec {
         out.writeVarInt(started.ratePerSecond()).writeVarInt(started.filters().size());
         started.filters().forEach(out::writeString);
         out.writeVarLong(started.timeMillis());
+        if (isScoped(started)) {
+            started.scope().write(out);
+        }
     }
 
-    static ReplayStarted readStarted(WireReader in) {
+    /** Returns whether a start is stored with its scope, under a tag of its own. */
+    static boolean isScoped(ReplayStarted started) {
+        return !started.scope().equals(ReplayScope.REPLACE);
+    }
+
+    static ReplayStarted readStarted(WireReader in, boolean isScoped) {
         long endpointId = in.readVarLong();
         int generation = in.readVarInt();
         int heldBack = in.readVarInt();
@@ -52,7 +60,8 @@ final class ReplayCodec {
                 throughMsgId,
                 ratePerSecond,
                 filters,
-                in.readVarLong());
+                in.readVarLong(),
+                isScoped ? ReplayScope.read(in) : ReplayScope.REPLACE);
     }
 
     static void write(WireWriter out, ReplayFed fed) {

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
+import io.reprise.broker.engine.commit.PartitionKey;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
@@ -97,7 +98,8 @@ final class ReplayDecider {
                 Math.max(fromMsgId, Math.min(plan.throughMsgId(), state.lastMsgId())),
                 plan.ratePerSecond(),
                 endpoint.routingFilters().stream().map(TopicFilter::text).toList(),
-                draft.timeMillis()));
+                draft.timeMillis(),
+                plan.scope()));
         draft.include(start, new Stored(0, 1));
         draft.seal();
         return true;
@@ -108,12 +110,6 @@ final class ReplayDecider {
             return new Rejected(
                     ErrorCode.REPLAY_DISABLED,
                     "replay of " + endpoint.label() + ": the VPN has no replay log with egressEnabled=true");
-        }
-        if (endpoint.settings().partitionCount() > 0) {
-            return new Rejected(
-                    ErrorCode.REPLAY_PARTITIONED_QUEUE,
-                    "replay of " + endpoint.label() + " with partitionCount="
-                            + endpoint.settings().partitionCount() + "; allowed: 0");
         }
         if (plan.startMsgId().isPresent()
                 && plan.startMsgId().getAsLong() <= state.log().trimmedThroughMsgId()) {
@@ -308,10 +304,18 @@ final class ReplayDecider {
         private Placement placement(MessageSlot message) {
             return AdmissionCheck.placement(
                     endpoint,
-                    0,
+                    PartitionKey.on(endpoint, partitionHash(message), 0),
                     message.priority(),
                     AdmissionCheck.deadline(draft.nowMillis(), message.ttlMillis()),
                     draft.nowMillis());
+        }
+
+        /** Spreads the messages without a key by their ids. */
+        private static int partitionHash(MessageSlot message) {
+            return (int)
+                    (message.keys().group() == 0
+                            ? message.msgId()
+                            : message.keys().group() - 1);
         }
 
         /** Returns the new cursor when only part of the batch fitted. */

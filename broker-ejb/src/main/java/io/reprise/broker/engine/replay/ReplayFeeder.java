@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads the log for one endpoint's replay, and submits as many copies of logged messages as the endpoint has room for
@@ -192,7 +193,8 @@ final class ReplayFeeder {
         ReplaySelection selection = new ReplaySelection(
                 core,
                 core.directory().byId(endpointId),
-                replay.filters().stream().map(TopicFilter::of).toList());
+                replay.filters().stream().map(TopicFilter::of).toList(),
+                replay.scope());
         List<MessageSlot> messages = new ArrayList<>();
         List<LoggedEntry> lost = new ArrayList<>();
         long scannedThroughMsgId = replay.cursorMsgId();
@@ -201,9 +203,11 @@ final class ReplayFeeder {
             LogReader.Page page = log.after(scannedThroughMsgId, replay.throughMsgId());
             lost.addAll(page.lost());
             scannedThroughMsgId = page.scannedThroughMsgId();
+            // A set-aside backlog never grows, so a copy cannot share its id with a kept message.
+            Set<Long> kept = replay.scope().keepsBacklog() ? selection.inBacklog(page.slots()) : Set.of();
             for (MessageSlot slot : page.slots()) {
-                if (selection.selects(slot)) {
-                    messages.add(slot);
+                if (!kept.contains(slot.msgId()) && selection.selects(slot)) {
+                    messages.add(selection.withPartitionKey(slot));
                     bytes += slot.sizeBytes();
                     if (messages.size() == maxMessages || bytes > freeBytes) {
                         return new ScanResult(messages, slot.msgId(), lost);

@@ -3,6 +3,8 @@ package io.reprise.broker.engine.replay;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.ReplayScope;
+import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -30,7 +32,8 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
      * @param config the replay log's configuration; null if there is none
      * @param replayId the id of a client's request; empty for an administrator's
      * @throws BrokerException {@code REPLAY_TEMPORARY_ENDPOINT}, {@code REPLAY_DISABLED}, {@code
-     *     REPLAY_START_TIME_NOT_AVAILABLE}, {@code REPLAY_START_MESSAGE_UNAVAILABLE} or {@code INVALID_PARAMETER}
+     *     REPLAY_START_TIME_NOT_AVAILABLE}, {@code REPLAY_START_MESSAGE_UNAVAILABLE}, {@code INVALID_SELECTOR} or
+     *     {@code INVALID_PARAMETER}
      */
     public ReplayPlan locate(
             @Nullable ReplayLogConfig config, EndpointConfig endpoint, String replayId, ReplayRequest request) {
@@ -52,6 +55,7 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
         }
         requireRate(description, request.ratePerSecond());
         requireEndAfterStart(description, request);
+        ReplayScope scope = scope(description, endpoint, request);
         long throughMsgId = throughMsgId(description, request.to());
         if (request.from() instanceof ReplayStart.AfterMessage after) {
             long msgId = requireOwnId(description, after.id());
@@ -63,12 +67,18 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
                         "a message that " + config.label() + " holds");
             }
             return new ReplayPlan(
-                    endpoint.id(), replayId, msgId, OptionalLong.of(msgId), throughMsgId, request.ratePerSecond());
+                    endpoint.id(),
+                    replayId,
+                    msgId,
+                    OptionalLong.of(msgId),
+                    throughMsgId,
+                    request.ratePerSecond(),
+                    scope);
         }
         long fromMsgId =
                 request.from() instanceof ReplayStart.FromTime from ? msgIdBefore(description, config, from.time()) : 0;
         return new ReplayPlan(
-                endpoint.id(), replayId, fromMsgId, OptionalLong.empty(), throughMsgId, request.ratePerSecond());
+                endpoint.id(), replayId, fromMsgId, OptionalLong.empty(), throughMsgId, request.ratePerSecond(), scope);
     }
 
     /** Throws {@code INVALID_PARAMETER} for another VPN's id, or {@code REPLAY_START_MESSAGE_UNAVAILABLE}. */
@@ -82,6 +92,21 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
                     "a message that the log holds");
         }
         return slot;
+    }
+
+    private static ReplayScope scope(String description, EndpointConfig endpoint, ReplayRequest request) {
+        if (request.keepBacklog() && endpoint.settings().isLastValueQueue()) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "keepBacklog of " + description,
+                    true,
+                    "false, because a queue with maxMsgSpoolUsage=0 holds only one message");
+        }
+        String selector = request.selector().strip();
+        if (!selector.isEmpty()) {
+            Selector.compile(selector);
+        }
+        return new ReplayScope(selector, request.keepBacklog());
     }
 
     private static void requireRate(String description, int ratePerSecond) {

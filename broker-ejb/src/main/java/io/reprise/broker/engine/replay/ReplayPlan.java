@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import io.reprise.broker.engine.log.ReplayScope;
 import java.util.OptionalLong;
 
 /**
@@ -18,4 +19,5 @@ public record ReplayPlan(
         long fromMsgId,
         OptionalLong startMsgId,
         long throughMsgId,
-        int ratePerSecond) {}
+        int ratePerSecond,
+        ReplayScope scope) {}

@@ -5,58 +5,56 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.replay.ReplayPreview;
-import io.reprise.broker.model.replay.ReplayRange;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Computes the preview of a replay from the metadata of the whole replay log. Not thread-safe. */
 public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator) {
+
+    /** The endpoint's messages, without the copies of a running replay, which a new one would cancel. */
+    private record Backlog(long messages, Map<Long, Integer> aliasesByRoot) {}
 
     /** Returns the counts. They may or may not include messages that are published or acknowledged during the call. */
     public ReplayPreview preview(EndpointConfig endpoint, ReplayPlan plan, boolean topicFilterEnabled) {
         long lastMsgId = core.summary().lastMsgId();
         long throughMsgId = Math.min(plan.throughMsgId(), lastMsgId);
-        ReplayRange range = locator.range(plan.fromMsgId(), throughMsgId);
-        ReplaySelection selection = new ReplaySelection(core, endpoint, endpoint.routingFilters());
-        long removed = countOnEndpoint(endpoint);
-        Map<Long, Integer> aliases = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
-                .map(EndpointState::aliasesByRoot)
-                .orElse(Map.of()));
+        ReplaySelection selection = new ReplaySelection(core, endpoint, endpoint.routingFilters(), plan.scope());
+        Backlog backlog = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
+                .map((EndpointState found) -> new Backlog(found.publishedMessages(), found.aliasesByRoot()))
+                .orElse(new Backlog(0, Map.of())));
+        boolean keeps = plan.scope().keepsBacklog();
         long matching = 0;
-        long removedLogged = 0;
+        long logged = 0;
+        long replayed = 0;
         long from = 0;
         boolean hasMore = true;
         while (hasMore) {
             LogReader.Page page = log.after(from, lastMsgId);
+            Set<Long> waiting = backlog.messages() == 0 ? Set.of() : selection.inBacklog(page.slots());
             for (MessageSlot slot : page.slots()) {
-                boolean inRange = slot.msgId() > plan.fromMsgId() && slot.msgId() <= throughMsgId;
-                matching += inRange && selection.selects(slot) ? 1 : 0;
+                int own = waiting.contains(slot.msgId()) ? 1 : 0;
                 // A retried message has a new id, but a replay can deliver its logged original.
-                int retried = aliases.getOrDefault(slot.msgId(), 0);
-                removedLogged += retried > 0 && selection.selects(slot) ? retried : 0;
+                int retried = backlog.aliasesByRoot().getOrDefault(slot.msgId(), 0);
+                boolean inRange = slot.msgId() > plan.fromMsgId() && slot.msgId() <= throughMsgId;
+                boolean selected = (inRange || retried > 0) && !(keeps && own > 0) && selection.selects(slot);
+                logged += own + (selected ? retried : 0);
+                if (inRange && selected) {
+                    matching++;
+                    replayed += own + retried;
+                }
             }
-            removedLogged += removed == 0 ? 0 : countOnEndpoint(endpoint, page.slots());
             from = page.scannedThroughMsgId();
             hasMore = !page.isLast();
         }
-        return new ReplayPreview(range, matching, removed, Math.max(0, removed - removedLogged), topicFilterEnabled);
-    }
-
-    private long countOnEndpoint(EndpointConfig endpoint) {
-        return core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
-                .map(EndpointState::messages)
-                .orElse(0L));
-    }
-
-    private long countOnEndpoint(EndpointConfig endpoint, List<MessageSlot> slots) {
-        return core.callOnCommitter(state -> {
-            EndpointState endpointState = state.endpoint(endpoint.id());
-            return endpointState == null
-                    ? 0L
-                    : slots.stream()
-                            .filter(slot -> endpointState.contains(slot.msgId()))
-                            .count();
-        });
+        long removed = keeps ? 0 : backlog.messages();
+        return new ReplayPreview(
+                locator.range(plan.fromMsgId(), throughMsgId),
+                matching,
+                removed,
+                Math.max(0, removed - logged),
+                topicFilterEnabled,
+                Math.max(0, removed - replayed),
+                backlog.messages() - removed);
     }
 }

@@ -126,13 +126,6 @@ public class ReplayService extends Feature<Replay> implements Replay {
         EndpointConfig endpoint = requireReplayable(caller, kind, endpointName);
         ReplayLogConfig config = core.directory().replayLog();
         ReplayPlan plan = replayAccess.locator().locate(config, endpoint, "", request);
-        if (endpoint.settings().partitionCount() > 0) {
-            throw BrokerException.refused(
-                    ErrorCode.REPLAY_PARTITIONED_QUEUE,
-                    "replay of " + endpoint.label(),
-                    "partitionCount=" + endpoint.settings().partitionCount(),
-                    "0");
-        }
         return new ReplayPreviewer(core, replayAccess.log(), replayAccess.locator())
                 .preview(endpoint, plan, config != null && config.settings().topicFilterEnabled());
     }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the role of each of an endpoint's backlogs. A published message belongs to the backlog whose id range contains
  * it, so applying a commit again during recovery selects the same backlog. A replay's copies have a backlog of their
- * own. Live backlogs (those being delivered) with higher numbers hold higher ids. Used only by the committer thread.
+ * own. Live backlogs (those being delivered) with higher numbers hold higher ids, except that the ids of a
+ * {@linkplain #hasKeptBacklog kept backlog} can lie among those of the copies. Used only by the committer thread.
  */
 final class BacklogRoles {
     /** The ordinals are stored. */
@@ -69,12 +70,9 @@ final class BacklogRoles {
         return result;
     }
 
-    /** Returns the live backlogs by the first id of their range, in ascending order. */
+    /** Returns the live backlogs of published messages by the first id of their range, in ascending order. */
     Map<Long, Integer> liveRanges() {
         Map<Long, Integer> result = new TreeMap<>();
-        if (replayed != 0) {
-            result.put(0L, replayed);
-        }
         receiving.forEach((from, number) -> {
             if (roles.get(number) == Role.LIVE) {
                 result.put(from, number);
@@ -92,6 +90,16 @@ final class BacklogRoles {
         receiving.put(heldFromMsgId, heldBack);
         replayed = replayedNumber;
         last = heldBack;
+    }
+
+    /** Makes the set-aside backlogs live beside the copies. */
+    void restore() {
+        roles.replaceAll((number, role) -> role == Role.SET_ASIDE ? Role.LIVE : role);
+    }
+
+    /** Returns whether a backlog from before the running replay is live. */
+    boolean hasKeptBacklog() {
+        return replayed != 0 && roles.headMap(replayed).containsValue(Role.LIVE);
     }
 
     /** Makes the held-back backlog live. */

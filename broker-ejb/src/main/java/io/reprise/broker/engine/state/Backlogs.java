@@ -142,7 +142,16 @@ final class Backlogs {
     }
 
     void forEachLive(LaneVisitor visitor) {
-        roles.withRole(Role.LIVE).forEach(number -> getOrCreate(number).forEach(visitor));
+        if (!roles.hasKeptBacklog()) {
+            roles.withRole(Role.LIVE).forEach(number -> getOrCreate(number).forEach(visitor));
+            return;
+        }
+        for (int lane : laneNumbers()) {
+            forEachInLane(lane, 0, msgId -> {
+                visitor.visit(lane, msgId);
+                return true;
+            });
+        }
     }
 
     void forEach(int number, LaneVisitor visitor) {
@@ -154,11 +163,30 @@ final class Backlogs {
 
     /** Visits a {@link Lane}'s live ids in ascending order, starting at {@code from}, until the visitor returns false. */
     void forEachInLane(int lane, long from, IdVisitor visitor) {
-        for (int number : roles.withRole(Role.LIVE)) {
+        if (!roles.hasKeptBacklog()) {
+            forEachInLane(roles.withRole(Role.LIVE), lane, from, visitor);
+            return;
+        }
+        Backlog copies = getOrCreate(roles.replayed());
+        long[] next = {from};
+        IdVisitor afterLowerCopies = msgId -> {
+            boolean[] goOn = {true};
+            copies.forEachInLane(lane, next[0], copy -> copy < msgId && (goOn[0] = visitor.visit(copy)));
+            next[0] = msgId;
+            return goOn[0] && visitor.visit(msgId);
+        };
+        if (forEachInLane(published(), lane, from, afterLowerCopies)) {
+            copies.forEachInLane(lane, next[0], visitor);
+        }
+    }
+
+    private boolean forEachInLane(List<Integer> numbers, int lane, long from, IdVisitor visitor) {
+        for (int number : numbers) {
             if (!getOrCreate(number).forEachInLane(lane, from, visitor)) {
-                return;
+                return false;
             }
         }
+        return true;
     }
 
     /** Returns the numbers of the lanes that have live messages. */
@@ -168,10 +196,10 @@ final class Backlogs {
         return numbers.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    Map<Long, Integer> liveAliasesByRoot() {
+    Map<Long, Integer> aliasesByRoot() {
         Map<Long, Integer> aliases = new HashMap<>();
         backlogs.forEach((number, backlog) -> backlog.notes().forEach((msgId, note) -> {
-            if (note.rootMsgId() != 0 && contains(Role.LIVE, number, msgId)) {
+            if (note.rootMsgId() != 0 && holding(number, msgId) != null) {
                 aliases.merge(note.rootMsgId(), 1, Integer::sum);
             }
         }));

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.state;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
+import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -52,13 +53,32 @@ public record EndpointReplay(
         ReplayFailure failure,
         long fedMillis,
         long suspectMsgId,
-        List<String> usedReplayIds) {
+        List<String> usedReplayIds,
+        ReplayScope scope) {
     /** The number of replay ids that an endpoint remembers. */
     public static final int MAX_USED_REPLAY_IDS = 1_000;
 
     /** The state of an endpoint that was never replayed. */
     public static final EndpointReplay NONE = new EndpointReplay(
-            ReplayState.NONE, 0, 0, 0, 0, 0, 0, 0, 0, List.of(), 0, 0, 0, 0, ReplayFailure.NONE, 0, 0, List.of());
+            ReplayState.NONE,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            List.of(),
+            0,
+            0,
+            0,
+            0,
+            ReplayFailure.NONE,
+            0,
+            0,
+            List.of(),
+            ReplayScope.REPLACE);
 
     EndpointReplay started(ReplayStarted start) {
         List<String> used = new ArrayList<>(usedReplayIds);
@@ -83,7 +103,8 @@ public record EndpointReplay(
                 failure,
                 0,
                 0,
-                used.size() > MAX_USED_REPLAY_IDS ? List.copyOf(used.subList(1, used.size())) : List.copyOf(used));
+                used.size() > MAX_USED_REPLAY_IDS ? List.copyOf(used.subList(1, used.size())) : List.copyOf(used),
+                start.scope());
     }
 
     EndpointReplay fed(ReplayFed fed) {
@@ -105,6 +126,11 @@ public record EndpointReplay(
     }
 
     private EndpointReplay with(ReplayState next, long cursor, long fed, long fedAt, long suspect) {
+        return with(next, cursor, fed, fedAt, suspect, scope);
+    }
+
+    private EndpointReplay with(
+            ReplayState next, long cursor, long fed, long fedAt, long suspect, ReplayScope newScope) {
         return new EndpointReplay(
                 next,
                 starts,
@@ -123,7 +149,8 @@ public record EndpointReplay(
                 failure,
                 fedAt,
                 suspect,
-                usedReplayIds);
+                usedReplayIds,
+                newScope);
     }
 
     EndpointReplay ended(ReplayEnded end) {
@@ -146,9 +173,15 @@ public record EndpointReplay(
                 complete ? failure : end.failure(),
                 fedMillis,
                 suspectMsgId,
-                usedReplayIds);
+                usedReplayIds,
+                scope);
     }
 
+    EndpointReplay withScope(ReplayScope loaded) {
+        return with(state, cursorMsgId, fedMsgs, fedMillis, suspectMsgId, loaded);
+    }
+
+    /** Writes all but the scope, which {@link EndpointState} appends only if it is not the default. */
     void serialize(WireWriter out) {
         out.writeByte(state.ordinal())
                 .writeVarLong(starts)
@@ -195,7 +228,8 @@ public record EndpointReplay(
                 reasons[ordinal(in, reasons.length, "replay failure")],
                 in.readVarLong(),
                 in.readVarLong(),
-                readTexts(in));
+                readTexts(in),
+                ReplayScope.REPLACE);
     }
 
     private static int ordinal(WireReader in, int values, String description) {

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.state;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
+import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.state.BacklogRoles.Role;
 import io.reprise.broker.engine.state.CheckpointKey.TotalKey;
 import io.reprise.broker.model.message.MalformedWireException;
@@ -56,7 +57,7 @@ public final class EndpointState {
         return backlogs.generationOf(msgId);
     }
 
-    /** Returns the live backlogs by the first id of their range, in ascending order. */
+    /** Returns the live backlogs, except that of a replay's copies, by the first id of their range. */
     public Map<Long, Integer> liveRanges() {
         return backlogs.roles().liveRanges();
     }
@@ -79,6 +80,16 @@ public final class EndpointState {
     /** Returns the number of live and held-back messages, which count towards the VPN's total. */
     long spooledMessages() {
         return messages() + heldBackMessages();
+    }
+
+    /** Returns the number of messages with any role, except a replay's copies. */
+    public long publishedMessages() {
+        return spooledMessages() + setAsideMessages() - replayedMessages();
+    }
+
+    /** Returns whether a backlog with any role holds the message itself, rather than a replay's copy of it. */
+    public boolean holdsPublished(long msgId) {
+        return backlogs.holding(backlogs.roles().backlogFor(msgId), msgId) != null;
     }
 
     /** Returns the quota usage of the live messages. */
@@ -160,7 +171,7 @@ public final class EndpointState {
 
     /** Counts the messages that were moved or copied here, by the id of the original. */
     public Map<Long, Integer> aliasesByRoot() {
-        return backlogs.liveAliasesByRoot();
+        return backlogs.aliasesByRoot();
     }
 
     /** Returns the id up to which messages of this priority may be delivered without a prior database write [LOG.md L24]. */
@@ -288,6 +299,7 @@ public final class EndpointState {
             replay = EndpointReplay.load(in);
             bytes.load(in);
             replaySkippedMessages = in.hasMore() ? in.readVarLong() : 0;
+            replay = in.hasMore() ? replay.withScope(ReplayScope.read(in)) : replay;
             in.requireEnd();
         }
     }
@@ -302,8 +314,12 @@ public final class EndpointState {
         backlogs.roles().serialize(out);
         replay.serialize(out);
         bytes.serialize(out);
-        if (replaySkippedMessages > 0) {
+        boolean isScoped = !replay.scope().equals(ReplayScope.REPLACE);
+        if (replaySkippedMessages > 0 || isScoped) {
             out.writeVarLong(replaySkippedMessages);
+        }
+        if (isScoped) {
+            replay.scope().write(out);
         }
         return out.toByteArray();
     }
@@ -487,10 +503,15 @@ public final class EndpointState {
         }
     }
 
-    /** Makes the held-back messages live. */
+    /** Makes the held-back messages live, and the set-aside ones if the replay keeps them. */
     void joinReplay(long commitNo) {
         if (commitNo <= totalAsOf) {
             return;
+        }
+        if (replay.scope().keepsBacklog()) {
+            totals.addMessages(setAsideMessages());
+            totals.addBytes(bytes.restore());
+            backlogs.roles().restore();
         }
         backlogs.roles().join();
         bytes.join();

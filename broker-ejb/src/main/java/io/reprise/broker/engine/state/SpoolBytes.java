@@ -57,6 +57,14 @@ final class SpoolBytes {
         heldBack = 0;
     }
 
+    /** Makes the set-aside bytes live. Returns the change in the VPN's spool usage. */
+    long restore() {
+        long change = setAside;
+        live += change;
+        setAside = 0;
+        return change;
+    }
+
     /** Drops the replay's copies and the set-aside bytes. Returns the change in the VPN's spool usage. */
     long complete() {
         long change = -replayed;

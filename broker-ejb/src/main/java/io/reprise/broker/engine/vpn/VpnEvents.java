@@ -107,7 +107,11 @@ final class VpnEvents implements CommitListener {
                 EventCode.REPLAY_STARTED,
                 1,
                 endpoint + ": matching messages from " + (started.fromMsgId() + 1) + " to " + started.throughMsgId()
-                        + id);
+                        + id
+                        + (started.scope().selector().isEmpty()
+                                ? ""
+                                : ", selector " + started.scope().selector())
+                        + (started.scope().keepsBacklog() ? ", keeping the backlog" : ""));
     }
 
     private void replayEnded(ReplayEnded ended, String endpoint) {

@@ -41,6 +41,21 @@ class StoredEffectsFormat1Test {
                 Arguments.of(
                         23, List.of(new Effect.BytesCorrected(300, 2, -70_000), new Effect.BytesCorrected(1, 1, 5))),
                 Arguments.of(24, List.of(new Effect.ReplaySkipped(300, 2, 900_000, 900_199, 150))),
+                Arguments.of(
+                        25,
+                        List.of(new Effect.ReplayStarted(
+                                300,
+                                2,
+                                3,
+                                900_001,
+                                List.of(1),
+                                "id",
+                                7,
+                                900_000,
+                                50,
+                                List.of("a/>"),
+                                TIME,
+                                new ReplayScope("kü = 42", true)))),
                 Arguments.of(60, List.of(new Effect.Grouped(300, 2, 900_000, 1L << 32))),
                 Arguments.of(
                         61,

@@ -362,15 +362,7 @@ class ReplayTest {
     }
 
     @Test
-    void startIsRejectedOnAPartitionedQueueOrWithLogEgressDisabled() {
-        broker.createQueue(
-                "p",
-                queue().with(EndpointAttributes.PARTITION_COUNT, 2L)
-                        .with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE),
-                "t/>");
-        assertRejected(
-                ErrorCode.REPLAY_PARTITIONED_QUEUE,
-                () -> broker.administration.replays().start(EndpointKind.QUEUE, "p", ALL));
+    void startIsRejectedWithLogEgressDisabled() {
         ReplayLogs.disableEgress(broker);
         assertRejected(ErrorCode.REPLAY_DISABLED, () -> start(ALL));
     }

@@ -119,6 +119,9 @@ final class Conservation {
     }
 
     private void compare(EndpointLedger endpoint, List<MessageView> listing) {
+        if (endpoint.replay != null) {
+            endpoint.replay.expectCopiesOfRemoved(listing);
+        }
         Set<ExpectedCopy> missing = new LinkedHashSet<>(endpoint.copies);
         for (MessageView view : listing) {
             ExpectedCopy copy = missing.stream()

@@ -38,7 +38,7 @@ final class ExclusiveOrder implements Invariant {
             return false;
         }
         return first.priority == second.priority
-                ? ExpectedCopy.POSITION.compare(first, second) < 0 && first.msgId != 0
+                ? first.precedes(second)
                 : first.priority > second.priority
                         && first.sinceStep < first.endpoint.ledger.step()
                         && !first.awaitsReplay();

@@ -178,6 +178,11 @@ final class ExpectedCopy {
         return endpoint.ledger.nowMillis();
     }
 
+    /** Whether it comes first within one priority. A replay's copy and a kept message with a lower id have no order. */
+    boolean precedes(ExpectedCopy other) {
+        return msgId != 0 && POSITION.compare(this, other) < 0 && (other.msgId == 0 || msgId < other.msgId);
+    }
+
     boolean isExpired() {
         return expiresMillis != 0 && now() >= expiresMillis && endpoint.settings.respectTtlEnabled();
     }

@@ -41,8 +41,7 @@ final class GroupOrder implements Invariant {
                 client,
                 copy,
                 other);
-        boolean precedes =
-                other.priority == copy.priority && other.msgId != 0 && ExpectedCopy.POSITION.compare(other, copy) < 0;
+        boolean precedes = other.priority == copy.priority && other.precedes(copy);
         Violation.check(
                 !precedes || other.holder != null || overtakable.contains(other),
                 "group order",

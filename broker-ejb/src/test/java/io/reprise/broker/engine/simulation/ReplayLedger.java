@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.model.management.MessageView;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,6 +11,9 @@ import java.util.List;
 final class ReplayLedger {
     final List<ExpectedCopy> setAside;
     final int ratePerSecond;
+
+    /** The kept messages in the range. The broker replays one only if it leaves the endpoint before the replay reaches it. */
+    private final List<ExpectedCopy> skipped = new ArrayList<>();
 
     /** Whether the broker still holds live messages back. */
     boolean holdsBack = true;
@@ -22,16 +26,34 @@ final class ReplayLedger {
         this.ratePerSecond = ratePerSecond;
     }
 
-    static void start(EndpointLedger endpoint, List<ConfirmedMessage> range, int ratePerSecond) {
+    static void start(EndpointLedger endpoint, List<ConfirmedMessage> range, int ratePerSecond, boolean keepsBacklog) {
         if (endpoint.replay != null) {
             fail(endpoint);
         }
         endpoint.copies.forEach(ExpectedCopy::voidDelivery);
-        endpoint.replay = new ReplayLedger(endpoint.copies, ratePerSecond);
-        endpoint.copies.clear();
-        range.stream()
-                .filter(sent -> endpoint.matches(sent.send()) && !endpoint.ledger.withdrawn.contains(sent))
-                .forEach(sent -> endpoint.copies.add(ExpectedCopy.replayed(endpoint, sent)));
+        // A kept backlog waits for the end of the range, just as new messages do.
+        ReplayLedger replay = new ReplayLedger(keepsBacklog ? List.of() : endpoint.copies, ratePerSecond);
+        endpoint.replay = replay;
+        endpoint.copies.removeAll(replay.setAside);
+        for (ConfirmedMessage sent : range) {
+            if (endpoint.matches(sent.send()) && !endpoint.ledger.withdrawn.contains(sent)) {
+                endpoint.copies.stream()
+                        .filter(kept -> kept.msgId == sent.msgId())
+                        .findFirst()
+                        .ifPresentOrElse(
+                                replay.skipped::add, () -> endpoint.copies.add(ExpectedCopy.replayed(endpoint, sent)));
+            }
+        }
+    }
+
+    /** Expects a copy of each kept message that has left, and that the broker lists nevertheless. */
+    void expectCopiesOfRemoved(List<MessageView> listing) {
+        for (ExpectedCopy kept : List.copyOf(skipped)) {
+            if (!kept.present && listing.stream().anyMatch(view -> view.msgId() == kept.msgId)) {
+                skipped.remove(kept);
+                kept.endpoint.copies.add(ExpectedCopy.replayed(kept.endpoint, kept.sent));
+            }
+        }
     }
 
     /** Removes the replayed copies and restores the old backlog. */

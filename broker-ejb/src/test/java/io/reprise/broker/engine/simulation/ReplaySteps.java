@@ -33,13 +33,17 @@ final class ReplaySteps {
                 World.REPLAY_LOG_BYTES / 1_000_000));
     }
 
-    record StartReplay(String name, int fromPercent, int toPercent, int ratePerSecond) implements Step {
+    record StartReplay(
+            String name, int fromPercent, int toPercent, int ratePerSecond, Selection selection, boolean keepBacklog)
+            implements Step {
         static StartReplay draw(RandomChoices choices) {
             return new StartReplay(
                     choices.endpoint(),
                     choices.pick(0, 0, 30, 60),
                     choices.pick(100, 100, 70),
-                    choices.sometimes("replay rates", 60) ? choices.pick(1, 2) : 0);
+                    choices.sometimes("replay rates", 60) ? choices.pick(1, 2) : 0,
+                    choices.sometimes("replay selectors", 50) ? choices.pick(Selection.values()) : Selection.ALL,
+                    choices.sometimes("kept backlogs", 70));
         }
 
         @Override
@@ -56,14 +60,13 @@ final class ReplaySteps {
                             ? new ReplayStart.Beginning()
                             : new ReplayStart.AfterMessage(id(world, log.get(from - 1))),
                     to == log.size() ? new ReplayEnd.WholeLog() : new ReplayEnd.AtMessage(id(world, log.get(to - 1))),
-                    ratePerSecond);
-            try {
-                world.administration().replays().start(endpoint.kind(), name, request);
-            } catch (BrokerException e) {
-                Violation.check(endpoint.isPartitioned(), "refused replay", "%s", e.getMessage());
-                return;
-            }
-            ReplayLedger.start(endpoint, log.subList(from, to), ratePerSecond);
+                    ratePerSecond,
+                    selection.text,
+                    keepBacklog);
+            world.administration().replays().start(endpoint.kind(), name, request);
+            List<ConfirmedMessage> selected =
+                    log.subList(from, to).stream().filter(selection::selects).toList();
+            ReplayLedger.start(endpoint, selected, ratePerSecond, keepBacklog);
         }
     }
 

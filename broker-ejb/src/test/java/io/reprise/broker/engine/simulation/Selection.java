@@ -21,6 +21,10 @@ enum Selection {
     }
 
     boolean selects(ExpectedCopy copy) {
-        return keys.test(copy.sent.send().key());
+        return selects(copy.sent);
+    }
+
+    boolean selects(ConfirmedMessage sent) {
+        return keys.test(sent.send().key());
     }
 }

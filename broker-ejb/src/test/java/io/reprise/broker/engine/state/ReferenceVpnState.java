@@ -152,7 +152,8 @@ final class ReferenceVpnState {
             }
             generations.remove(end.generation());
             if (end.failure() == ReplayFailure.NONE) {
-                generations.removeIf(generation -> generation < end.generation());
+                generations.removeIf(generation ->
+                        generation < end.generation() && !replay.scope().keepsBacklog());
                 setAside.copies.clear();
                 setAside.notes.clear();
             } else {
@@ -311,6 +312,9 @@ final class ReferenceVpnState {
         } else if (effect instanceof ReplayJoined joined) {
             Endpoint endpoint = endpointOrDummy(joined.endpointId());
             endpoint.heldBack.moveTo(endpoint.live);
+            if (endpoint.replay.scope().keepsBacklog()) {
+                endpoint.setAside.moveTo(endpoint.live);
+            }
             endpoint.replay = endpoint.replay.joined();
         } else if (effect instanceof ReplayEnded ended) {
             endpointOrDummy(ended.endpointId()).end(ended);

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
+import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayState;
 import java.util.ArrayList;
@@ -58,7 +59,8 @@ final class ReplayEffectGenerator {
                 through,
                 random.nextInt(3),
                 List.of("a/>"),
-                vpn.lastTimeMillis));
+                vpn.lastTimeMillis,
+                new ReplayScope(chance(0.2) ? "k = 1" : "", chance(0.4))));
         return effects;
     }
 
@@ -94,7 +96,7 @@ final class ReplayEffectGenerator {
         long cursor = chance(0.3) ? replay.throughMsgId() : replay.cursorMsgId() + (long) (random.nextDouble() * span);
         TreeMap<Long, Integer> found = new TreeMap<>();
         vpn.replayLog.subMap(replay.cursorMsgId(), false, cursor, true).forEach((msgId, logged) -> {
-            if (chance(0.7)) {
+            if (chance(0.7) && !(replay.scope().keepsBacklog() && endpoint.setAside.copies.containsKey(msgId))) {
                 found.put(msgId, logged.sizeBytes());
             }
         });

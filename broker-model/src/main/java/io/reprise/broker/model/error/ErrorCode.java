@@ -283,7 +283,7 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             409,
             Retry.NO,
-            "A partitioned queue cannot be replayed."),
+            "No longer reported: partitioned queues can be replayed."),
     REPLAY_TEMPORARY_ENDPOINT(
             "replay-temporary-endpoint",
             REPLAY,

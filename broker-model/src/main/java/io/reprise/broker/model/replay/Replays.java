@@ -20,7 +20,7 @@ public interface Replays {
      * @return the selected range
      * @throws io.reprise.broker.model.error.BrokerException {@code REPLAY_DISABLED} if there is no replay log with
      *     egress enabled, {@code REPLAY_START_TIME_NOT_AVAILABLE}, {@code REPLAY_START_MESSAGE_UNAVAILABLE}, {@code
-     *     REPLAY_PARTITIONED_QUEUE}, {@code INVALID_PARAMETER}
+     *     INVALID_SELECTOR}, {@code INVALID_PARAMETER}
      */
     ReplayRange start(EndpointKind kind, String endpointName, ReplayRequest request);
 

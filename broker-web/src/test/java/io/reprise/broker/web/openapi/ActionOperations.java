@@ -47,8 +47,8 @@ final class ActionOperations {
                         .failsWith(ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "ReplayActions.start",
-                                "Replaces the {endpoint}'s backlog with the logged messages that match "
-                                        + "its subscriptions. A client may replay only an exclusive endpoint that "
+                                "Delivers the logged messages that match the {endpoint}'s subscriptions, "
+                                        + "instead of its backlog or before it. A client may replay only an exclusive endpoint that "
                                         + "it can consume from.")
                         .accepts("StartReplay", "{'dryRun':true}")
                         .returns("StartedReplay")
@@ -56,7 +56,7 @@ final class ActionOperations {
                                 ErrorCode.REPLAY_DISABLED,
                                 ErrorCode.REPLAY_START_TIME_NOT_AVAILABLE,
                                 ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
-                                ErrorCode.REPLAY_PARTITIONED_QUEUE,
+                                ErrorCode.INVALID_SELECTOR,
                                 ErrorCode.REPLAY_TEMPORARY_ENDPOINT,
                                 ErrorCode.REPLAY_NOT_EXCLUSIVE),
                 Description.of(
@@ -216,6 +216,10 @@ final class ActionOperations {
                         "Maximum messages per second; 0 means no limit.",
                         0,
                         ReplayRequest.MAX_RATE_PER_SECOND)
+                .text("selector", "Replays only the messages that match this message selector.")
+                .flag(
+                        "keepBacklog",
+                        "Keeps the waiting messages. The default is true with a selector, and false without.")
                 .flag("dryRun", "Counts the affected messages without changing anything.")
                 .schema();
     }
@@ -231,6 +235,9 @@ final class ActionOperations {
                 .number("matchingMsgCount", "With dryRun: how many would be replayed.")
                 .number("removedMsgCount", "With dryRun: how many would be removed from the endpoint.")
                 .number("removedNotLoggedMsgCount", "With dryRun: how many of these are not in the log.")
+                .number("discardedMsgCount", "With dryRun: how many of the removed ones would not be delivered at all.")
+                .number("keptMsgCount", "With dryRun: how many would stay on the endpoint.")
+                .text("summary", "With dryRun: the counts in words.")
                 .flag("topicFilterEnabled", "With dryRun: whether the log has a topic filter.")
                 .text("topicFilterRemark", "With dryRun: what the filter means for the replay.")
                 .schema();

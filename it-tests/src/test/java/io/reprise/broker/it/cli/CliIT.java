@@ -70,6 +70,27 @@ class CliIT {
     }
 
     @Test
+    void replayOfOneCustomerKeepsTheBacklogAndAsksOnATerminal() throws IOException {
+        useNewVpn("cli-selector");
+        cli.run("queue create q").ok();
+        cli.run("log create all --quota 5").ok();
+        cli.run("publish --queue q -p customer=42 mine").ok();
+        cli.run("publish --queue q -p customer=7 other").ok();
+        cli.run("consume q -n 2").ok();
+
+        assertThat(answerOnTerminal("replay start q", "n")).contains("would deliver 2 messages", "Cancelled.");
+        assertThat(cli.object("replay status q").getInt("replayStartCount")).isZero();
+
+        cli.run("publish --queue q waiting").ok();
+        assertThat(cli.run("replay start q --dry-run --no-keep-backlog --selector", "customer = '42'")
+                        .ok())
+                .contains("1 message now waiting would not be delivered at all");
+        assertThat(cli.run("replay start q --selector", "customer =").failed(1)).contains("selector");
+        cli.run("replay start q --wait --selector", "customer = '42'").ok();
+        assertThat(cli.run("consume q -n 2").ok()).isEqualTo("mine\nwaiting\n");
+    }
+
+    @Test
     void replayWarnsOfLossAndCanBeCancelled() {
         useNewVpn("cli-replay");
         cli.run("queue create q").ok();
@@ -83,7 +104,8 @@ class CliIT {
             assertThat(cli.run("replay start q --dry-run --from", from).ok())
                     .contains("deliver 3 messages and remove 4");
         }
-        assertThat(cli.run("replay start q --dry-run --from", second).ok()).contains("deliver 1 message");
+        assertThat(cli.run("replay start q --dry-run --from", second).ok())
+                .contains("deliver 1 message", "3 messages now waiting would not be delivered at all");
         assertThat(cli.run("replay start q --dry-run --to", second).ok()).contains("deliver 2 messages");
         assertThat(cli.run("replay start q --from 60").failed(2)).contains("with a unit");
         assertThat(cli.run("log trim --yes --older-than 1M").failed(2)).contains("minutes or months");
@@ -237,6 +259,22 @@ class CliIT {
         eventually(() -> assertThat(cli.object("queue show launched").getInt("bindCount"))
                 .isZero());
         assertThat(cli.run("completion").ok()).contains("complete -F", "--dry-run");
+    }
+
+    /** Runs the launcher on a pseudo-terminal, and returns what it shows. */
+    private String answerOnTerminal(String command, String answer) throws IOException {
+        var builder = new ProcessBuilder("script", "-qc", "sh \"$LAUNCHER\" " + command, "/dev/null");
+        builder.environment().putAll(cli.environment);
+        builder.environment()
+                .put("LAUNCHER", Cli.DISTRIBUTION.resolve("server/reprise").toString());
+        Process process = builder.redirectErrorStream(true).start();
+        try (var keyboard = process.outputWriter(UTF_8)) {
+            keyboard.write(answer + "\n");
+            keyboard.flush();
+            return new String(process.getInputStream().readAllBytes(), UTF_8);
+        } finally {
+            process.destroy();
+        }
     }
 
     private void useNewVpn(String name) {

@@ -151,14 +151,6 @@ record ErrorCase(ErrorCode code, Runnable setUp, Supplier<ApiResponse> request, 
                         () -> action("copyMsgFromReplayLog", "{'replicationGroupMsgId':'" + firstMessage() + "'}"),
                         "a message that the log holds"),
                 semp(
-                        ErrorCode.REPLAY_PARTITIONED_QUEUE,
-                        () -> {
-                            createLog();
-                            configureQueue("{'accessType':'non-exclusive','partitionCount':2}");
-                        },
-                        () -> action("startReplay", "{}"),
-                        "queue 'q'"),
-                semp(
                         ErrorCode.REPLAY_NOT_EXCLUSIVE,
                         () -> {
                             createLog();

@@ -4,6 +4,7 @@ import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /** Builds the response data for a replay start or a dry run. Times are Unix seconds. Stateless. */
@@ -32,8 +33,32 @@ final class ReplayResponses {
         result.put("matchingMsgCount", preview.matchingMsgs());
         result.put("removedMsgCount", preview.removedMsgs());
         result.put("removedNotLoggedMsgCount", preview.removedNotLoggedMsgs());
+        result.put("discardedMsgCount", preview.discardedMsgs());
+        result.put("keptMsgCount", preview.keptMsgs());
+        result.put("summary", summary(preview));
         result.put("topicFilterEnabled", preview.topicFilterEnabled());
         result.put("topicFilterRemark", preview.topicFilterEnabled() ? TOPIC_FILTER_REMARK : "");
         return result;
+    }
+
+    private static String summary(ReplayPreview preview) {
+        StringBuilder text = new StringBuilder("The replay would deliver " + messages(preview.matchingMsgs()));
+        if (preview.keptMsgs() > 0) {
+            text.append(" and keep " + messages(preview.keptMsgs()) + " on the queue.");
+        } else {
+            text.append(" and remove " + messages(preview.removedMsgs()) + " from the queue.");
+        }
+        if (preview.discardedMsgs() > 0) {
+            text.append(
+                    " Warning: " + messages(preview.discardedMsgs()) + " now waiting would not be delivered at all.");
+        }
+        if (preview.removedNotLoggedMsgs() > 0) {
+            text.append(" " + messages(preview.removedNotLoggedMsgs()) + " not in the log would be lost for good.");
+        }
+        return text.toString();
+    }
+
+    private static String messages(long count) {
+        return String.format(Locale.ROOT, count == 1 ? "%d message" : "%,d messages", count);
     }
 }

@@ -22,7 +22,10 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
     private static final String TO_MSG = "toMsg";
     private static final String RATE = "ratePerSecond";
     private static final String DRY_RUN = "dryRun";
-    private static final Set<String> FIELDS = Set.of(LOG_NAME, FROM_TIME, AFTER_MSG, TO_TIME, TO_MSG, RATE, DRY_RUN);
+    private static final String SELECTOR = "selector";
+    private static final String KEEP_BACKLOG = "keepBacklog";
+    private static final Set<String> FIELDS =
+            Set.of(LOG_NAME, FROM_TIME, AFTER_MSG, TO_TIME, TO_MSG, RATE, DRY_RUN, SELECTOR, KEEP_BACKLOG);
 
     /** Relative times count back from {@code clock}. Throws {@code INVALID_PARAMETER} listing all errors. */
     static StartReplayBody read(SempCall call, InputStream json, InstantSource clock) {
@@ -34,7 +37,11 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
         fields.rejectBoth(FROM_TIME, AFTER_MSG);
         fields.rejectBoth(TO_TIME, TO_MSG);
         rejectEndBeforeStart(fields, from, toTime);
-        ReplayRequest request = new ReplayRequest(start(from, after), end(toTime, toMsg), rate(fields));
+        String selector = fields.text(SELECTOR, "a message selector").orElse("");
+        // A replay of a few messages must not discard all others unless the caller asks for that.
+        boolean keepBacklog = fields.flag(KEEP_BACKLOG).orElse(!selector.isBlank());
+        ReplayRequest request =
+                new ReplayRequest(start(from, after), end(toTime, toMsg), rate(fields), selector, keepBacklog);
         boolean dryRun = fields.flag(DRY_RUN).orElse(false);
         Optional<String> logName = fields.text(LOG_NAME, "the name of the VPN's replay log");
         fields.problems().throwIfAny();
@@ -47,7 +54,11 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
             return this;
         }
         ReplayStart created = new ReplayStart.FromTime(Instant.ofEpochMilli(log.createdMillis()));
-        return new StartReplayBody(new ReplayRequest(created, request.to(), request.ratePerSecond()), dryRun, logName);
+        return new StartReplayBody(
+                new ReplayRequest(
+                        created, request.to(), request.ratePerSecond(), request.selector(), request.keepBacklog()),
+                dryRun,
+                logName);
     }
 
     private static int rate(JsonFields fields) {

@@ -204,6 +204,10 @@ class ReplayActionsTest {
         assertThat(answer.data().getInt("matchingMsgCount")).isEqualTo(7);
         assertThat(answer.data().getInt("removedMsgCount")).isEqualTo(10);
         assertThat(answer.data().getInt("removedNotLoggedMsgCount")).isEqualTo(3);
+        assertThat(answer.data().getString("summary"))
+                .isEqualTo(
+                        "The replay would deliver 7 messages and remove 10 messages from the queue. Warning: 3 messages"
+                                + " now waiting would not be delivered at all. 3 messages not in the log would be lost for good.");
         assertThat(answer.data().getBoolean("topicFilterEnabled")).isFalse();
         assertThat(answer.data().getString("topicFilterRemark")).isEmpty();
     }
@@ -226,7 +230,6 @@ class ReplayActionsTest {
         "REPLAY_DISABLED,                  89 NOT_ALLOWED, 400",
         "REPLAY_START_TIME_NOT_AVAILABLE,  89 NOT_ALLOWED, 400",
         "REPLAY_START_MESSAGE_UNAVAILABLE, 89 NOT_ALLOWED, 400",
-        "REPLAY_PARTITIONED_QUEUE,         89 NOT_ALLOWED, 400",
         "INVALID_PARAMETER,                11 INVALID_PARAMETER, 400",
         "DATABASE_UNAVAILABLE,             89 NOT_ALLOWED, 503"
     })

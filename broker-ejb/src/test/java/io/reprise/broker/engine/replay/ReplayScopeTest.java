@@ -1,0 +1,220 @@
+package io.reprise.broker.engine.replay;
+
+import static io.reprise.broker.engine.vpn.TestVpn.NOW;
+import static io.reprise.broker.engine.vpn.TestVpn.next;
+import static io.reprise.broker.engine.vpn.TestVpn.queue;
+import static io.reprise.broker.engine.vpn.TestVpn.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.AccessType;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayEnd;
+import io.reprise.broker.model.replay.ReplayPreview;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.topic.TopicName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests replays that keep the backlog, have a selector, or go to a partitioned queue (see docs/replay.md). */
+class ReplayScopeTest {
+    private TestVpn broker = TestVpn.start();
+
+    @BeforeEach
+    void enableTheLog() {
+        ReplayLogs.enable(broker);
+        broker.createQueue("q", "t/>");
+    }
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    /** The first letter of each text is its customer and its group. */
+    private void publish(String... texts) {
+        for (String text : texts) {
+            broker.vpn
+                    .commit(WorkUnit.publishing(Message.to(TopicName.of("t/x"))
+                            .property("customer", text.substring(0, 1))
+                            .property("JMSXGroupID", text.substring(0, 1))
+                            .text(text)
+                            .build()))
+                    .orThrow();
+        }
+    }
+
+    private static ReplayRequest request(String selector, boolean keepBacklog) {
+        return new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, selector, keepBacklog);
+    }
+
+    private void start(String queue, ReplayRequest request) {
+        broker.administration.replays().start(EndpointKind.QUEUE, queue, request);
+    }
+
+    private ReplayPreview preview(ReplayRequest request) {
+        return broker.administration.replays().preview(EndpointKind.QUEUE, "q", request);
+    }
+
+    private void await(ReplayState state) {
+        Awaitility.await()
+                .atMost(TestVpn.SOON)
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> broker.administration
+                                .replays()
+                                .status(EndpointKind.QUEUE, "q")
+                                .state()
+                        == state);
+    }
+
+    private List<String> take(DeliverySession session, int count) {
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Delivery delivery = next(session);
+            texts.add(text(delivery));
+            broker.acknowledge(delivery);
+        }
+        return texts;
+    }
+
+    @Test
+    void previewCountsTheWaitingMessagesThatWouldNeverBeDelivered() {
+        publish("a1", "a2", "a3", "b4", "a5");
+        ReplayStart afterThird = new ReplayStart.AfterMessage(
+                broker.administration.replayLog().after(0, 3).get(2).id());
+
+        assertThat(preview(ReplayRequest.from(afterThird)))
+                .extracting(
+                        ReplayPreview::matchingMsgs,
+                        ReplayPreview::removedMsgs,
+                        ReplayPreview::discardedMsgs,
+                        ReplayPreview::removedNotLoggedMsgs)
+                .containsExactly(2L, 5L, 3L, 0L);
+        assertThat(preview(request("customer = 'b'", false)).discardedMsgs()).isEqualTo(4);
+        take(broker.consume("q"), 2);
+        assertThat(preview(request("", true)))
+                .extracting(
+                        ReplayPreview::matchingMsgs,
+                        ReplayPreview::keptMsgs,
+                        ReplayPreview::removedMsgs,
+                        ReplayPreview::discardedMsgs)
+                .containsExactly(2L, 3L, 0L, 0L);
+    }
+
+    @Test
+    void previewDuringAReplayCountsTheBacklogThatWasSetAside() {
+        publish("a1", "b2", "b3");
+        start("q", request("customer = 'a'", false));
+        await(ReplayState.PENDING_COMPLETE);
+
+        assertThat(preview(request("customer = 'a'", false)))
+                .extracting(ReplayPreview::removedMsgs, ReplayPreview::discardedMsgs)
+                .containsExactly(3L, 2L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deliversTheSelectedMessagesThenTheBacklogThenNewOnes(boolean restart) {
+        broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
+        publish("a1", "b2", "a3", "a4", "a5", "b6");
+        DeliverySession session = broker.consume("q");
+        take(session, 4);
+
+        start("q", request("customer = 'a'", true));
+        publish("b7");
+        assertThat(take(session, 1)).containsExactly("a1");
+        if (restart) {
+            broker = broker.restarted();
+            broker.backgroundTasks.runAll();
+            session = broker.consume("q");
+        }
+
+        assertThat(take(session, 5)).containsExactly("a3", "a4", "a5", "b6", "b7");
+        await(ReplayState.COMPLETE);
+        assertThat(broker.spooled("q")).isZero();
+    }
+
+    @Test
+    void copiesAndKeptMessagesAreListedInOrderAndCancellingRemovesOnlyTheCopies() {
+        publish("a1", "b2", "a3", "b4", "a5");
+        EndpointMessages messages = broker.administration.messages(EndpointKind.QUEUE, "q");
+        messages.delete("customer = 'a'");
+
+        start("q", request("", true));
+        await(ReplayState.PENDING_COMPLETE);
+        assertThat(messages.after(0, 10)).extracting(MessageView::msgId).containsExactly(1L, 2L, 3L, 4L, 5L);
+        assertThat(messages.after(2, 2)).extracting(MessageView::msgId).containsExactly(3L, 4L);
+
+        broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
+        assertThat(take(broker.consume("q"), 2)).containsExactly("b2", "b4");
+        assertThat(broker.spooled("q")).isZero();
+    }
+
+    @Test
+    void partitionedQueueGivesEachKeyToOneConsumerInOrder() {
+        publish("a1", "b1", "c1", "d1", "a2", "b2", "c2", "d2");
+        broker.createQueue(
+                "p",
+                queue().with(EndpointAttributes.PARTITION_COUNT, 2L)
+                        .with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE),
+                "t/>");
+        List<DeliverySession> sessions = List.of(broker.consume("p"), broker.consume("p"));
+
+        start("p", request("", false));
+        publish("a3", "b3", "c3", "d3");
+
+        List<List<String>> received = List.of(new ArrayList<>(), new ArrayList<>());
+        Awaitility.await()
+                .atMost(TestVpn.SOON)
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> {
+                    for (int i = 0; i < sessions.size(); i++) {
+                        Delivery delivery = sessions.get(i).receive(NOW);
+                        if (delivery != null) {
+                            received.get(i).add(text(delivery));
+                            broker.acknowledge(delivery);
+                        }
+                    }
+                    return received.get(0).size() + received.get(1).size() == 12;
+                });
+        assertThat(received).noneMatch(List::isEmpty);
+        for (String key : List.of("a", "b", "c", "d")) {
+            assertThat(received).anySatisfy(texts -> assertThat(texts).containsSubsequence(key + 1, key + 2, key + 3));
+        }
+    }
+
+    @Test
+    void refusesABadSelectorAndKeepingTheBacklogOfAOneMessageQueue() {
+        broker.createQueue("last", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "t/>");
+
+        assertThatThrownBy(() -> start("q", request("customer =", true)))
+                .isInstanceOfSatisfying(
+                        BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_SELECTOR));
+        assertThatThrownBy(() -> start("last", request("", true))).hasMessageContaining("keepBacklog");
+        assertThat(broker.administration
+                        .replays()
+                        .status(EndpointKind.QUEUE, "q")
+                        .startCount())
+                .isZero();
+    }
+}
