@@ -6,6 +6,7 @@ import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.replay.ReplayState;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -74,11 +75,13 @@ final class Conservation {
             return list(copy.endpoint).stream().noneMatch(view -> view.msgId() == copy.msgId);
         }
         // A retried copy of the same message has another id, and can be dead-lettered once the failure restores it.
-        List<Long> remaining =
-                list(copy.endpoint).stream().map(MessageView::msgId).toList();
+        List<MessageView> remaining = list(copy.endpoint).stream()
+                .filter(view -> view.msgId() != view.replicationGroupMsgId().msgId())
+                .toList();
         List<ExpectedCopy> retried = Stream.concat(
                         copy.endpoint.replay.setAside.stream(), copy.endpoint.copies.stream())
-                .filter(other -> !other.replayed && other.msgId != copy.msgId && !remaining.contains(other.msgId))
+                .filter(other -> !other.replayed && other.sent == copy.sent && other.msgId != copy.msgId)
+                .filter(other -> remaining.stream().noneMatch(view -> isListedBy(other, view)))
                 .toList();
         return targets.stream().anyMatch(queue -> hasArrived(copy, queue, retried));
     }
@@ -126,7 +129,7 @@ final class Conservation {
         for (MessageView view : listing) {
             ExpectedCopy copy = missing.stream()
                     .filter(each -> isListedBy(each, view))
-                    .findFirst()
+                    .min(Comparator.comparing(each -> each.msgId == 0))
                     .orElse(null);
             Violation.check(copy != null, "unexpected message", "%s lists %s", endpoint.name, view);
             missing.remove(copy);

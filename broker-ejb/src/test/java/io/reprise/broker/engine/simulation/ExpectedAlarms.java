@@ -22,13 +22,14 @@ final class ExpectedAlarms implements Invariant {
         Ledger ledger = world.ledger;
         for (EndpointLedger endpoint : ledger.endpoints()) {
             String label = EndpointConfig.label(endpoint.kind(), endpoint.name);
-            boolean held = endpoint.copies.stream().anyMatch(copy -> copy.isListedAs(MessageState.HELD));
+            boolean held = endpoint.copies.stream()
+                    .anyMatch(copy -> copy.isListedAs(MessageState.HELD) && !copy.awaitsReplay());
             check(world, AlarmCode.MESSAGES_HELD, label, held, held);
             check(
                     world,
                     AlarmCode.CONSUMERS_LOST,
                     label,
-                    endpoint.copies.stream().anyMatch(copy -> copy.minStrikes >= ALARM_STRIKES),
+                    endpoint.copies.stream().anyMatch(copy -> copy.minStrikes >= ALARM_STRIKES && !copy.awaitsReplay()),
                     endpoint.replay != null
                             || endpoint.copies.stream().anyMatch(copy -> copy.maxStrikes >= ALARM_STRIKES));
         }

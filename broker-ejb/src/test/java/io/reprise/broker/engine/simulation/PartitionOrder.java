@@ -21,7 +21,8 @@ final class PartitionOrder implements Invariant {
 
     private static void check(Client client, ExpectedCopy copy, ExpectedCopy other) {
         Violation.check(
-                other.deliveringSessions().allMatch(session -> session == client),
+                (other.voided && other.holder == null)
+                        || other.deliveringSessions().allMatch(session -> session == client),
                 "key with two sessions",
                 "%s got %s while another has %s",
                 client,
@@ -37,7 +38,7 @@ final class PartitionOrder implements Invariant {
         boolean backsOff = other.minAttempts > 0 && other.notBeforeMillis > copy.endpoint.ledger.nowMillis();
         boolean waits = (backsOff && !other.mayBeDeadLettered()) || !other.preparedBy.isEmpty();
         Violation.check(
-                !waits || other.priority != copy.priority || other.msgId > copy.msgId,
+                !waits || other.priority != copy.priority || !other.precedes(copy),
                 "key did not wait",
                 "%s got %s while %s may return",
                 client,

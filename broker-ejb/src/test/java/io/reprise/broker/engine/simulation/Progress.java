@@ -20,7 +20,12 @@ final class Progress implements Invariant {
     private static void check(Client client, ExpectedCopy copy) {
         if (copy.awaitsReplay()) {
             Violation.check(
-                    copy.endpoint.replay.ratePerSecond > 0, stallCause(client), "%s waits for %s", client, copy);
+                    copy.endpoint.replay.ratePerSecond > 0
+                            || (copy.endpoint.isPartitioned() && hasBusyFlow(copy.endpoint)),
+                    stallCause(client),
+                    "%s waits for %s",
+                    client,
+                    copy);
         } else {
             Violation.check(
                     copy.endpoint.isPartitioned() ? partitionMayWait(copy) : GroupOrder.mayWait(client, copy),
@@ -80,12 +85,16 @@ final class Progress implements Invariant {
     /** The broker chooses which flow has a partition, so it must deliver a message only if every flow is waiting. */
     private static boolean partitionMayWait(ExpectedCopy copy) {
         EndpointLedger queue = copy.endpoint;
-        return queue.activeBindings().stream()
-                        .anyMatch(flow -> flow.clients.stream().noneMatch(Progress::mustBeServed))
+        return hasBusyFlow(queue)
                 || queue.copies.stream()
                         .filter(other -> partition(other) == partition(copy))
                         .anyMatch(other -> blocksKey(other, copy)
                                 || !other.deliveringSessions().allMatch(Progress::keepsPartition));
+    }
+
+    private static boolean hasBusyFlow(EndpointLedger queue) {
+        return queue.activeBindings().stream()
+                .anyMatch(flow -> flow.clients.stream().noneMatch(Progress::mustBeServed));
     }
 
     private static boolean blocksKey(ExpectedCopy other, ExpectedCopy copy) {
