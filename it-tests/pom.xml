@@ -257,7 +257,7 @@
               <target>
                 <delete dir="${repackaged.content}"/>
                 <unzip dest="${repackaged.content}">
-                  <patternset excludes="META-INF/**"/>
+                  <patternset excludes="META-INF/MANIFEST.MF META-INF/maven/**"/>
                   <file file="${io.reprise.broker:reprise-database:jar}"/>
                   <file file="${io.reprise.broker:reprise-embedded:jar}"/>
                   <file file="${io.reprise.broker:reprise-test:jar}"/>
@@ -388,7 +388,6 @@
               <localRepositoryPath>${project.build.directory}/examples-repository</localRepositoryPath>
               <settingsFile>examples/settings.xml</settingsFile>
               <mergeUserSettings>true</mergeUserSettings>
-              <preBuildHookScript>free-ports</preBuildHookScript>
               <mavenOpts>${test.jit.args}</mavenOpts>
               <timeoutInSeconds>600</timeoutInSeconds>
               <streamLogsOnFailures>true</streamLogsOnFailures>
@@ -398,6 +397,7 @@
               <properties>
                 <reprise.version>${project.version}</reprise.version>
                 <wildfly.version>${version.wildfly}</wildfly.version>
+                <wildfly.home>${reprise.wildfly.home}</wildfly.home>
                 <examples>${project.basedir}/examples</examples>
                 <argLine>${test.jit.args}</argLine>
                 <aether.offline.protocols>file</aether.offline.protocols>
@@ -413,7 +413,8 @@
                 </goals>
                 <configuration>
                   <projectsDirectory>examples</projectsDirectory>
-                  <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
+                  <!-- Outside the checkout, in one folder for each checkout -->
+                  <cloneProjectsTo>${java.io.tmpdir}/reprise-examples-${user.name}${project.basedir}</cloneProjectsTo>
                 </configuration>
               </execution>
               <execution>
@@ -424,6 +425,7 @@
                 <configuration>
                   <projectsDirectory>src/test/release</projectsDirectory>
                   <cloneProjectsTo>${project.build.directory}/released</cloneProjectsTo>
+                  <preBuildHookScript>free-ports</preBuildHookScript>
                 </configuration>
               </execution>
             </executions>

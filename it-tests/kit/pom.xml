@@ -12,7 +12,7 @@
 
   <artifactId>reprise-test</artifactId>
   <name>Reprise :: reprise-test</name>
-  <description>The test kit: runs Arquillian tests on a WildFly server with the broker and a database.</description>
+  <description>The test kit: gives JUnit 5 and Arquillian tests a broker and a database.</description>
 
   <dependencies>
     <dependency>
@@ -52,6 +52,22 @@
     <dependency>
       <groupId>org.jboss.arquillian.protocol</groupId>
       <artifactId>arquillian-protocol-servlet-jakarta</artifactId>
+    </dependency>
+    <!-- For @RepriseTest. Optional, so that Arquillian tests do not get the engine's libraries -->
+    <dependency>
+      <groupId>io.reprise.broker</groupId>
+      <artifactId>reprise-embedded</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- The user's project chooses the versions of these -->
+    <dependency>
+      <groupId>jakarta.platform</groupId>
+      <artifactId>jakarta.jakartaee-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <!-- Only orders the build: the EAR is copied from its target folder -->
     <dependency>

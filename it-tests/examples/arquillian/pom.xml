@@ -33,12 +33,6 @@
       <version>5.14.1</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <version>3.27.7</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -94,7 +88,7 @@
         <version>3.5.6</version>
         <configuration>
           <systemPropertyVariables>
-            <wildfly.home>${project.build.directory}/wildfly-${wildfly.version}</wildfly.home>
+            <reprise.wildfly.home>${project.build.directory}/wildfly-${wildfly.version}</reprise.wildfly.home>
           </systemPropertyVariables>
         </configuration>
         <executions>

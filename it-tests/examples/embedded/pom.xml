@@ -18,10 +18,10 @@
       <artifactId>reprise-embedded</artifactId>
       <version>${reprise.version}</version>
     </dependency>
-    <!-- EmbeddedMariaDb; omit this if your tests have a database -->
+    <!-- @RepriseTest, and MariaDB for it -->
     <dependency>
       <groupId>io.reprise.broker</groupId>
-      <artifactId>reprise-database</artifactId>
+      <artifactId>reprise-test</artifactId>
       <version>${reprise.version}</version>
       <scope>test</scope>
     </dependency>

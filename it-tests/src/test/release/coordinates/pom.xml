@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Builds the sources of the examples with the dependencies that were released for them. Do not change those dependencies. -->
+<!-- Runs the released examples with the dependencies that were released for them. Do not change those dependencies. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>com.example</groupId>

@@ -54,6 +54,16 @@
     <testSourceDirectory>${examples}/embedded/src/test/java</testSourceDirectory>
     <plugins>
       <plugin>
+        <!-- The example's other package needs the test kit -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <testIncludes>
+            <include>com/example/orders/**</include>
+          </testIncludes>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.11.0</version>

@@ -38,19 +38,15 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The example's tests are only compiled, because they need a server -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <version>3.5.6</version>
         <executions>
           <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compileSourceRoots>
-                <root>${project.build.testSourceDirectory}</root>
-                <root>${examples}/arquillian/src/main/java</root>
-                <root>${examples}/arquillian/src/test/java</root>
-              </compileSourceRoots>
-            </configuration>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

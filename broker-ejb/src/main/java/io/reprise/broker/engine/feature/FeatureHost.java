@@ -22,6 +22,7 @@ public final class FeatureHost implements Singletons {
     private final Map<Class<?>, Object> routers = new ConcurrentHashMap<>();
     private final List<Feature<?>> running = new ArrayList<>();
     private final List<VpnEpoch> epochs = new ArrayList<>();
+    private volatile Instrumentation instrumentation = Instrumentation.NONE;
 
     /** @param vpns finds a VPN by name, or throws */
     public FeatureHost(Function<String, LocalVpn> vpns) {
@@ -109,6 +110,20 @@ public final class FeatureHost implements Singletons {
         references.put(type, feature);
         running.remove(feature);
         epochs.forEach(feature::onEpochEnded);
+    }
+
+    public Instrumentation instrumentation() {
+        return instrumentation;
+    }
+
+    /** Must be called before any VPN opens. */
+    public void instrument(Instrumentation testMode) {
+        instrumentation = testMode;
+    }
+
+    /** Returns the VPNs that are served now. */
+    public synchronized List<VpnEpoch> epochs() {
+        return List.copyOf(epochs);
     }
 
     public synchronized void epochStarted(VpnEpoch epoch) {

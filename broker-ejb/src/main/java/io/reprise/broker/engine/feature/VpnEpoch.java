@@ -24,4 +24,10 @@ public interface VpnEpoch {
 
     /** Runs a task periodically, until the epoch ends or the returned action is run. */
     Runnable schedule(String name, BackgroundTask task);
+
+    /** Runs each periodic task once, on the calling thread. */
+    void runBackgroundTasks();
+
+    /** Ends the epoch without waiting for its consumers. The VPN is then recovered from its log. */
+    void restart();
 }

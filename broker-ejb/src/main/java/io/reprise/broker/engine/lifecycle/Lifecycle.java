@@ -11,9 +11,13 @@ import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.definition.OnConflict;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.spi.ThreadPools;
+import io.reprise.broker.model.spi.testing.TestControl;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.BrokerLocator;
 import jakarta.annotation.PostConstruct;
@@ -27,6 +31,7 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -75,9 +80,20 @@ public class Lifecycle implements EngineLocator, BrokerLocator {
         EngineSettings settings = EngineSettings.from(configuration, System.getProperty("jboss.node.name", "server"));
         Supplier<Database> connector = EngineBroker.databaseConnector(dataSource, DatabaseOptions.from(configuration));
         Optional<ClusterMember> member = ServerCluster.member(settings.node());
+        boolean testMode =
+                ManagementFactory.getRuntimeMXBean().getInputArguments().contains(TestControl.JVM_OPTION);
+        if (testMode && member.isPresent()) {
+            throw BrokerException.refused(
+                    ErrorCode.NOT_SUPPORTED, TestControl.JVM_OPTION, "on a node of a cluster", "on a single server");
+        }
         pools = new ThreadPools(threadFactory);
         EngineThreads threads = EngineThreads.start(pools);
         logFilter = LibraryLogFilter.install();
+        if (testMode) {
+            SafeLogger.of(Lifecycle.class)
+                    .log(System.Logger.Level.WARNING, "The broker is in test mode. Do not use it in production");
+            return EngineBroker.openInBackgroundForTests(connector, threads, settings);
+        }
         if (member.isEmpty()) {
             return EngineBroker.openInBackground(connector, threads, settings, InstantSource.system());
         }

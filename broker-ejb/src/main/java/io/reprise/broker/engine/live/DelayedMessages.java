@@ -118,6 +118,11 @@ final class DelayedMessages {
 
     synchronized void end() {
         ended = true;
+        clear();
+    }
+
+    synchronized void clear() {
+        directBytes = 0;
         stored.clear();
         withdrawable.clear();
         direct.clear();

@@ -373,6 +373,15 @@ public final class LiveEngine implements LiveFeed {
         loop.submit(() -> state.onFlushCompleted(isWritten));
     }
 
+    /** Forgets the recent messages of all topics and those that wait for their delivery time, between two tests. */
+    public void discardHistoryAndDelayed() {
+        loop.call(() -> {
+            state.evictAll();
+            return true;
+        });
+        delayed.clear();
+    }
+
     /**
      * Evicts old and expired messages, which are already hidden from subscribers, and retries delayed messages. Blocks
      * on the database.

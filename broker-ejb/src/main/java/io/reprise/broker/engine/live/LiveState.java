@@ -350,4 +350,9 @@ final class LiveState {
     void evictExpired() {
         subjects.evictExpired(currentLimits.get(), clock.millis());
     }
+
+    /** Evicts everything that can expire. */
+    void evictAll() {
+        subjects.evictExpired(currentLimits.get(), Long.MAX_VALUE);
+    }
 }

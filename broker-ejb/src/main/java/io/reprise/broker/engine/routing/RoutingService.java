@@ -38,7 +38,7 @@ public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
             scope.access().requireConnect(epoch.core().directory());
         }
 
-        return new EngineVpn(scope, ClientCounters.ANONYMOUS);
+        return host().instrumentation().connection(scope, new EngineVpn(scope, ClientCounters.ANONYMOUS));
     }
 
     @Override

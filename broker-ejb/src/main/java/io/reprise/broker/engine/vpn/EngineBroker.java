@@ -22,6 +22,7 @@ import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.engine.store.VpnCatalog;
+import io.reprise.broker.engine.testing.TestMode;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.BrokerDefinitions;
 import io.reprise.broker.model.definition.OnConflict;
@@ -32,6 +33,7 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.RedeliverySpi;
@@ -43,6 +45,7 @@ import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.testing.TestControl;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
@@ -165,7 +168,34 @@ public final class EngineBroker implements BrokerSpi {
             EngineThreads threads,
             EngineSettings settings,
             InstantSource clock) {
-        EngineBroker broker = new EngineBroker(connector, threads, settings, clock);
+        return open(new EngineBroker(connector, threads, settings, clock));
+    }
+
+    /** Like {@link #open}, for a broker that offers {@link TestControl}. */
+    public static EngineBroker openForTests(
+            Supplier<? extends VpnCatalog> connector, EngineThreads threads, EngineSettings settings) {
+        return open(inTestMode(connector, threads, settings));
+    }
+
+    /** Like {@link #openInBackground}, for a single server that offers {@link TestControl}. */
+    public static EngineBroker openInBackgroundForTests(
+            Supplier<? extends VpnCatalog> connector, EngineThreads threads, EngineSettings settings) {
+        EngineBroker broker = inTestMode(connector, threads, settings);
+        broker.scheduleConnect(0);
+        return broker;
+    }
+
+    private static EngineBroker inTestMode(
+            Supplier<? extends VpnCatalog> connector, EngineThreads threads, EngineSettings settings) {
+        EngineBroker broker = new EngineBroker(connector, threads, settings, InstantSource.system());
+        TestMode mode = new TestMode(broker.features);
+        broker.features.instrument(mode);
+        broker.shared(TestControl.class, () -> mode);
+        broker.shared(ClockLead.class, mode::lead);
+        return broker;
+    }
+
+    private static EngineBroker open(EngineBroker broker) {
         startFeatures(broker.features);
         boolean done = false;
         try {

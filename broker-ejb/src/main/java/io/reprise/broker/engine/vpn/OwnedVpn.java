@@ -11,6 +11,7 @@ import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.EndpointEntities;
 import io.reprise.broker.engine.feature.AccessRevoker;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.feature.Instrumentation;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.live.LiveContext;
@@ -68,9 +69,10 @@ final class OwnedVpn implements VpnEpoch {
     private final long originBits;
     private final EngineThreads threads;
     private final EngineSettings settings;
-    private final ConfirmedClock clock;
+    private final ConfirmedClock wallClock;
     private final AtomicLong durableTailFrom = new AtomicLong();
     private final List<ScheduledFuture<?>> scheduledTasks = new CopyOnWriteArrayList<>();
+    private final List<Runnable> periodicTasks = new CopyOnWriteArrayList<>();
     private final FaultTolerantTask ownershipWatch;
     private final FeatureHost features;
     private final Map<Class<?>, Object> featureState;
@@ -97,8 +99,11 @@ final class OwnedVpn implements VpnEpoch {
         this.settings = context.settings();
         this.failures = context.failures();
         this.label = "A thread of VPN '" + store.vpn() + "'";
-        DispatchTimer timer = (millis, task) -> context.threads().timer().schedule(millis, () -> runOrRecover(task));
-        this.clock = new ConfirmedClock(context.clock(), System::nanoTime, store::databaseMillis);
+        Instrumentation instrumentation = context.features().instrumentation();
+        DispatchTimer timer = instrumentation.timer(
+                (millis, task) -> context.threads().timer().schedule(millis, () -> runOrRecover(task)));
+        this.wallClock = new ConfirmedClock(context.clock(), System::nanoTime, store::databaseMillis);
+        InstantSource clock = instrumentation.clock(wallClock);
 
         EndpointDirectory directory = new EndpointDirectory();
         RoutingTable routing = new RoutingTable();
@@ -189,7 +194,7 @@ final class OwnedVpn implements VpnEpoch {
     void start(Consumer<CommitterStopReason> onEnd) {
 
         try (RepeatingTask unused = startHeartbeat(store, threads, settings)) {
-            core.attachLiveFeed(live);
+            core.attachLiveFeed(features.instrumentation().feed(core, live));
         }
 
         state(TemporaryEndpoints.class).deleteLeftOver();
@@ -201,7 +206,7 @@ final class OwnedVpn implements VpnEpoch {
         scheduleEvery(settings.backgroundTaskInterval(), "message history", messageHistory::trim);
         scheduleEvery(settings.backgroundTaskInterval(), "reclaiming", new Reclaimer(core, durableTailFrom));
         scheduleEvery(settings.backgroundTaskInterval(), "compaction", new Compactor(core, durableTailFrom));
-        scheduleEvery(settings.backgroundTaskInterval(), "snapshots", new SnapshotSweeper(core, clock));
+        scheduleEvery(settings.backgroundTaskInterval(), "snapshots", new SnapshotSweeper(core, core.clock()));
         scheduleEvery(settings.snapshotFlushInterval(), "direct snapshots", live::flush);
         scheduleEvery(settings.backgroundTaskInterval(), "history", live::evictExpired);
         scheduleEvery(settings.backgroundTaskInterval(), "upload sweep", new UploadSweeper(core));
@@ -291,14 +296,23 @@ final class OwnedVpn implements VpnEpoch {
 
     private Runnable schedulePeriodically(Duration interval, String name, FaultTolerantTask task) {
         long millis = interval.toMillis();
+        Runnable exclusive = () -> {
+            synchronized (task) {
+                task.run();
+            }
+        };
+        periodicTasks.add(exclusive);
         try {
             ScheduledFuture<?> scheduled =
-                    threads.background().scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
+                    threads.background().scheduleWithFixedDelay(exclusive, millis, millis, TimeUnit.MILLISECONDS);
             scheduledTasks.add(scheduled);
             if (stopped) {
                 scheduled.cancel(false);
             }
-            return () -> scheduled.cancel(false);
+            return () -> {
+                scheduled.cancel(false);
+                periodicTasks.remove(exclusive);
+            };
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, name + " refused: the server is stopping", e);
             return () -> {};
@@ -353,7 +367,7 @@ final class OwnedVpn implements VpnEpoch {
 
     /** Returns whether a jump of this machine's clock is being ignored [LOG.md L20]. */
     boolean isIgnoringClockJump() {
-        return clock.isIgnoringJump();
+        return wallClock.isIgnoringJump();
     }
 
     VpnStore store() {
@@ -384,6 +398,17 @@ final class OwnedVpn implements VpnEpoch {
     @Override
     public Runnable schedule(String name, BackgroundTask task) {
         return schedulePeriodically(settings.backgroundTaskInterval(), name, faultTolerant(name, task));
+    }
+
+    @Override
+    public void runBackgroundTasks() {
+        periodicTasks.forEach(Runnable::run);
+    }
+
+    @Override
+    public void restart() {
+        failed = true;
+        core.close(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "VPN '" + store.vpn() + "' is restarting"));
     }
 
     @Override

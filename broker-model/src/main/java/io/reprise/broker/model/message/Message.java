@@ -237,6 +237,10 @@ public record Message(
         return retained && !topic.isQueueTopic() && !topic.isTemporaryDestination();
     }
 
+    public Message withDeliveryTimeMillis(long millis) {
+        return copyWith(deliveryMode, millis, publisher, body, largeBody);
+    }
+
     public Message withDeliveryMode(DeliveryMode mode) {
         return copyWith(mode, publisher, body, largeBody);
     }
@@ -254,12 +258,21 @@ public record Message(
 
     private Message copyWith(
             DeliveryMode mode, @Nullable PublisherStamp stamp, byte[] bytes, @Nullable LargeBody chunks) {
+        return copyWith(mode, deliveryTimeMillis, stamp, bytes, chunks);
+    }
+
+    private Message copyWith(
+            DeliveryMode mode,
+            long dueMillis,
+            @Nullable PublisherStamp stamp,
+            byte[] bytes,
+            @Nullable LargeBody chunks) {
         return new Message(
                 topic,
                 mode,
                 priority,
                 ttlMillis,
-                deliveryTimeMillis,
+                dueMillis,
                 dmqEligible,
                 retained,
                 messageId,

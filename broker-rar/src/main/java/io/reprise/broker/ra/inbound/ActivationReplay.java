@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorKind;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.replay.ReplayRange;
+import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.ra.jms.options.ReplayOptions;
 import java.lang.System.Logger;
@@ -25,9 +26,9 @@ record ActivationReplay(String activationName, InstantSource clock) {
      * @throws ReplayRefusedException if the engine rejects it
      * @throws BrokerException if the outcome is unknown, for example because the engine stopped meanwhile
      */
-    void request(ReplayOptions options, ConsumerFlow flow) {
+    void request(ReplayOptions options, ConsumerFlow flow, ClockLead lead) {
         try {
-            logResult(options, options.startReplay(flow, clock));
+            logResult(options, options.startReplay(flow, lead.addTo(clock)));
         } catch (BrokerException e) {
             throw isRefusal(e.code()) && flow.end().isEmpty() ? new ReplayRefusedException(e) : e;
         }

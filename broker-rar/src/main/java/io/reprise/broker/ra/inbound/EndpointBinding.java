@@ -7,6 +7,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.artemis.ConfigurationMapping;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -84,7 +85,7 @@ final class EndpointBinding {
         };
         lastBound = destination;
         try {
-            settings.flow().replay().ifPresent(options -> replay.request(options, flow));
+            settings.flow().replay().ifPresent(options -> replay.request(options, flow, ClockLead.of(broker)));
             return flow;
         } catch (RuntimeException e) {
             flow.close();

@@ -12,6 +12,7 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -38,7 +39,10 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
         request.destination().live().ifPresent(options -> requirePlainTopic(request, options));
         ConsumerFlow flow = openFlow(request);
         try {
-            request.destination().replay().ifPresent(options -> options.startReplay(flow, clock));
+            request.destination()
+                    .replay()
+                    .ifPresent(options ->
+                            options.startReplay(flow, ClockLead.of(broker).addTo(clock)));
             return flow;
         } catch (RuntimeException e) {
             flow.close();

@@ -12,6 +12,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.model.spi.QueuedPublisher;
 import java.util.HashMap;
 import java.util.Map;
@@ -146,7 +147,10 @@ final class Inbound {
         MqttException.require(
                 context.isPersistent(), Reason.IMPLEMENTATION_SPECIFIC, "A replay requires a persistent session");
         ReplayCommand.parse(payload)
-                .startReplay(sources.ownFlow(), context.wire().clock());
+                .startReplay(
+                        sources.ownFlow(),
+                        ClockLead.of(context.wire().broker())
+                                .addTo(context.wire().clock()));
         return PendingOutcome.of(new CommitOutcome.Stored(0, 0));
     }
 

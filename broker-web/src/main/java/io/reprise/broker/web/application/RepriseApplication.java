@@ -1,5 +1,6 @@
 package io.reprise.broker.web.application;
 
+import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.broker.JndiBrokerSource;
@@ -72,6 +73,8 @@ public final class RepriseApplication extends Application {
 
     public RepriseApplication(BrokerSource source, InstantSource clock) {
         ConfigObjects objects = new ConfigObjects();
+        InstantSource messageTime =
+                () -> ClockLead.of(source.broker()).addTo(clock).instant();
         singletons = Set.of(
                 new ConfigVpns(),
                 new ConfigSpools(),
@@ -80,13 +83,13 @@ public final class RepriseApplication extends Application {
                 new MonitorEndpoints(),
                 new RecentTrafficResource(),
                 new EndpointActions(),
-                new ReplayActions(clock),
+                new ReplayActions(messageTime),
                 objects,
                 new DeliveryPointParts(objects),
                 new DefinitionsResource(),
                 new MonitorReplayLogs(),
-                new LoggedMessages(clock),
-                new ReplayLogActions(clock),
+                new LoggedMessages(messageTime),
+                new ReplayLogActions(messageTime),
                 new Messages(),
                 new MessageHistories(),
                 new RouteResource(),
@@ -98,7 +101,7 @@ public final class RepriseApplication extends Application {
                 new NodeResource(),
                 new HandoverResource(),
                 new ClientResource(),
-                new TransactionResource(clock),
+                new TransactionResource(messageTime),
                 new RepairResource(),
                 new FlowResource(),
                 new SettingResource(),

@@ -51,6 +51,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,8 +81,17 @@ public final class EmbeddedBroker implements AutoCloseable {
      *     database
      */
     public static EmbeddedBroker start(String jdbcUrl, String user, String password) {
+        return start(jdbcUrl, user, password, false);
+    }
+
+    /** Like {@link #start}, for the test kit's {@code @RepriseTest}, which controls the broker's clock and faults. */
+    public static EmbeddedBroker startInTestMode(String jdbcUrl, String user, String password) {
+        return start(jdbcUrl, user, password, true);
+    }
+
+    private static EmbeddedBroker start(String jdbcUrl, String user, String password, boolean testMode) {
         Configuration configuration = Configuration.read(System.getProperties());
-        EmbeddedBroker embedded = open(jdbcUrl, user, password, configuration);
+        EmbeddedBroker embedded = open(jdbcUrl, user, password, configuration, testMode);
         try {
             embedded.broker.shared(Credentials.class, Credentials::new).setCheck(embedded::authenticate);
             embedded.applyDefinitions(configuration);
@@ -95,16 +105,18 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
-    private static EmbeddedBroker open(String jdbcUrl, String user, String password, Configuration configuration) {
+    private static EmbeddedBroker open(
+            String jdbcUrl, String user, String password, Configuration configuration, boolean testMode) {
         EmbeddedThreads threads = EmbeddedThreads.start();
         boolean done = false;
         try {
-            BrokerSpi broker = EngineBroker.open(
-                    () -> Database.connect(jdbcUrl, user, password, DatabaseOptions.from(configuration)),
-                    threads.forEngine(),
-                    EngineSettings.from(
-                            configuration, "embedded-" + ProcessHandle.current().pid()),
-                    InstantSource.system());
+            Supplier<Database> connector =
+                    () -> Database.connect(jdbcUrl, user, password, DatabaseOptions.from(configuration));
+            EngineSettings settings = EngineSettings.from(
+                    configuration, "embedded-" + ProcessHandle.current().pid());
+            BrokerSpi broker = testMode
+                    ? EngineBroker.openForTests(connector, threads.forEngine(), settings)
+                    : EngineBroker.open(connector, threads.forEngine(), settings, InstantSource.system());
             done = true;
             return new EmbeddedBroker(threads, broker);
         } finally {

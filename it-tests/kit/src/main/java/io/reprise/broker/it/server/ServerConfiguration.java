@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param datasources additional datasources for applications
  * @param replace whether the default connection factory, {@code java:/JmsXA} and {@code java:/ConnectionFactory} are
  *     Reprise's
+ * @param slim whether the subsystems that the broker does not use are removed, for a faster boot
  */
 public record ServerConfiguration(
         boolean prepared,
         boolean artemis,
         boolean microProfileHealth,
         List<ApplicationDatasource> datasources,
-        boolean replace) {
+        boolean replace,
+        boolean slim) {
 
     static final String FILE = "standalone-full.xml";
 
@@ -36,6 +38,16 @@ public record ServerConfiguration(
                     "Replace mode needs a prepared server with Artemis, which defines the destinations");
         }
         datasources = List.copyOf(datasources);
+    }
+
+    /** A slim configuration. */
+    public ServerConfiguration(
+            boolean prepared,
+            boolean artemis,
+            boolean microProfileHealth,
+            List<ApplicationDatasource> datasources,
+            boolean replace) {
+        this(prepared, artemis, microProfileHealth, datasources, replace, true);
     }
 
     /** A configuration that leaves the standard connection factories alone. */
@@ -64,18 +76,23 @@ public record ServerConfiguration(
      * java:/JmsXA}.
      */
     public ServerConfiguration withArtemis() {
-        return new ServerConfiguration(prepared, true, microProfileHealth, datasources, replace);
+        return new ServerConfiguration(prepared, true, microProfileHealth, datasources, replace, slim);
     }
 
     /** Returns a copy with MicroProfile Health, as described in {@code docs/monitoring.md}. */
     public ServerConfiguration withMicroProfileHealth() {
-        return new ServerConfiguration(prepared, artemis, true, datasources, replace);
+        return new ServerConfiguration(prepared, artemis, true, datasources, replace, slim);
+    }
+
+    /** Returns a copy that keeps what any application may use: the default datasource and all subsystems but IIOP. */
+    public ServerConfiguration withAllSubsystems() {
+        return new ServerConfiguration(prepared, artemis, microProfileHealth, datasources, replace, false);
     }
 
     public ServerConfiguration with(ApplicationDatasource datasource) {
         List<ApplicationDatasource> all = new ArrayList<>(datasources);
         all.add(datasource);
-        return new ServerConfiguration(prepared, artemis, microProfileHealth, all, replace);
+        return new ServerConfiguration(prepared, artemis, microProfileHealth, all, replace, slim);
     }
 
     /** Returns the CLI script for an embedded server. Equal configurations give identical scripts. */
@@ -95,7 +112,7 @@ public record ServerConfiguration(
             parts.addAll(SetupScript.read().replaceCommands());
             parts.add(resource("reprise-lenient-urls.cli"));
         }
-        parts.add(resource("slim.cli"));
+        parts.add(resource(slim ? "slim.cli" : "full.cli"));
         if (microProfileHealth) {
             parts.add(resource("health.cli"));
         }

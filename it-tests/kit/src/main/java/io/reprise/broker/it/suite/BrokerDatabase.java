@@ -13,7 +13,7 @@ import io.reprise.broker.it.server.ServerSettings;
 public record BrokerDatabase(String url, String user, String password) {
 
     /** Returns a schema on this process's embedded server, which needs no installation. */
-    static BrokerDatabase embedded(String schema) {
+    public static BrokerDatabase embedded(String schema) {
         EmbeddedMariaDb server = SharedDatabase.server();
         return new BrokerDatabase(
                 server.jdbcUrl(schema) + "?" + ServerSettings.JDBC_OPTIONS, server.user(), server.password());

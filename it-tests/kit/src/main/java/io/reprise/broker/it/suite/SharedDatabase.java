@@ -4,6 +4,8 @@ import io.reprise.broker.it.database.EmbeddedMariaDb;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class SharedDatabase {
 
     private static final AtomicInteger SCHEMAS = new AtomicInteger();
+    private static final List<Runnable> BEFORE_STOP = new CopyOnWriteArrayList<>();
     private static @Nullable EmbeddedMariaDb server;
 
     private SharedDatabase() {}
@@ -19,10 +22,21 @@ public final class SharedDatabase {
     public static synchronized EmbeddedMariaDb server() {
         if (server == null) {
             EmbeddedMariaDb started = EmbeddedMariaDb.startTemporary();
-            Runtime.getRuntime().addShutdownHook(new Thread(started::close, "end of the shared database"));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(started), "end of the shared database"));
             server = started;
         }
         return server;
+    }
+
+    /** Runs an action when the process ends, while the database is still there. */
+    public static void beforeStop(Runnable action) {
+        BEFORE_STOP.add(action);
+    }
+
+    private static void stop(EmbeddedMariaDb started) {
+        try (started) {
+            BEFORE_STOP.forEach(Runnable::run);
+        }
     }
 
     /** Creates an empty database, and returns its name. */

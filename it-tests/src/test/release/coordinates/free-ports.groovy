@@ -1,4 +1,3 @@
-// Used only when the Reprise build runs this project; delete it from your copy.
 // Finds an offset at which the IIOP, HTTP, HTTPS and management ports are free.
 def isFree = { int port ->
     try {

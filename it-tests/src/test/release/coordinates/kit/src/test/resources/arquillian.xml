@@ -4,6 +4,9 @@
   <container qualifier="wildfly" default="true">
     <configuration>
       <property name="jbossHome">${wildfly.home}</property>
+      <!-- The distribution is that of the main build, so the server works in a copy of its configuration -->
+      <property name="setupCleanServerBaseDir">true</property>
+      <property name="cleanServerBaseDir">${basedir}/target/server</property>
       <!-- Reprise needs the messaging subsystem -->
       <property name="serverConfig">standalone-full.xml</property>
       <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</property>

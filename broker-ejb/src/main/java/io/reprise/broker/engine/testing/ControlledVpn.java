@@ -1,0 +1,204 @@
+package io.reprise.broker.engine.testing;
+
+import io.reprise.broker.engine.deliver.EngineConnection;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.BodyStoreSpi;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.vpn.Caller;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection to a VPN in test mode, which every protocol uses. It applies the requested faults. Senders keep real time,
+ * so it also adds the clock's lead to their delivery times. Thread-safe.
+ */
+record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults faults, Journal journal)
+        implements VpnSpi {
+    private static final CommitOutcome FAILURE =
+            new CommitOutcome.Rejected(ErrorCode.NOT_STORED, "not stored: the test asked for this commit to fail");
+
+    @Override
+    public CommitOutcome commit(WorkUnit unit) {
+        return submit(unit).await();
+    }
+
+    @Override
+    public PendingOutcome submit(WorkUnit unit) {
+        if (fails(unit)) {
+            return PendingOutcome.of(FAILURE);
+        }
+        Delivery lost = faults.takeLostAcknowledgement(unit);
+        WorkUnit rest = adjust(unit, lost);
+        if (lost == null) {
+            return vpn.submit(rest);
+        }
+        PendingOutcome outcome = rest.isEmpty() ? PendingOutcome.done() : vpn.submit(rest);
+        outcome.whenDecided(Runnable::run, result -> {
+            if (result instanceof CommitOutcome.Stored) {
+                deliverAgain(lost);
+            }
+        });
+        return outcome;
+    }
+
+    @Override
+    public CommitOutcome prepare(Xid xid, WorkUnit unit) {
+        if (fails(unit)) {
+            return FAILURE;
+        }
+        Delivery lost = faults.takeLostAcknowledgement(unit);
+        CommitOutcome outcome = vpn.prepare(xid, adjust(unit, lost));
+        if (lost != null && outcome instanceof CommitOutcome.Stored) {
+            faults.prepared(xid, lost);
+        }
+        return outcome;
+    }
+
+    @Override
+    public CommitOutcome commitPrepared(Xid xid) {
+        CommitOutcome outcome = vpn.commitPrepared(xid);
+        faults.completed(xid).ifPresent(this::deliverAgain);
+        return outcome;
+    }
+
+    @Override
+    public CommitOutcome rollbackPrepared(Xid xid) {
+        CommitOutcome outcome = vpn.rollbackPrepared(xid);
+        faults.completed(xid).ifPresent(vpn::fail);
+        return outcome;
+    }
+
+    private boolean fails(WorkUnit unit) {
+        boolean fails = faults.takeFailure(unit);
+        if (fails) {
+            unit.discardUploads();
+        }
+        return fails;
+    }
+
+    private WorkUnit adjust(WorkUnit unit, @Nullable Delivery lost) {
+        WorkUnit copy =
+                unit.withPublishes(unit.publishes().stream().map(this::shift).toList());
+        copy.acknowledgements().removeIf(delivery -> delivery == lost);
+        return copy;
+    }
+
+    private Message shift(Message message) {
+        long dueMillis = message.deliveryTimeMillis();
+        // The maximum keeps a time that would overflow.
+        return dueMillis == 0
+                ? message
+                : message.withDeliveryTimeMillis(Math.max(dueMillis, dueMillis + clock.leadMillis()));
+    }
+
+    /** Counts the attempt, so that the next delivery is marked as redelivered, and then ends its back-off. */
+    private void deliverAgain(Delivery delivery) {
+        try {
+            VpnEpoch epoch = scope.epoch();
+            epoch.core().dispatch().tokens().settle(delivery, own -> {
+                PendingOutcome counted = own.fail();
+                counted.whenDecided(epoch.background(), result -> endBackOff(epoch, own.ref()));
+                return counted;
+            });
+        } catch (BrokerException restarted) {
+            // The recovered VPN delivers the message again by itself.
+        }
+    }
+
+    private void endBackOff(VpnEpoch epoch, AckRef ref) {
+        EndpointConfig endpoint = epoch.core().directory().byId(ref.endpointId());
+        try {
+            if (endpoint != null) {
+                scope.host()
+                        .instance(RedeliverySpi.class)
+                        .messages(Caller.management(name()), endpoint.kind(), endpoint.name())
+                        .releaseOne(ref.msgId());
+            }
+        } catch (BrokerException notDelayed) {
+            // The endpoint has no back-off, or the message has reached its delivery limit.
+        }
+    }
+
+    @Override
+    public LiveSubjects live() {
+        return new ObservedSubjects(vpn.live(), this::shift, journal);
+    }
+
+    @Override
+    public VpnSpi named(String clientName) {
+        return new ControlledVpn(vpn.named(clientName), scope, clock, faults, journal);
+    }
+
+    @Override
+    public NetworkReceivers openRemoteConnection(Executor executor) {
+        return new NetworkReceivers(this, new EngineConnection(), executor);
+    }
+
+    @Override
+    public String name() {
+        return vpn.name();
+    }
+
+    @Override
+    public PendingOutcome fail(Delivery delivery) {
+        return vpn.fail(delivery);
+    }
+
+    @Override
+    public PendingOutcome reject(Delivery delivery) {
+        return vpn.reject(delivery);
+    }
+
+    @Override
+    public CommitOutcome forgetHeuristic(Xid xid) {
+        return vpn.forgetHeuristic(xid);
+    }
+
+    @Override
+    public List<Xid> preparedBranches() {
+        return vpn.preparedBranches();
+    }
+
+    @Override
+    public void requireAvailable() {
+        vpn.requireAvailable();
+    }
+
+    @Override
+    public Message requirePublish(Message message) {
+        return vpn.requirePublish(message);
+    }
+
+    @Override
+    public void requirePermission(EndpointKind kind, String endpointName, Permission wanted) {
+        vpn.requirePermission(kind, endpointName, wanted);
+    }
+
+    @Override
+    public Predicate<Message> selector(String selector) {
+        return vpn.selector(selector);
+    }
+
+    @Override
+    public BodyStoreSpi bodies() {
+        return vpn.bodies();
+    }
+}

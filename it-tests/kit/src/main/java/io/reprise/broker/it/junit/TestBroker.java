@@ -1,0 +1,149 @@
+package io.reprise.broker.it.junit;
+
+import io.reprise.broker.it.junit.driver.BrokerDriver;
+import io.reprise.broker.it.junit.driver.MessageFilter;
+import io.reprise.broker.it.junit.driver.Polling;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A test's client of the VPN {@code default}. It is the same for an embedded broker and for one in WildFly. A call that the broker
+ * refuses throws {@link IllegalStateException} with the reason. Thread-safe.
+ */
+public final class TestBroker {
+    /** How long an assertion waits by default. */
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Set<Class<?>> PROPERTY_TYPES = Set.of(
+            String.class, Boolean.class, Byte.class, Short.class, Integer.class, Long.class, Float.class, Double.class);
+
+    private final BrokerDriver driver;
+    private final TestFiles files;
+
+    TestBroker(BrokerDriver driver, TestFiles files) {
+        this.driver = driver;
+        this.files = files;
+    }
+
+    /** Creates a queue with the Jakarta Messaging defaults: competing consumers, 10 deliveries and no back-off. */
+    public void createQueue(String name, String... topicFilters) {
+        driver.createQueue(name, List.of(topicFilters));
+    }
+
+    /**
+     * Imports a definitions document, and replaces the objects that differ from it. An invalid one changes nothing.
+     *
+     * @param file a resource of the test, or a path from its working directory; at most 32 MB
+     */
+    public void loadDefinitions(String file) {
+        driver.loadDefinitions(file, files.read(file));
+    }
+
+    /**
+     * Publishes the messages of a JSON Lines file in order, such as the output of {@code reprise log export}. If a line is invalid,
+     * nothing is published. If the broker refuses a message, those before it stay.
+     *
+     * @param file as for {@link #loadDefinitions}
+     * @return the number of messages in the file
+     */
+    public int loadMessages(String file) {
+        return driver.loadMessages(file, files.read(file));
+    }
+
+    /** Sends a persistent text message to a topic. The requested faults do not affect this call. */
+    public void publish(String topic, String text) {
+        publish(topic, text, Map.of());
+    }
+
+    public void publish(String topic, String text, Map<String, ?> properties) {
+        driver.publish(topic, text, checked(properties));
+    }
+
+    /** Sends a persistent text message to a queue. The requested faults do not affect this call. */
+    public void sendToQueue(String queue, String text) {
+        sendToQueue(queue, text, Map.of());
+    }
+
+    public void sendToQueue(String queue, String text, Map<String, ?> properties) {
+        driver.send(queue, text, checked(properties));
+    }
+
+    private static Map<String, Object> checked(Map<String, ?> properties) {
+        properties.forEach(TestBroker::requireProperty);
+        return new LinkedHashMap<>(properties);
+    }
+
+    static void requireProperty(String name, @Nullable Object value) {
+        if (value == null || !PROPERTY_TYPES.contains(value.getClass())) {
+            throw new IllegalArgumentException(
+                    "Property " + name + " = " + value + "; allowed: a String, a Boolean or a boxed number");
+        }
+    }
+
+    /** Replays the messages that the replay log received at or after a time on the broker's clock; see {@link #now}. */
+    public void startReplay(String queue, Instant from) {
+        driver.startReplay(queue, from);
+    }
+
+    /** Returns the text of a topic's retained message. */
+    public Optional<String> snapshot(String topic) {
+        return Optional.ofNullable(driver.snapshot(topic));
+    }
+
+    /** Returns the time on the broker's clock. It keeps running and never goes back, so earlier tests may have advanced it. */
+    public Instant now() {
+        return driver.now();
+    }
+
+    /**
+     * Moves the broker's clock forward. When this returns, the back-offs and delays that ended are over, and expired messages and
+     * snapshots are gone. A back-off that starts afterwards counts from the new time.
+     */
+    public void advance(Duration time) {
+        driver.advance(time);
+    }
+
+    /**
+     * Loses the next acknowledgement. The rest of the consumer's transaction commits, and the message comes again at once, marked
+     * as redelivered. Both deliveries count towards the endpoint's limit.
+     */
+    public void deliverNextMessageTwice() {
+        driver.deliverNextMessageTwice();
+    }
+
+    /** Rejects the next commit of a client: a transaction, an XA prepare, or a send or acknowledgement outside a transaction. */
+    public void failNextCommit() {
+        driver.failNextCommit();
+    }
+
+    /**
+     * Makes the broker discard its memory and recover from the database, without waiting for consumers. Returns when it is ready
+     * and message-driven beans are consuming again. Other consumers are closed, and open transactions that received a message fail.
+     */
+    public void restart() {
+        driver.restart();
+    }
+
+    /** Begins an assertion on the messages of this test. */
+    public MessageAssert assertThatMessage() {
+        return new MessageAssert(driver, MessageFilter.ANY, DEFAULT_TIMEOUT);
+    }
+
+    /** Waits until no endpoint has a message. Dead letters, delayed messages and prepared transactions count as left. */
+    public void assertNothingLeft() {
+        assertNothingLeft(DEFAULT_TIMEOUT);
+    }
+
+    public void assertNothingLeft(Duration timeout) {
+        if (!Polling.until(timeout, driver::isEmpty)) {
+            throw new AssertionError(
+                    "Expected nothing to be left after " + timeout.toMillis() + " ms.\n" + driver.explainBacklogs());
+        }
+    }
+}

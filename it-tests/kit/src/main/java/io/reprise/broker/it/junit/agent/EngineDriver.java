@@ -1,0 +1,213 @@
+package io.reprise.broker.it.junit.agent;
+
+import io.reprise.broker.it.junit.driver.BrokerDriver;
+import io.reprise.broker.it.junit.driver.MessageFilter;
+import io.reprise.broker.it.junit.driver.ObservedMessage;
+import io.reprise.broker.model.definition.DefinitionsReader;
+import io.reprise.broker.model.definition.ImportOptions;
+import io.reprise.broker.model.definition.OnConflict;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.json.MessageLine;
+import io.reprise.broker.model.json.MessageLineReader;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClockLead;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
+import io.reprise.broker.model.spi.management.Activations;
+import io.reprise.broker.model.spi.testing.TestControl;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out a test's calls on a broker in this JVM, which must be in test mode. Thread-safe. */
+public final class EngineDriver implements BrokerDriver {
+    static final Caller KIT = Caller.management(Broker.DEFAULT_VPN);
+
+    private final BrokerSpi broker;
+    private final TestControl control;
+    private final Restart restart;
+    private final CleanStart cleanStart;
+    private final Diagnosis diagnosis;
+
+    public EngineDriver(BrokerSpi broker) {
+        this.broker = broker;
+        this.control = TestControl.of(broker);
+        Beans beans = new Beans(broker.shared(Activations.class, Activations::new));
+        this.restart = new Restart(broker, control, beans);
+        this.diagnosis = new Diagnosis(broker, control);
+        this.cleanStart = new CleanStart(broker, control, beans, restart);
+    }
+
+    @Override
+    public void beginClass() {
+        cleanStart.beginClass();
+    }
+
+    @Override
+    public void beginTest() {
+        cleanStart.beginTest();
+    }
+
+    @Override
+    public Instant now() {
+        return ClockLead.of(broker).addTo(InstantSource.system()).instant();
+    }
+
+    @Override
+    public void advance(Duration time) {
+        control.advance(time);
+    }
+
+    @Override
+    public void loadDefinitions(String fileName, byte[] content) {
+        cleanStart.apply(
+                DefinitionsReader.read(asUtf8(content), fileName), ImportOptions.of(OnConflict.REPLACE), fileName);
+    }
+
+    /** PowerShell saves redirected output as UTF-16 with a byte order mark. */
+    private static byte[] asUtf8(byte[] content) {
+        String start = HexFormat.of().formatHex(content, 0, Math.min(2, content.length));
+        return start.equals("fffe") || start.equals("feff")
+                ? new String(content, StandardCharsets.UTF_16).getBytes(StandardCharsets.UTF_8)
+                : content;
+    }
+
+    @Override
+    public int loadMessages(String fileName, byte[] content) {
+        List<Message> messages = new ArrayList<>();
+        try (MessageLineReader lines = new MessageLineReader(new ByteArrayInputStream(content), fileName)) {
+            for (MessageLine line = lines.next(); line != null; line = lines.next()) {
+                messages.add(line.whole());
+            }
+        }
+        for (int sent = 0; sent < messages.size(); sent++) {
+            try {
+                send(messages.get(sent));
+            } catch (BrokerException e) {
+                throw new IllegalStateException(
+                        "Message " + (sent + 1) + " of " + fileName + " was refused: " + e.getMessage(), e);
+            }
+        }
+        return messages.size();
+    }
+
+    @Override
+    public void createQueue(String name, List<String> topicFilters) {
+        broker.routing()
+                .endpoints(KIT)
+                .createEndpoint(
+                        EndpointKind.QUEUE,
+                        EndpointName.ofNew(name).text(),
+                        EndpointSettings.standard(EndpointKind.QUEUE),
+                        topicFilters.stream().map(TopicFilter::of).toList());
+    }
+
+    @Override
+    public void publish(String topic, String text, Map<String, Object> properties) {
+        send(textMessage(TopicName.of(topic), text, properties));
+    }
+
+    @Override
+    public void send(String queue, String text, Map<String, Object> properties) {
+        send(textMessage(TopicName.queueTopic(queue), text, properties));
+    }
+
+    private static Message textMessage(TopicName topic, String text, Map<String, Object> properties) {
+        return Message.to(topic)
+                .messageId("ID:" + UUID.randomUUID())
+                .senderTimestampMillis(System.currentTimeMillis())
+                .properties(properties)
+                .text(text)
+                .build();
+    }
+
+    private void send(Message message) {
+        VpnSpi vpn = control.faultless(Broker.DEFAULT_VPN);
+        if (message.topic().isQueueTopic()) {
+            requireQueue(Objects.requireNonNull(message.topic().queueName()));
+        }
+        if (message.deliveryMode().isGuaranteed()) {
+            vpn.commit(WorkUnit.publishing(message)).orThrow();
+        } else {
+            vpn.live().publish(message);
+        }
+    }
+
+    /** A queue that the application declares is created at its first use. */
+    private void requireQueue(String name) {
+        if (broker.routing().endpoints(KIT).endpoint(EndpointKind.QUEUE, name).isEmpty()) {
+            DeclarationRefresh.of(broker).createQueue(Broker.DEFAULT_VPN, name);
+        }
+    }
+
+    @Override
+    public void startReplay(String queue, Instant from) {
+        broker.replay().start(KIT, EndpointKind.QUEUE, queue, ReplayRequest.from(new ReplayStart.FromTime(from)));
+    }
+
+    @Override
+    public @Nullable String snapshot(String topic) {
+        return broker.vpn(Broker.DEFAULT_VPN)
+                .live()
+                .snapshot(TopicName.of(topic))
+                .map(retained -> Matching.text(retained.message()))
+                .orElse(null);
+    }
+
+    @Override
+    public void failNextCommit() {
+        control.failNextCommit();
+    }
+
+    @Override
+    public void deliverNextMessageTwice() {
+        control.loseNextAcknowledgement();
+    }
+
+    @Override
+    public void restart() {
+        restart.run();
+    }
+
+    @Override
+    public List<ObservedMessage> find(MessageFilter filter) {
+        return Matching.select(control.journal(Broker.DEFAULT_VPN), filter).stream()
+                .map(Matching::observed)
+                .toList();
+    }
+
+    @Override
+    public String explain(MessageFilter filter) {
+        return diagnosis.explain(filter);
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return control.backlogs(Broker.DEFAULT_VPN).isEmpty();
+    }
+
+    @Override
+    public String explainBacklogs() {
+        return diagnosis.explainBacklogs(Broker.DEFAULT_VPN);
+    }
+}

@@ -1,0 +1,51 @@
+package io.reprise.broker.it.junit.driver;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What a test can ask of its broker. Arguments and results are serializable, and methods are not overloaded. */
+public interface BrokerDriver {
+    /** Empties the broker, and restores the configuration with which it started. */
+    void beginClass();
+
+    /** Empties the broker, and restores the configuration that it had before the first test of the class. */
+    void beginTest();
+
+    Instant now();
+
+    void advance(Duration time);
+
+    void loadDefinitions(String fileName, byte[] content);
+
+    int loadMessages(String fileName, byte[] content);
+
+    void createQueue(String name, List<String> topicFilters);
+
+    void publish(String topic, String text, Map<String, Object> properties);
+
+    void send(String queue, String text, Map<String, Object> properties);
+
+    void startReplay(String queue, Instant from);
+
+    @Nullable
+    String snapshot(String topic);
+
+    void failNextCommit();
+
+    void deliverNextMessageTwice();
+
+    void restart();
+
+    List<ObservedMessage> find(MessageFilter filter);
+
+    /** Describes the histories of the matching messages and the conditions of their endpoints. */
+    String explain(MessageFilter filter);
+
+    boolean isEmpty();
+
+    /** Describes the endpoints that have messages, with the histories of those messages. */
+    String explainBacklogs();
+}

@@ -1,0 +1,21 @@
+package io.reprise.broker.it.junit.driver;
+
+import io.reprise.broker.model.delivery.DeathReason;
+import java.io.Serializable;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A message that matched a filter, and what became of it on each endpoint. */
+public record ObservedMessage(String body, List<Arrival> arrivals) implements Serializable {
+
+    /**
+     * @param reason null unless the message was dead-lettered
+     * @param exceptionClasses the last exception of a dead-lettered message, and its causes
+     */
+    public record Arrival(
+            int attempts,
+            boolean queued,
+            boolean consumed,
+            @Nullable DeathReason reason,
+            List<String> exceptionClasses) implements Serializable {}
+}

@@ -1,0 +1,65 @@
+package io.reprise.broker.it.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@SuppressWarnings("NullAway.Init") // injected
+class TestFilesTest extends KitFixture {
+    private static final String ORDER = "{\"destination\":\"/QUEUE/orders\",\"body\":\"%s\"}\n";
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8,false,LF", "UTF-8,true,CRLF", "UTF-8,false,CR", "UTF-16LE,true,CRLF"})
+    void readsFilesHoweverTheyWereSaved(Charset charset, boolean byteOrderMark, String lineEnd) throws IOException {
+        UnaryOperator<String> saved = text -> (byteOrderMark ? "\uFEFF" : "")
+                + text.replace("\n", lineEnd.replace("CR", "\r").replace("LF", "\n"));
+        String definitions = """
+                {"definitionsVersion": 1,
+                 "msgVpns": [{"msgVpnName": "default", "queues": [{"queueName": "café"}]}]}
+                """;
+
+        broker.loadDefinitions(write(saved.apply(definitions), charset));
+        int count = broker.loadMessages(write(saved.apply(ORDER.formatted("é\\r\\n") + ORDER.formatted("2")), charset));
+
+        assertThat(count).isEqualTo(2);
+        assertThat(broker.assertThatMessage().on("orders").bodies()).containsExactly("é\r\n", "2");
+        assertThatThrownBy(() -> broker.createQueue("café")).hasMessageContaining("exists");
+    }
+
+    @Test
+    void invalidLinePublishesNothing() throws IOException {
+        String file = write(ORDER.formatted("1") + "{\"body\":\"2\"}\n", StandardCharsets.UTF_8);
+
+        assertThatThrownBy(() -> broker.loadMessages(file)).hasMessageContainingAll("line 2", "destination");
+
+        broker.assertNothingLeft(Duration.ZERO);
+    }
+
+    @Test
+    void namesAMissingFileAnInvalidDefinitionAndARefusedMessage() throws IOException {
+        String invalid = write("{\"definitionsVersion\":1,\"queues\":[]}", StandardCharsets.UTF_8);
+        assertThatThrownBy(() -> broker.loadDefinitions(invalid)).hasMessageContainingAll(invalid, "queues");
+        assertThatThrownBy(() -> broker.loadMessages("tuesday.jsonl")).hasMessageContaining("no file tuesday.jsonl");
+        String refused = write(ORDER.formatted("1").replace("orders", "nowhere"), StandardCharsets.UTF_8);
+        assertThatThrownBy(() -> broker.loadMessages(refused)).hasMessageContainingAll("Message 1", "nowhere");
+    }
+
+    private String write(String text, Charset charset) throws IOException {
+        return Files.writeString(Files.createTempFile(folder, "data", ".json"), text, charset)
+                .toString();
+    }
+}
