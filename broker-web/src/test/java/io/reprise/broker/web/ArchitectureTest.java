@@ -64,7 +64,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule httpClientIsUsedOnlyByHttpPoster = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.push\\.HttpPoster(\\$.*)?")
+            .haveNameNotMatching(".*\\.push\\.(HttpPoster|ResponseExcerpt)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache..", "java.net.http..");

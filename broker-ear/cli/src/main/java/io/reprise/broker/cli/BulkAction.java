@@ -13,11 +13,15 @@ final class BulkAction {
 
     private BulkAction() {}
 
-    static JsonObject run(Session session, String queue, String action, @Nullable String selector) {
+    /** Returns the fields that select messages; all of them if {@code selector} is null. */
+    static Map<String, String> selecting(@Nullable String selector) {
+        return selector == null ? Map.of() : Map.of("selector", selector);
+    }
+
+    static JsonObject run(Session session, String queue, String action, Map<String, String> selection) {
         Semp semp = session.semp();
         long total = backlog(semp, queue);
-        var result = CompletableFuture.supplyAsync(() -> semp.action(
-                Semp.queue(queue) + "/" + action, selector == null ? Map.of() : Map.of("selector", selector)));
+        var result = CompletableFuture.supplyAsync(() -> semp.action(Semp.queue(queue) + "/" + action, selection));
         try {
             while (session.terminal().isInteractive() && !finishesSoon(result)) {
                 session.terminal().progress(total - backlog(semp, queue), total, "of " + total + " messages");

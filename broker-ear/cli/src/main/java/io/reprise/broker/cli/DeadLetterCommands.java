@@ -1,10 +1,9 @@
 package io.reprise.broker.cli;
 
 import jakarta.json.JsonObject;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,6 +32,11 @@ record DeadLetterCommands(Session session) {
             return Optional.ofNullable(queue).filter(name -> !name.equals(DEFAULT_QUEUE));
         }
 
+        @Nullable
+        String where() {
+            return origin().map(name -> Semp.equalTo("deathEndpointName", name)).orElse(null);
+        }
+
         String deadQueue(Semp semp) {
             return deadQueue != null ? deadQueue : DeadLetterCommands.deadQueue(semp, queue);
         }
@@ -49,31 +53,49 @@ record DeadLetterCommands(Session session) {
 
     @Command(description = "List dead messages with the reason and the last exception.")
     void list(@Mixin Source source, @Mixin MessageList messages) {
-        String where = source.origin()
-                .map(name -> Semp.equalTo("deathEndpointName", name))
-                .orElse(null);
         session.print(
-                messages.read(session, source.deadQueue(session.semp()), where),
+                messages.read(session, source.deadQueue(session.semp()), source.where()),
                 new Table()
                         .column("ID", "msgId")
                         .time("FAILED", "deathTime")
                         .column("SOURCE", "deathEndpointName")
                         .column("REASON", "deathReason")
                         .column("DELIVERIES", "deathCount")
-                        .column("EXCEPTION", DeadLetterCommands::exception));
+                        .column("EXCEPTION", "cause"));
     }
 
-    private static String exception(JsonObject message) {
-        return Stream.of("lastExceptionClass", "lastExceptionMessage")
-                .map(field -> Fields.text(message, field))
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining(": "));
+    @Command(description = "Group dead messages by cause, largest group first.")
+    void causes(@Mixin Source source) {
+        session.print(
+                groups(source),
+                new Table()
+                        .column("CAUSE ID", "groupId")
+                        .column("MESSAGES", "msgCount")
+                        .column("SOURCE", "deathEndpointName")
+                        .column("REASON", "deathReason")
+                        .time("LAST", "lastDeathTime")
+                        .column(
+                                "CAUSE",
+                                group -> Fields.text(group, "groupId").isEmpty()
+                                        ? "(not grouped)"
+                                        : Fields.text(group, "cause")));
+    }
+
+    private List<JsonObject> groups(Source source) {
+        Semp semp = session.semp();
+        return semp.list(Semp.queue(source.deadQueue(semp)) + "/deadLetterGroups", source.where(), Long.MAX_VALUE);
     }
 
     @Command(description = "Return dead messages to their source queues. Exits with 1 if some could not be returned.")
     void retry(
             @Mixin Source source,
-            @Option(names = "--id", paramLabel = "ID", description = "Retry only this message.") @Nullable Long id) {
+            @Option(names = "--id", paramLabel = "ID", description = "Retry only this message.") @Nullable Long id,
+            @Option(names = "--cause", paramLabel = "CAUSE_ID", description = "Retry only this group of 'dead causes'.")
+                    @Nullable
+                    String cause) {
+        if (id != null && cause != null) {
+            throw ExitCode.USAGE.failure("Give either --id or --cause.");
+        }
         String deadQueue = source.deadQueue(session.semp());
         if (id != null) {
             retryOne(source, Semp.queue(deadQueue) + "/msgs/" + id);
@@ -82,12 +104,22 @@ record DeadLetterCommands(Session session) {
         String selector = source.origin()
                 .map(name -> "JMS_Reprise_DeathQueue = '" + name.replace("'", "''") + "'")
                 .orElse(null);
-        JsonObject result = BulkAction.run(session, deadQueue, "retryMsgs", selector);
+        JsonObject result = BulkAction.run(
+                session, deadQueue, "retryMsgs", cause == null ? BulkAction.selecting(selector) : group(source, cause));
         session.print(result, "Retried " + Fields.messages(result, "retriedMsgCount") + ".");
         if (Fields.number(result, "stayedMsgCount") > 0) {
             throw ExitCode.FAILED.failure(Fields.messages(result, "stayedMsgCount") + " could not be retried: "
                     + Fields.text(result, "stayed"));
         }
+    }
+
+    private Map<String, String> group(Source source, String id) {
+        if (groups(source).stream()
+                .noneMatch(group -> Fields.text(group, "groupId").equalsIgnoreCase(id))) {
+            throw ExitCode.NOT_FOUND.failure(
+                    "No dead messages have the cause '" + id + "'. See 'reprise dead causes'.");
+        }
+        return Map.of("groupId", id);
     }
 
     private void retryOne(Source source, String message) {

@@ -32,22 +32,15 @@ record QueueCommands(Session session) {
                         .column("IN FLIGHT", "inFlightMsgCount")
                         .column("CONSUMERS", "bindCount")
                         .column("REDELIVERED", "redeliveredMsgs")
-                        .column("NOTE", QueueCommands::problem));
+                        .column("CONDITION", "condition")
+                        .column("NOTE", "conditionReason"));
     }
 
-    private static String problem(JsonObject queue) {
-        if (!queue.getBoolean("egressEnabled")) {
-            return "delivery disabled";
-        }
-        if (!queue.getBoolean("ingressEnabled")) {
-            return "publishing disabled";
-        }
-        if (Fields.number(queue, "maxRedeliveryExceededMsgs") > 0) {
-            return Fields.messages(queue, "maxRedeliveryExceededMsgs") + " failed; see 'reprise dead list'";
-        }
-        return Fields.number(queue, "spooledMsgCount") > 0 && Fields.number(queue, "bindCount") == 0
-                ? "no consumer"
-                : "";
+    private static String deliveryLimit(JsonObject queue) {
+        long limit = Fields.number(queue, "effectiveMaxRedelivery");
+        String source = Fields.text(queue, "effectiveMaxRedeliverySource");
+        return (limit == 0 ? "none" : Long.toString(limit))
+                + (source.startsWith("consumer") ? ", set by " + source : "");
     }
 
     @Command(description = "Show a queue with its subscriptions and consumers. --json has every attribute.")
@@ -63,16 +56,18 @@ record QueueCommands(Session session) {
                     .column("Delayed", "delayedMsgCount")
                     .column("Bytes", "spooledBytes")
                     .column("Quota (MB)", "maxMsgSpoolUsage")
+                    .column("Quota used (%)", "quotaUsedPercent")
                     .column("Access type", "accessType")
                     .column("Permission", "permission")
-                    .column(
-                            "Delivery limit",
-                            row -> Fields.number(row, "maxRedelivery") == 0
-                                    ? "none"
-                                    : Fields.text(row, "maxRedelivery"))
+                    .column("Delivery limit", QueueCommands::deliveryLimit)
                     .column("Dead message queue", "deadMsgQueue")
                     .column("Replay", "replayState")
-                    .column("Note", QueueCommands::problem)
+                    .column("Published", "acceptedMsgs")
+                    .column("Acknowledged", "acknowledgedMsgs")
+                    .column("Redelivered", "redeliveredMsgs")
+                    .column("Dead-lettered", "deadLetteredMsgs")
+                    .column("Condition", "condition")
+                    .column("Note", "conditionReason")
                     .describe(queue, session.terminal());
             new Table().column("SUBSCRIPTION", "subscriptionTopic").append(subscriptions, session.terminal());
             subscriptions.stream()
@@ -163,7 +158,7 @@ record QueueCommands(Session session) {
                         .column("PAYLOAD", MessageList::preview));
     }
 
-    @Command(description = "Delete a queue's messages, except those in flight.")
+    @Command(description = "Delete a queue's messages, except those in their first attempt.")
     void purge(
             @Parameters(paramLabel = "QUEUE") String name,
             @Option(names = "--selector", paramLabel = "SELECTOR", description = "Delete only the messages that match.")
@@ -175,7 +170,11 @@ record QueueCommands(Session session) {
         JsonObject queue = session.semp().monitor(Semp.queue(name));
         session.confirm("This deletes " + (selector == null ? "" : "up to ") + Fields.messages(queue, "spooledMsgCount")
                 + " from queue " + name + ".");
-        JsonObject result = BulkAction.run(session, name, "deleteMsgs", selector);
+        JsonObject result = BulkAction.run(session, name, "deleteMsgs", BulkAction.selecting(selector));
         session.print(result, "Deleted " + Fields.messages(result, "deletedMsgCount") + ".");
+        if (Fields.number(result, "pendingMsgCount") > 0) {
+            session.terminal()
+                    .note(Fields.messages(result, "pendingMsgCount") + " will follow when the running attempt ends.");
+        }
     }
 }

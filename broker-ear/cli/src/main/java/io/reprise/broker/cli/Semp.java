@@ -59,7 +59,11 @@ record Semp(BrokerHttp http, String vpn) {
     }
 
     List<JsonObject> listGlobal(String collection) {
-        return readPages("/SEMP/v2/monitor" + collection, null, Long.MAX_VALUE);
+        return listGlobal(collection, null);
+    }
+
+    List<JsonObject> listGlobal(String collection, @Nullable String where) {
+        return readPages("/SEMP/v2/monitor" + collection, where, Long.MAX_VALUE);
     }
 
     private List<JsonObject> readPages(String path, @Nullable String where, long limit) {

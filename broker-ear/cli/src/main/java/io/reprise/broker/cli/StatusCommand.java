@@ -1,6 +1,7 @@
 package io.reprise.broker.cli;
 
 import jakarta.json.JsonObject;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +10,12 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "status",
-        description = "Show health, totals and active alarms. Exits with 4 if the broker or the VPN is not ready.")
+        description =
+                "Show health, totals, queues in trouble and the active alarms of all VPNs. Exits with 4 if the broker or the VPN is not ready.")
 record StatusCommand(Session session) implements Callable<Integer> {
+
+    private static final int MAX_QUEUES = 100;
+    private static final List<String> SEVERITIES = List.of("critical", "warning", "info");
 
     @Override
     public Integer call() {
@@ -22,8 +27,9 @@ record StatusCommand(Session session) implements Callable<Integer> {
                 && !isDown(health, "committer." + session.semp().vpn());
         Map<String, Object> fields = new LinkedHashMap<>(health);
         try {
-            fields.put("alarms", session.semp().list("/alarms", "active==true", Long.MAX_VALUE));
+            fields.put("alarms", alarms());
             fields.put("vpn", session.semp().monitor(""));
+            fields.put("queues", session.semp().list("/queues", "condition!=ok", MAX_QUEUES));
         } catch (CommandFailure failure) {
             if (ready) {
                 throw failure;
@@ -33,6 +39,13 @@ record StatusCommand(Session session) implements Callable<Integer> {
         JsonObject status = Fields.object(fields);
         session.print(status, () -> describe(status));
         return ready ? 0 : ExitCode.UNAVAILABLE.value();
+    }
+
+    /** Returns the active alarms, most severe first. */
+    private List<JsonObject> alarms() {
+        return session.semp().listGlobal("/alarms", "active==true").stream()
+                .sorted(Comparator.comparingInt(alarm -> SEVERITIES.indexOf(Fields.text(alarm, "severity"))))
+                .toList();
     }
 
     private static boolean isDown(JsonObject health, String name) {
@@ -59,15 +72,23 @@ record StatusCommand(Session session) implements Callable<Integer> {
                     .column("REPLAYS", "runningReplays")
                     .append(List.of(Fields.child(status, "vpn")), terminal);
         }
+        new Table()
+                .column("QUEUE", "queueName")
+                .column("CONDITION", "condition")
+                .column("NOTE", "conditionReason")
+                .append(Fields.rows(status, "queues"), terminal);
         for (JsonObject alarm : Fields.rows(status, "alarms")) {
             terminal.line("");
             new Table()
                     .column("Alarm", "alarmName")
+                    .column("Severity", "severity")
+                    .column("VPN", "msgVpnName")
                     .column("Subject", "subject")
                     .column("Node", "nodeName")
                     .time("Since", "since")
                     .column("Detail", "detail")
                     .column("Remedy", "whatToDo")
+                    .column("Link", "subjectUri")
                     .describe(alarm, terminal);
         }
     }

@@ -1,10 +1,12 @@
 package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.commit.AdmissionCheck.Rejection;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.StoredContent;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.Alias;
+import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.KeyHash;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -14,12 +16,13 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
+import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Copies a message from the replay log or an endpoint under a new id, restarting its time to live [LOG.md L13]. */
+/** Copies a message from the replay log or an endpoint, or moves it, under a new id and with a new time to live [LOG.md L13]. */
 public final class CopyOperation extends Operation {
     /** The {@link #sourceId} that denotes the replay log. */
     public static final long FROM_REPLAY_LOG = -1;
@@ -31,6 +34,8 @@ public final class CopyOperation extends Operation {
     private final long ttlMillis;
     private final @Nullable Integer keyHash;
     private final MessageKeys keys;
+    /** The endpoint on which the original is reserved for removal; null for a copy. */
+    private final @Nullable EndpointDispatch movedFrom;
 
     /**
      * Reads the message, and so may block on the database.
@@ -38,7 +43,18 @@ public final class CopyOperation extends Operation {
      * @param sourceId the id of the endpoint that holds the message, or {@link #FROM_REPLAY_LOG}
      */
     public CopyOperation(VpnCore core, MessageSlot original, long sourceId, long endpointId) {
+        this(core, original, sourceId, endpointId, null);
+    }
+
+    /** Also removes the original, which must be reserved. The reservation is cancelled if the operation is rejected. */
+    public static CopyOperation move(VpnCore core, MessageSlot original, EndpointDispatch source, long endpointId) {
+        return new CopyOperation(core, original, source.config().id(), endpointId, source);
+    }
+
+    private CopyOperation(
+            VpnCore core, MessageSlot original, long sourceId, long endpointId, @Nullable EndpointDispatch movedFrom) {
         super(core.timeoutMillis());
+        this.movedFrom = movedFrom;
         this.core = core;
         this.original = original;
         this.sourceId = sourceId;
@@ -60,6 +76,13 @@ public final class CopyOperation extends Operation {
     }
 
     @Override
+    protected void onSettled(CommitOutcome outcome) {
+        if (movedFrom != null && outcome instanceof Rejected) {
+            movedFrom.reservations().restore(List.of(original.msgId()));
+        }
+    }
+
+    @Override
     protected boolean decide(Draft draft) {
         VpnState state = draft.state();
         EndpointDirectory directory = core.directory();
@@ -70,7 +93,7 @@ public final class CopyOperation extends Operation {
             settle(new Rejected(ErrorCode.NOT_FOUND, "the endpoint has been deleted"));
             return true;
         }
-        Rejected sourceMissing = checkSource(state);
+        Rejected sourceMissing = checkSource(draft);
         if (sourceMissing != null) {
             settle(sourceMissing);
             return true;
@@ -88,12 +111,16 @@ public final class CopyOperation extends Operation {
         }
         overflow.admitted(endpoint, endpointState, addedBytes + original.sizeBytes(), draft);
         MessageSlot placed = MessagePlacer.place(template(endpoint, draft), state, directory, draft);
+        if (movedFrom != null) {
+            draft.remove(movedFrom.ref(original.msgId(), original.sizeBytes()), Removal.PURGED);
+        }
         draft.include(this, new Stored(placed.msgId(), 1));
         return true;
     }
 
     /** Returns a rejection if the message has left its source since it was looked up; otherwise null. */
-    private @Nullable Rejected checkSource(VpnState state) {
+    private @Nullable Rejected checkSource(Draft draft) {
+        VpnState state = draft.state();
         long msgId = original.msgId();
         if (sourceId == FROM_REPLAY_LOG) {
             return msgId > state.log().trimmedThroughMsgId()
@@ -103,7 +130,11 @@ public final class CopyOperation extends Operation {
                             "message " + msgId + " is no longer in the replay log");
         }
         EndpointState source = state.endpoint(sourceId);
-        return source != null && source.contains(msgId)
+        boolean isPresent = movedFrom == null
+                ? source != null && source.contains(msgId)
+                : movedFrom.reservations().isReserved(msgId)
+                        && draft.isRemovable(movedFrom.ref(msgId, original.sizeBytes()));
+        return isPresent
                 ? null
                 : new Rejected(ErrorCode.NOT_FOUND, "message " + msgId + " is no longer on its endpoint");
     }

@@ -63,6 +63,11 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     void removed(long msgId, Removal reason) {
         monitor.change(() -> {
             monitor.counters().removed(reason);
+            monitor.removalRequests().removed(msgId);
+            monitor.streak().removed(msgId, reason);
+            if (reason == Removal.REDELIVERY_LIMIT || reason == Removal.REJECTED) {
+                monitor.streak().failed(msgId, monitor.context().clock().millis());
+            }
             monitor.messages()
                     .forget(msgId, reason == Removal.ACKNOWLEDGED ? DeliveryState.ACKNOWLEDGED : DeliveryState.REMOVED);
         });
@@ -86,6 +91,9 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     }
 
     private void failed(long msgId, int attempts, long delayedUntilMillis) {
+        if (attempts > monitor.messages().attempts(msgId)) {
+            monitor.streak().failed(msgId, monitor.context().clock().millis());
+        }
         monitor.messages()
                 .failed(
                         msgId,

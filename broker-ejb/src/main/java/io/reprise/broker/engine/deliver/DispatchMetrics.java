@@ -20,4 +20,9 @@ public record DispatchMetrics(
         int delayed,
         int flows,
         int activeFlows,
-        DispatchCounters counters) {}
+        DispatchCounters counters) {
+    /** Returns how many of the endpoint's messages wait only for a consumer. */
+    public long waiting(long messages) {
+        return Math.max(0, messages - inFlight - inDoubt - held - delayed);
+    }
+}

@@ -25,6 +25,8 @@ final class DispatchMonitor {
     private final WaitingSessions waiting = new WaitingSessions();
     private final VoidedDeliveries voided = new VoidedDeliveries();
     private final DispatchCounters counters = new DispatchCounters();
+    private final RemovalRequests removalRequests = new RemovalRequests();
+    private final FailureStreak streak = new FailureStreak();
     private volatile MessageStateTable messages;
     private volatile EndpointConfig config;
     private volatile BacklogGenerations backlogs = BacklogGenerations.FIRST;
@@ -94,6 +96,14 @@ final class DispatchMonitor {
         return counters;
     }
 
+    RemovalRequests removalRequests() {
+        return removalRequests;
+    }
+
+    FailureStreak streak() {
+        return streak;
+    }
+
     void reconfigure(EndpointConfig changed) {
         config = changed;
     }
@@ -106,6 +116,8 @@ final class DispatchMonitor {
     /** Clears the state of all messages, and restarts the selector scans. */
     void resetMessages() {
         partitions.endAllClaims();
+        removalRequests.cancelAll("a replay replaced the backlog");
+        streak.reset();
         messages = new MessageStateTable(partitions, config.label());
         messages.free().reassignPartitions();
         flows.all().stream()
@@ -175,12 +187,15 @@ final class DispatchMonitor {
     /** Runs a change under the monitor, and then signals the affected sessions outside it. */
     void change(Runnable change) {
         List<EngineSession> toWake;
+        List<RemovalRequest> reserved;
         synchronized (this) {
             change.run();
+            reserved = removalRequests.reserveReturned(messages);
             notifyIfSettled();
             toWake = sessionsToWake();
         }
         toWake.forEach(EngineSession::signal);
+        reserved.forEach(RemovalRequest::onReserved);
     }
 
     /** Like {@link #change}, and returns whether the change took effect. */
@@ -193,12 +208,15 @@ final class DispatchMonitor {
     /** Like {@link #change}, but signals all waiting sessions, as changes to several messages or sessions need. */
     void changeAndWakeAll(Runnable change) {
         List<EngineSession> sessions;
+        List<RemovalRequest> reserved;
         synchronized (this) {
             change.run();
+            reserved = removalRequests.reserveReturned(messages);
             notifyIfSettled();
             sessions = waiting.signalAll();
         }
         sessions.forEach(EngineSession::signal);
+        reserved.forEach(RemovalRequest::onReserved);
     }
 
     /** Waits uninterruptibly until nothing is in flight. Returns false if the deadline passes first. */

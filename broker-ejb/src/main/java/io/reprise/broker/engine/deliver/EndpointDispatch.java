@@ -35,6 +35,8 @@ public final class EndpointDispatch {
     private final RemovalReservations reservations;
     private final RemoteReturns remoteReturns;
     private final RecentFailures failures = new RecentFailures();
+    private final BacklogTrend trend = new BacklogTrend();
+    private volatile boolean receivesDeadLetters;
     private volatile EndpointSummary storedSummary = EndpointSummary.NONE;
     private volatile boolean canDiscard = true;
 
@@ -164,6 +166,7 @@ public final class EndpointDispatch {
         List<EngineFlow> ending;
         synchronized (monitor) {
             ending = monitor.flows().end(code, reason);
+            monitor.removalRequests().cancelAll(reason);
         }
         ending.forEach(flow -> flow.end(code, reason));
     }
@@ -284,6 +287,43 @@ public final class EndpointDispatch {
         synchronized (monitor) {
             return monitor.flows().all().stream().map(EngineFlow::policy).toList();
         }
+    }
+
+    /** Returns the overrides of the flows that receive messages, in bind order. */
+    public List<ConsumerOverride> activeOverrides() {
+        synchronized (monitor) {
+            return monitor.flows().all().stream()
+                    .filter(monitor::isActive)
+                    .map(flow -> new ConsumerOverride(flow.clientName(), flow.redeliveryOverride()))
+                    .toList();
+        }
+    }
+
+    public ConsumerTrouble trouble() {
+        synchronized (monitor) {
+            return ConsumerTrouble.of(monitor);
+        }
+    }
+
+    /** Updates what the endpoint's condition needs from a periodic check. */
+    public void observe(long nowMillis, boolean isDeadMessageQueue) {
+        receivesDeadLetters = isDeadMessageQueue;
+        if (trend.isDue(nowMillis)) {
+            DispatchMetrics metrics = metrics();
+            trend.add(
+                    nowMillis,
+                    metrics.waiting(storedSummary.messages()),
+                    metrics.counters().acknowledged());
+        }
+    }
+
+    public BacklogTrend trend() {
+        return trend;
+    }
+
+    /** Whether another endpoint named this one as its dead message queue or expiry queue at the last {@link #observe}. */
+    public boolean receivesDeadLetters() {
+        return receivesDeadLetters;
     }
 
     public int held() {

@@ -362,6 +362,11 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery {
         return session.wasClaimedAgain(this);
     }
 
+    /** Whether an administrator's action waits for this attempt to end. */
+    public boolean hasPendingAction() {
+        return session.dispatch().reservations().pendingAction(msgId()).isPresent();
+    }
+
     /** Whether the start or end of a replay removed its message from the endpoint. */
     public boolean isVoided() {
         return voided;

@@ -13,6 +13,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.WebhookFlow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A consumer's binding to an endpoint. Thread-safe: the {@link DispatchMonitor} guards its counters, and its closed
  * state is volatile.
  */
-public abstract class EngineFlow implements ConsumerFlow, Revocable {
+public abstract class EngineFlow implements ConsumerFlow, WebhookFlow, Revocable {
     private final EndpointDispatch dispatch;
     private final BindRequest request;
     private final ClientCounters client;
@@ -36,6 +37,7 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
     private volatile @Nullable CachedPolicy policy;
     private volatile boolean closed;
     private volatile Optional<FlowEnd> end = Optional.empty();
+    private volatile Optional<String> webhookOutage = Optional.empty();
     private final AtomicBoolean unbindCounted = new AtomicBoolean();
     // The following fields are guarded by the dispatch monitor.
     private int inFlight;
@@ -159,6 +161,20 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
 
     HistoryNote.Client consumer() {
         return new HistoryNote.Client(request.clientName(), client.username());
+    }
+
+    @Override
+    public void reportOutage(String reason) {
+        webhookOutage = Optional.of(reason);
+    }
+
+    /** Returns the last reported outage; absent if the consumer is not a webhook. */
+    Optional<String> webhookOutage() {
+        return webhookOutage;
+    }
+
+    String clientName() {
+        return request.clientName();
     }
 
     RedeliveryOverride redeliveryOverride() {

@@ -12,15 +12,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecentFailures {
     private static final int MAX_MESSAGES = 1_000;
+    /** About a million characters. */
+    private static final int MAX_STORED_BYTES = 3 << 20;
 
     private final Map<Long, DeliveryFailure> byMsgId = new LinkedHashMap<>();
+    private int storedBytes;
 
     synchronized void record(long msgId, DeliveryFailure failure) {
-        byMsgId.remove(msgId);
+        forget(msgId);
         byMsgId.put(msgId, failure);
-        if (byMsgId.size() > MAX_MESSAGES) {
-            byMsgId.remove(byMsgId.keySet().iterator().next());
+        storedBytes += failure.maxStoredBytes();
+        while (byMsgId.size() > MAX_MESSAGES || storedBytes > MAX_STORED_BYTES) {
+            forget(byMsgId.keySet().iterator().next());
         }
+    }
+
+    private void forget(long msgId) {
+        DeliveryFailure forgotten = byMsgId.remove(msgId);
+        storedBytes -= forgotten == null ? 0 : forgotten.maxStoredBytes();
     }
 
     /**

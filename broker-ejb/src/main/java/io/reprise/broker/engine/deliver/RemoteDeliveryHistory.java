@@ -41,9 +41,12 @@ final class RemoteDeliveryHistory {
         return known < 0 ? OptionalInt.empty() : OptionalInt.of(known);
     }
 
+    Optional<Long> oldestOverAlarmThreshold() {
+        return overAlarmThreshold.stream().findFirst();
+    }
+
     Optional<String> describeStrikeAlarm() {
-        return overAlarmThreshold.stream()
-                .findFirst()
+        return oldestOverAlarmThreshold()
                 .map(msgId -> "Message " + msgId + " was the oldest open delivery of " + strikes.getOrDefault(msgId, 0)
                         + " lost connections");
     }

@@ -3,7 +3,10 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.management.MessageAction;
+import io.reprise.broker.model.management.MessageState;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reserves messages for expiry, overflow, dead-lettering or an administrator's action, so that no consumer receives
@@ -54,6 +57,38 @@ public final class RemovalReservations {
     public boolean reserveEvenIfCorrupt(long msgId) {
         synchronized (monitor) {
             return monitor.messages().reserveEvenIfCorrupt(msgId);
+        }
+    }
+
+    /** The result of {@link #request}. */
+    public enum Request {
+        /** The caller has the reservation, and the request gets no callback. */
+        RESERVED,
+        /** The request gets a callback. */
+        WAITING,
+        /** The message is not in the endpoint's current backlog. */
+        ABSENT,
+        /** Too many requests are waiting. */
+        REFUSED
+    }
+
+    /** Reserves a message for an administrator, now or as soon as its running attempt ends. */
+    public Request request(long msgId, RemovalRequest request) {
+        synchronized (monitor) {
+            if (monitor.messages().reserveEvenIfCorrupt(msgId)) {
+                return Request.RESERVED;
+            }
+            if (monitor.messages().status(msgId).state() == MessageState.FREE) {
+                return Request.ABSENT;
+            }
+            return monitor.removalRequests().add(msgId, request) ? Request.WAITING : Request.REFUSED;
+        }
+    }
+
+    /** Returns the action that waits for the message's running attempt to end. */
+    public Optional<MessageAction> pendingAction(long msgId) {
+        synchronized (monitor) {
+            return Optional.ofNullable(monitor.removalRequests().of(msgId)).map(RemovalRequest::action);
         }
     }
 

@@ -13,6 +13,9 @@ public interface VpnEpoch {
 
     AccessRevoker accessRevoker();
 
+    /** Returns why the database cannot be used; empty if it can. */
+    String databaseFault();
+
     /** Returns the VPN's half of every replication group message id. */
     long originBits();
 

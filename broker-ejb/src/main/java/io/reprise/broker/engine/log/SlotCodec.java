@@ -36,6 +36,9 @@ final class SlotCodec {
     /** Added to the kind if the ids of earlier endpoints follow. */
     private static final int HAS_EARLIER_SOURCES = 1 << 2;
 
+    /** Added to the kind if the failure has a stack trace, causes or a webhook's answer. */
+    private static final int HAS_FAILURE_DETAILS = 1 << 3;
+
     /** Added to the priority if keys follow, because the byte of flags is full. */
     private static final int HAS_KEYS = 1 << 7;
 
@@ -152,7 +155,12 @@ final class SlotCodec {
         int deadKind = failure == null ? DEAD : DEAD_WITH_FAILURE;
         int kind = firstDeath == null ? COPY : alias.dead() ? deadKind : RETRIED;
         List<Long> earlierSourceIds = alias.earlierSourceIds();
-        out.writeVarLong(alias.rootMsgId()).writeByte(kind | (earlierSourceIds.isEmpty() ? 0 : HAS_EARLIER_SOURCES));
+        out.writeVarLong(alias.rootMsgId())
+                .writeByte(kind
+                        | (earlierSourceIds.isEmpty() ? 0 : HAS_EARLIER_SOURCES)
+                        | (kind == DEAD_WITH_FAILURE && failure != null && FailureCodec.hasDetails(failure)
+                                ? HAS_FAILURE_DETAILS
+                                : 0));
         if (!earlierSourceIds.isEmpty()) {
             out.writeVarInt(earlierSourceIds.size());
             earlierSourceIds.forEach(out::writeVarLong);
@@ -164,16 +172,16 @@ final class SlotCodec {
         out.writeByte(firstDeath.reason().ordinal()).writeString(firstDeath.endpointName());
         out.writeVarLong(firstDeath.timeMillis()).writeVarInt(firstDeath.deliveries());
         if (failure != null) {
-            out.writeString(failure.exceptionClass()).writeString(failure.message());
+            FailureCodec.write(out, failure);
         }
     }
 
     private static Alias readAlias(WireReader in) {
         long rootMsgId = in.readVarLong();
         int flags = in.readByte();
-        int kind = flags & ~HAS_EARLIER_SOURCES;
+        int kind = flags & ~(HAS_EARLIER_SOURCES | HAS_FAILURE_DETAILS);
         List<Long> earlierSourceIds = new ArrayList<>(0);
-        for (int left = kind == flags ? 0 : in.readCount(); left > 0; left--) {
+        for (int left = (flags & HAS_EARLIER_SOURCES) == 0 ? 0 : in.readCount(); left > 0; left--) {
             earlierSourceIds.add(in.readVarLong());
         }
         long sourceId = in.readVarLong();
@@ -184,7 +192,7 @@ final class SlotCodec {
         DeathReason reason = EntryCodec.readEnum(in, DeathReason.values(), "death reason");
         DeadLetterEvent firstDeath = new DeadLetterEvent(reason, in.readString(), in.readVarLong(), in.readVarInt());
         DeliveryFailure failure =
-                kind == DEAD_WITH_FAILURE ? new DeliveryFailure(in.readString(), in.readString()) : null;
+                kind == DEAD_WITH_FAILURE ? FailureCodec.read(in, (flags & HAS_FAILURE_DETAILS) != 0) : null;
         return new Alias(
                 rootMsgId,
                 kind == DEAD || failure != null,

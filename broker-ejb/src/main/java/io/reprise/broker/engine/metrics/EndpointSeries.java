@@ -3,11 +3,15 @@ package io.reprise.broker.engine.metrics;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.reprise.broker.engine.deliver.DispatchCounters;
+import io.reprise.broker.engine.deliver.DispatchMetrics;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.redelivery.ConditionCheck;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.Statistic;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +31,11 @@ public record EndpointSeries(List<Sample> samples, int omitted) {
             long bytes,
             double ageSeconds,
             int consumers,
-            long deadLettered) {}
+            long deadLettered,
+            DispatchCounters counters,
+            long usedBytes,
+            long quotaBytes,
+            EndpointCondition condition) {}
 
     private record Candidate(EndpointConfig config, EndpointDispatch dispatch, EndpointSummary stats) {}
 
@@ -55,14 +63,19 @@ public record EndpointSeries(List<Sample> samples, int omitted) {
                         .mapToDouble(millis -> millis == 0 ? 0 : Math.max(0, nowMillis - millis) / 1e3)
                         .findAny()
                         .orElse(Double.NaN);
+        DispatchMetrics metrics = endpoint.dispatch.metrics();
         return new Sample(
                 endpoint.config.kind(),
                 endpoint.config.name(),
                 endpoint.stats.messages(),
                 endpoint.stats.sizeBytes(),
                 ageSeconds,
-                endpoint.dispatch.metrics().flows(),
-                endpoint.dispatch.traffic().get(Statistic.DEAD_LETTERED_MSGS));
+                metrics.flows(),
+                endpoint.dispatch.traffic().get(Statistic.DEAD_LETTERED_MSGS),
+                metrics.counters(),
+                endpoint.stats.usedBytes(),
+                endpoint.config.settings().maxSpoolBytes(),
+                ConditionCheck.of(epoch, endpoint.dispatch).condition());
     }
 
     static void register(PrometheusRegistry registry, EngineMetrics.Source<EndpointSeries> source) {
@@ -77,12 +90,52 @@ public record EndpointSeries(List<Sample> samples, int omitted) {
                 .register(registry);
         gauge(source, "consumers", "Consumers bound to the endpoint.", Sample::consumers)
                 .register(registry);
-        CounterWithCallback.builder()
-                .name("reprise_endpoint_dead_lettered_total")
-                .help("Messages moved from the endpoint to its dead message queue.")
-                .labelNames("vpn", "kind", "endpoint")
-                .callback(callback -> report(source, Sample::deadLettered, callback::call))
+        gauge(source, "quota_bytes", "The endpoint's quota; 0 for a last-value queue.", Sample::quotaBytes)
                 .register(registry);
+        gauge(
+                        source,
+                        "quota_used_ratio",
+                        "The share of the quota that is used or reserved, where 1 is full; 0 for a last-value queue.",
+                        sample -> sample.quotaBytes == 0 ? 0 : sample.usedBytes / (double) sample.quotaBytes)
+                .register(registry);
+        counter(source, "published", "Messages that the endpoint accepted.", sample -> sample.counters.accepted())
+                .register(registry);
+        counter(
+                        source,
+                        "acknowledged",
+                        "Messages acknowledged on the endpoint.",
+                        sample -> sample.counters.acknowledged())
+                .register(registry);
+        counter(source, "redelivered", "Redeliveries from the endpoint.", sample -> sample.counters.redelivered())
+                .register(registry);
+        counter(
+                        source,
+                        "dead_lettered",
+                        "Messages moved from the endpoint to its dead message queue.",
+                        Sample::deadLettered)
+                .register(registry);
+        GaugeWithCallback.builder()
+                .name("reprise_endpoint_condition")
+                .help(
+                        "1 for the endpoint's current condition; see docs/monitoring.md. Its other conditions have no series.")
+                .labelNames("vpn", "kind", "endpoint", "condition", "severity")
+                .callback(callback -> source.forEach((vpn, series) -> series.samples.forEach(sample -> callback.call(
+                        1,
+                        vpn,
+                        sample.kind.name().toLowerCase(Locale.ROOT),
+                        sample.name,
+                        sample.condition.slug(),
+                        sample.condition.severity().slug()))))
+                .register(registry);
+    }
+
+    private static CounterWithCallback.Builder counter(
+            EngineMetrics.Source<EndpointSeries> source, String name, String help, ToDoubleFunction<Sample> value) {
+        return CounterWithCallback.builder()
+                .name("reprise_endpoint_" + name + "_total")
+                .help(help)
+                .labelNames("vpn", "kind", "endpoint")
+                .callback(callback -> report(source, value, callback::call));
     }
 
     private static GaugeWithCallback.Builder gauge(

@@ -12,6 +12,7 @@ import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.NodeView;
 import io.reprise.broker.model.management.PushStatistics;
+import io.reprise.broker.model.management.Severity;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.management.Alarms;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -125,6 +127,20 @@ public final class EngineMetrics {
                         for (AlarmCode code : AlarmCode.values()) {
                             callback.call(alarms.activeCount(code, vpn), vpn, code.slug());
                         }
+                    }
+                })
+                .register(registry);
+        GaugeWithCallback.builder()
+                .name("reprise_alarms_by_severity")
+                .help("Active alarms by severity: info, warning or critical.")
+                .labelNames("vpn", "severity")
+                .callback(callback -> {
+                    for (String vpn : vpns.get()) {
+                        Map<Severity, Long> counts = new EnumMap<>(Severity.class);
+                        for (AlarmCode code : AlarmCode.values()) {
+                            counts.merge(code.severity(), alarms.activeCount(code, vpn), Long::sum);
+                        }
+                        counts.forEach((severity, count) -> callback.call(count, vpn, severity.slug()));
                     }
                 })
                 .register(registry);

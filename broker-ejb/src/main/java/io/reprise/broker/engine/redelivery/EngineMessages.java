@@ -13,6 +13,10 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.ActionCounts;
+import io.reprise.broker.model.management.ActionOutcome;
+import io.reprise.broker.model.management.DeadLetterGroup;
+import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.RetryResult;
@@ -21,7 +25,9 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.spi.MessagesSpi;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -67,6 +73,41 @@ record EngineMessages(CallScope scope, EndpointKind kind, String name) implement
     @Override
     public void retryOne(long msgId) {
         asAdministrator(actions -> actions.retryOne(msgId));
+    }
+
+    @Override
+    public List<DeadLetterGroup> deadLetterGroups() {
+        return withListing(DeadLetterGroups::of);
+    }
+
+    @Override
+    public RetryResult retryGroup(String groupId) {
+        if (!groupId.matches("\\p{XDigit}{12}")) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER, "groupId", "'" + groupId + "'", "the id of a group of dead letters");
+        }
+        return asAdministrator(actions -> actions.retryGroup(groupId.toLowerCase(Locale.ROOT)));
+    }
+
+    @Override
+    public ActionOutcome act(long msgId, MessageAction action, Duration wait) {
+        return withSingleActions(action, actions -> actions.act(msgId, action, wait));
+    }
+
+    @Override
+    public ActionCounts actOnAll(String selector, MessageAction action, Duration wait) {
+        Selector compiled = compile(selector);
+        return withSingleActions(action, actions -> actions.actOnAll(compiled, action, wait));
+    }
+
+    private <T> T withSingleActions(MessageAction action, Function<SingleMessageActions, T> work) {
+        if (!(action instanceof MessageAction.Delete)) {
+            requireAdministrator();
+        }
+        VpnEpoch epoch = scope.epoch();
+        EndpointDispatch dispatch = epoch.core().dispatchOf(scope.require(kind, name, Permission.CONSUME));
+        return translatingReadFailures(
+                () -> work.apply(new SingleMessageActions(epoch.core(), dispatch, epoch.background())));
     }
 
     @Override
@@ -159,8 +200,12 @@ record EngineMessages(CallScope scope, EndpointKind kind, String name) implement
     }
 
     private <T> T asAdministrator(Function<MessageActions, T> work) {
-        scope.access().requireAdministrator("moving or releasing messages of " + EndpointConfig.label(kind, name));
+        requireAdministrator();
         return withActions(work);
+    }
+
+    private void requireAdministrator() {
+        scope.access().requireAdministrator("moving or releasing messages of " + EndpointConfig.label(kind, name));
     }
 
     private <T> T translatingReadFailures(Supplier<T> work) {

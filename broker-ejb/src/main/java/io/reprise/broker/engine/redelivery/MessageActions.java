@@ -13,9 +13,12 @@ import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.state.BacklogAudit;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.RetryObstacle;
 import io.reprise.broker.model.management.RetryResult;
@@ -30,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +67,21 @@ final class MessageActions {
         RetryCounts counts = new RetryCounts();
         forEachBatch(selector, batch -> retry(batch, counts));
         return counts.result();
+    }
+
+    RetryResult retryGroup(String groupId) {
+        RetryCounts counts = new RetryCounts();
+        forEachBatch(null, msgId -> isInGroup(msgId, groupId), batch -> retry(batch, counts));
+        return counts.result();
+    }
+
+    private boolean isInGroup(long msgId, String groupId) {
+        MessageSlot slot = core.reader().slot(msgId);
+        DeadLetter death = slot == null ? null : slot.deadLetter();
+        return slot != null
+                && death != null
+                && groupId.equals(DeadLetterGroup.idOf(
+                        death, Optional.ofNullable(dispatch.failures().of(slot, dispatch.attempts(msgId)))));
     }
 
     boolean retryOne(long msgId) {
@@ -157,7 +176,7 @@ final class MessageActions {
         return true;
     }
 
-    private void delete(List<Long> reserved) {
+    void delete(List<Long> reserved) {
         core.offer(new RemoveOperation(dispatch, refs(reserved), Removal.PURGED, core.timeoutMillis()))
                 .await()
                 .orThrow();
@@ -207,13 +226,17 @@ final class MessageActions {
 
     // ---- dead letters ----
 
+    EndpointName requireDeadMessageQueue() {
+        return endpoint.settings()
+                .deadMsgQueue()
+                .orElseThrow(() -> new BrokerException(
+                        ErrorCode.NOT_ALLOWED,
+                        endpoint.label()
+                                + " has no dead message queue to move messages to; allowed: one with deadMsgQueue"));
+    }
+
     long deadLetter(@Nullable Selector selector) {
-        if (endpoint.settings().deadMsgQueue().isEmpty()) {
-            throw new BrokerException(
-                    ErrorCode.NOT_ALLOWED,
-                    endpoint.label()
-                            + " has no dead message queue to move messages to; allowed: one with deadMsgQueue");
-        }
+        requireDeadMessageQueue();
         long[] moved = {0};
         forEachBatch(selector, batch -> {
             List<MessageSlot> reserved = batch.stream()
@@ -270,7 +293,24 @@ final class MessageActions {
 
     // ---- reading ----
 
+    /** Returns up to {@code max} matching messages with ids up to {@code lastMsgId} that have failed before. */
+    List<Long> failedBefore(@Nullable Selector selector, long lastMsgId, int max) {
+        List<Long> found = new ArrayList<>();
+        forEachBatch(
+                selector,
+                msgId -> found.size() < max && msgId <= lastMsgId && dispatch.attempts(msgId) > 0,
+                batch -> batch.stream()
+                        .limit(max - found.size())
+                        .forEach(candidate -> found.add(candidate.slot().msgId())));
+        return found;
+    }
+
     private void forEachBatch(@Nullable Selector selector, Consumer<List<Candidate>> work) {
+        forEachBatch(selector, msgId -> true, work);
+    }
+
+    /** @param wanted tests a message before its body is read */
+    private void forEachBatch(@Nullable Selector selector, Predicate<Long> wanted, Consumer<List<Candidate>> work) {
         long lastMsgId = core.callOnCommitter(VpnState::lastMsgId);
         long from = 0;
         while (true) {
@@ -283,6 +323,7 @@ final class MessageActions {
                 return;
             }
             work.accept(ids.stream()
+                    .filter(wanted)
                     .map(msgId -> read(msgId, selector))
                     .flatMap(Optional::stream)
                     .toList());
@@ -326,6 +367,15 @@ final class MessageActions {
         }
     }
 
+    /** Returns the metadata of a message that is on the endpoint and can be read. */
+    MessageSlot requireReadable(long msgId) {
+        Candidate candidate = readExisting(msgId);
+        if (candidate.isDamaged()) {
+            throw notAllowed(msgId, "is damaged and can only be deleted");
+        }
+        return candidate.slot();
+    }
+
     private Candidate readExisting(long msgId) {
         requirePresent(msgId);
         return read(msgId, null).orElseThrow(() -> {
@@ -334,7 +384,7 @@ final class MessageActions {
         });
     }
 
-    private void requirePresent(long msgId) {
+    void requirePresent(long msgId) {
         boolean present = core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
                 .map((EndpointState endpointState) -> endpointState.contains(msgId))
                 .orElse(false));
@@ -347,7 +397,7 @@ final class MessageActions {
         return new BrokerException(ErrorCode.NOT_FOUND, "message " + msgId + " is not on " + endpoint.label());
     }
 
-    private BrokerException notAllowed(long msgId, String reason) {
+    BrokerException notAllowed(long msgId, String reason) {
         return new BrokerException(
                 ErrorCode.NOT_ALLOWED, "message " + msgId + " on " + endpoint.label() + " " + reason);
     }

@@ -110,7 +110,8 @@ record MessageListing(VpnCore core, long originBits, EndpointConfig endpoint, En
                 status.delayedUntilMillis(),
                 status.state() == MessageState.HELD ? heldReason(slot, status) : "",
                 Optional.ofNullable(slot.deadLetter()),
-                Optional.ofNullable(dispatch.failures().of(slot, status.attempts())));
+                Optional.ofNullable(dispatch.failures().of(slot, status.attempts())),
+                dispatch.reservations().pendingAction(slot.msgId()));
     }
 
     private String heldReason(MessageSlot slot, MessageStatus status) {

@@ -91,10 +91,12 @@ final class ReturnOperation extends Operation {
         }
     }
 
+    /** An administrator's pending action takes precedence, so that a message that is to be moved is not deleted instead. */
     private boolean tryDeadLetter(Draft draft) {
         int deliveries = delivery.deliveryCount();
         DeathReason reason = delivery.deathReason();
         return (delivery.isRejected() || delivery.policy().isExhausted(deliveries))
+                && !delivery.hasPendingAction()
                 && deadLetters.deadLetter(
                         delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);
     }

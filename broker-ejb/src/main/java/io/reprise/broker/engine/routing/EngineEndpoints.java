@@ -9,6 +9,8 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.SettingSources;
 import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.redelivery.ConditionCheck;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -17,6 +19,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.spi.EndpointsSpi;
@@ -157,6 +160,13 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
         EndpointConfig endpoint = scope.requirePermissionOnly(kind, name, Permission.READ_ONLY);
         EndpointDispatch dispatch = core.dispatchOf(endpoint);
         return core.dispatch().betweenEntries(() -> statistics(dispatch));
+    }
+
+    @Override
+    public EndpointHealth endpointHealth(EndpointKind kind, String name) {
+        VpnEpoch epoch = scope.epoch();
+        EndpointConfig endpoint = scope.requirePermissionOnly(kind, name, Permission.READ_ONLY);
+        return ConditionCheck.of(epoch, epoch.core().dispatchOf(endpoint));
     }
 
     private static EndpointStatistics statistics(EndpointDispatch dispatch) {

@@ -17,6 +17,7 @@ import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.metrics.EngineTraffic;
 import io.reprise.broker.engine.metrics.ReplayLogMetrics;
+import io.reprise.broker.engine.redelivery.EffectiveSettings;
 import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.routing.EngineTransactions;
 import io.reprise.broker.engine.routing.RouteTester;
@@ -44,6 +45,7 @@ import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
+import io.reprise.broker.model.spi.management.EffectiveSetting;
 import io.reprise.broker.model.spi.management.TrafficSample;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -129,6 +131,12 @@ final class EngineAdministration implements AdministrationSpi {
     public Map<String, String> settingSources(EndpointKind kind, String name) {
         EndpointConfig endpoint = core().endpoint(kind, name);
         return endpoint.sources().describe(endpoint.settings());
+    }
+
+    @Override
+    public Map<String, EffectiveSetting> overriddenSettings(EndpointKind kind, String name) {
+        VpnCore core = core();
+        return EffectiveSettings.overridden(core.dispatchOf(core.endpoint(kind, name)));
     }
 
     @Override

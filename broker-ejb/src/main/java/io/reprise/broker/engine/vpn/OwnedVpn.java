@@ -375,7 +375,8 @@ final class OwnedVpn implements VpnEpoch {
     }
 
     /** Returns why the database cannot be used, according to the latest ownership check; empty if it can. */
-    String databaseFault() {
+    @Override
+    public String databaseFault() {
         String fault = ownershipWatch.lastFailure();
         return fault.isEmpty() ? store.status().fault() : fault;
     }

@@ -39,6 +39,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
             if (dispatch == null) {
                 continue;
             }
+            dispatch.observe(nowMillis, deadMessageQueues.contains(endpoint.id()));
             int count = dispatch.held();
             if (count > 0) {
                 held.put(endpoint.label(), count + " messages are held");

@@ -56,6 +56,19 @@ class StoredMovesFormat1Test {
     }
 
     @Test
+    void writesTheDetailsOfAFailureAfterItsMessage() {
+        DeliveryFailure failure =
+                new DeliveryFailure("E", "m", "f", List.of(new DeliveryFailure.Cause("C", "n", "g")), 500, "r");
+        Alias alias = new Alias(7, true, 2, "q", new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5), failure);
+
+        byte[] head = EntryCodec.encode(new EntryHead(8, 1, 0, 0, List.of(moved(8, true, alias)), List.of()));
+
+        assertThat(HexFormat.of().formatHex(head))
+                .contains("070b020171" + "0001710105" + "0145016d" + "0166" + "01" + "0143016e0167" + "f403" + "0172");
+        assertThat(EntryCodec.decode(head).messages().get(0).alias()).isEqualTo(alias);
+    }
+
+    @Test
     void writesADeadLettersEarlierSourceQueuesAfterTheAliasKind() {
         Alias alias = new Alias(
                 7, true, 2, "d", new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5), null, List.of(300L, 9L));

@@ -3,12 +3,14 @@ package io.reprise.broker.engine.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitListener;
+import io.reprise.broker.engine.deliver.DispatchCounters;
 import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveStatistics;
+import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.spi.ThreadFailures;
@@ -43,7 +45,20 @@ class MetricsDocumentTest {
         metrics.registerRejections(sink -> sink.accept("default", Map.of(ErrorCode.BACK_PRESSURE, 2L)));
         metrics.registerEndpoints(sink -> sink.accept(
                 "default",
-                new EndpointSeries(List.of(new EndpointSeries.Sample(EndpointKind.QUEUE, "q", 0, 0, 0, 0, 0)), 0)));
+                new EndpointSeries(
+                        List.of(new EndpointSeries.Sample(
+                                EndpointKind.QUEUE,
+                                "q",
+                                0,
+                                0,
+                                0,
+                                0,
+                                0,
+                                new DispatchCounters(),
+                                0,
+                                0,
+                                EndpointCondition.OK)),
+                        0)));
         metrics.registerStorage(sink -> sink.accept("default", new StorageUsage(0, 0, 0)));
         metrics.registerMemory(new MemoryBudget(0, task -> {}), new ThreadFailures());
         metrics.registerDatabaseHistory(() -> 7);

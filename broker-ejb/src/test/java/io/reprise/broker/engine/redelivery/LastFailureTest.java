@@ -10,8 +10,10 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,9 +43,13 @@ class LastFailureTest {
     }
 
     private void fail(String message) {
+        fail(new DeliveryFailure("shop.OrderException", message));
+    }
+
+    private void fail(DeliveryFailure failure) {
         try (DeliverySession session = broker.consume("q")) {
             Delivery delivery = TestVpn.next(session);
-            delivery.recordFailure(new DeliveryFailure("shop.OrderException", message));
+            delivery.recordFailure(failure);
             session.release(delivery);
             broker.awaitCommitter();
         }
@@ -82,5 +88,29 @@ class LastFailureTest {
         broker = broker.restarted();
 
         assertThat(lastFailure(DMQ)).contains("?" + "x".repeat(498) + "…");
+    }
+
+    @Test
+    void theLargestFailuresOfAFullBatchFitIntoOneEntry() {
+        String text = "€".repeat(5_000);
+        String frames = ("€".repeat(20) + "\n").repeat(500);
+        List<DeliveryFailure.Cause> causes = IntStream.range(0, 9)
+                .mapToObj(i -> new DeliveryFailure.Cause(i + text, text, frames))
+                .toList();
+        DeliveryFailure failure = new DeliveryFailure(text, text, frames, causes, 500, text);
+
+        assertThat(failure.causes())
+                .map(cause -> cause.exceptionClass().charAt(0))
+                .containsExactly('0', '1', '2', '8');
+        fail(failure);
+        fail(failure);
+        int entryBytes = broker.rows().log().stream()
+                .mapToInt(entry -> entry.head().length)
+                .max()
+                .orElseThrow();
+        broker = broker.restarted();
+
+        assertThat(entryBytes).isLessThan(Math.min(15_000, failure.maxStoredBytes()));
+        assertThat(messages(DMQ).after(0, 1).get(0).lastFailure()).contains(failure);
     }
 }

@@ -191,7 +191,7 @@ final class EndpointSteps {
         }
     }
 
-    private static boolean acceptsEverything(EndpointLedger queue) {
+    static boolean acceptsEverything(EndpointLedger queue) {
         return queue.settings.ingressEnabled() && queue.settings.maxSpoolBytes() > 100_000_000;
     }
 

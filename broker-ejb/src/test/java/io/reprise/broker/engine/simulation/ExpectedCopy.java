@@ -136,6 +136,14 @@ final class ExpectedCopy {
         return copy;
     }
 
+    /** A moved message is no longer a dead letter, and its times start again. */
+    ExpectedCopy movedTo(EndpointLedger queue) {
+        ExpectedCopy copy = new ExpectedCopy(queue, sent);
+        copy.expiresMillis = expiry(queue, sent.send().ttlMillis());
+        copy.arrive(sent.deliveryTimeMillis());
+        return copy;
+    }
+
     /** Returns when a message that arrives now expires, or 0. */
     static long expiry(EndpointLedger endpoint, long ttlMillis) {
         return Stream.of(

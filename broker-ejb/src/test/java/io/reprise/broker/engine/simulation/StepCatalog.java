@@ -43,6 +43,7 @@ final class StepCatalog {
             new Kind("subscriptions", 2, EndpointSteps.ToggleSubscription::draw),
             new Kind("deletion", 1, EndpointSteps.Recreate::draw),
             new Kind("message actions", 3, EndpointSteps.MessageAction::draw),
+            new Kind("message actions", 3, ActOnMessage::draw),
             new Kind("dead message queues", 3, EndpointSteps.Retry::draw),
             new Kind("replay", 4, ReplaySteps.StartReplay::draw),
             new Kind("replay", 1, ReplaySteps.CancelReplay::draw),

@@ -7,6 +7,7 @@ import io.reprise.broker.model.history.MessageHistoryPage;
 import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
+import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
@@ -99,6 +100,11 @@ public record AdministrationAdapter(
     @Override
     public EndpointStatistics endpointStatistics(EndpointKind kind, String name) {
         return endpoints.endpointStatistics(kind, name);
+    }
+
+    @Override
+    public EndpointHealth endpointHealth(EndpointKind kind, String name) {
+        return endpoints.endpointHealth(kind, name);
     }
 
     @Override

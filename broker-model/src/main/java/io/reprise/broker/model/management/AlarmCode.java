@@ -110,7 +110,7 @@ public enum AlarmCode {
     REDELIVERY_UNBOUNDED(
             "endpoint",
             "A message has failed 10 or more times, and no limit will end its redelivery.",
-            "Fix the consumer, delete the message, or set `maxRedelivery` on the endpoint or bean so that the message is dead-lettered."),
+            "Fix the consumer, dead-letter, move or delete the message (`reprise message`), or set `maxRedelivery` on the endpoint or bean so that the message is dead-lettered."),
     DATABASE_UNSAFE(
             "VPN",
             "A database setting has changed so that a crash could lose commits. Persistent messages are rejected.",
@@ -167,6 +167,27 @@ public enum AlarmCode {
     /** Returns the kind of object that the alarm applies to, such as an endpoint or a VPN. */
     public String of() {
         return scope;
+    }
+
+    public Severity severity() {
+        return switch (this) {
+            case REPLAY_LOG_FILLING, VPN_STANDS_BY -> Severity.INFO;
+            case DATABASE_AWAY,
+                    DATABASE_UNSAFE,
+                    DATABASE_ROLLED_BACK,
+                    COMMITS_LOST,
+                    VPN_NOT_SERVED,
+                    COMMITTER_STALLED,
+                    OWNER_UNREACHABLE,
+                    LISTENER_DOWN,
+                    ACTIVATION_INVALID,
+                    ACTIVATION_PAUSED,
+                    ACTIVATION_UNBOUND,
+                    REST_CONSUMER_DOWN,
+                    REDELIVERY_UNBOUNDED,
+                    CONSUMERS_LOST -> Severity.CRITICAL;
+            default -> Severity.WARNING;
+        };
     }
 
     /** Returns a short description. */

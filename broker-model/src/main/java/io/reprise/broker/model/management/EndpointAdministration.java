@@ -78,4 +78,14 @@ public interface EndpointAdministration {
     /** @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} */
     @Forwarded(QUERY)
     EndpointStatistics endpointStatistics(EndpointKind kind, String name);
+
+    /**
+     * Returns the endpoint's condition. Does not wait for the database.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}
+     */
+    @Forwarded(QUERY)
+    default EndpointHealth endpointHealth(EndpointKind kind, String name) {
+        throw new UnsupportedOperationException("endpointHealth");
+    }
 }

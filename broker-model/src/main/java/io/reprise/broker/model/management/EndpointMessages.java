@@ -7,6 +7,7 @@ import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.search.MessageSearch;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,6 +62,45 @@ public interface EndpointMessages {
      */
     @Forwarded(CHANGE)
     void retryOne(long msgId);
+
+    /**
+     * Groups the oldest 10,000 messages by cause, into at most 100 groups, largest first. A last group with an empty id counts all other
+     * messages, if there are any.
+     */
+    @Forwarded(QUERY)
+    default List<DeadLetterGroup> deadLetterGroups() {
+        throw new UnsupportedOperationException("deadLetterGroups");
+    }
+
+    /** Retries the dead letters of a {@link DeadLetterGroup}, including those beyond the oldest 10,000 messages. */
+    @Forwarded(CHANGE)
+    default RetryResult retryGroup(String groupId) {
+        throw new UnsupportedOperationException("retryGroup");
+    }
+
+    /**
+     * Takes one message off the endpoint, even while it is being redelivered. If a consumer has it, the action takes effect when that
+     * attempt ends without an acknowledgement, and the message is not delivered again. A pending action is kept in memory: a restart, a
+     * failover or the start or failure of a replay cancels it, and a later action replaces it.
+     *
+     * @param wait how long to wait for a running attempt, before returning {@link ActionOutcome#PENDING}
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} for the message or the target, {@code NOT_ALLOWED} with the
+     *     reason, or the error with which the target of a move rejects the message
+     */
+    @Forwarded(CHANGE)
+    default ActionOutcome act(long msgId, MessageAction action, Duration wait) {
+        throw new UnsupportedOperationException("act");
+    }
+
+    /**
+     * Like {@link #delete} or {@link #deadLetter}, and also {@linkplain #act acts} on matching messages in flight that have failed before.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_SUPPORTED} for a move
+     */
+    @Forwarded(CHANGE)
+    default ActionCounts actOnAll(String selector, MessageAction action, Duration wait) {
+        throw new UnsupportedOperationException("actOnAll");
+    }
 
     /** Removes the matching messages that are not in flight, and returns the number removed. */
     @Forwarded(CHANGE)

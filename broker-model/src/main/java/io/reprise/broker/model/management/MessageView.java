@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param heldReason why it is {@linkplain MessageState#HELD withheld from delivery}; empty if it is not
  * @param deadLetter details of its first dead-lettering, if it is on a dead message queue
  * @param lastFailure the last exception that a consumer threw for it, if known
+ * @param pendingAction the action that takes effect when its running attempt ends
  */
 public record MessageView(
         long msgId,
@@ -35,7 +36,40 @@ public record MessageView(
         long delayedUntilMillis,
         String heldReason,
         Optional<DeadLetter> deadLetter,
-        Optional<DeliveryFailure> lastFailure) {
+        Optional<DeliveryFailure> lastFailure,
+        Optional<MessageAction> pendingAction) {
+
+    /** A message without a pending action. */
+    public MessageView(
+            long msgId,
+            ReplicationGroupMsgId replicationGroupMsgId,
+            String topic,
+            int sizeBytes,
+            int priority,
+            long spooledTimeMillis,
+            long expirationMillis,
+            int deliveryCount,
+            MessageState state,
+            long delayedUntilMillis,
+            String heldReason,
+            Optional<DeadLetter> deadLetter,
+            Optional<DeliveryFailure> lastFailure) {
+        this(
+                msgId,
+                replicationGroupMsgId,
+                topic,
+                sizeBytes,
+                priority,
+                spooledTimeMillis,
+                expirationMillis,
+                deliveryCount,
+                state,
+                delayedUntilMillis,
+                heldReason,
+                deadLetter,
+                lastFailure,
+                Optional.empty());
+    }
 
     /** A message without a recorded exception. */
     public MessageView(
@@ -65,5 +99,10 @@ public record MessageView(
                 heldReason,
                 deadLetter,
                 Optional.empty());
+    }
+
+    /** Returns the id of its {@link DeadLetterGroup}; empty if it is not a dead letter. */
+    public String deadLetterGroupId() {
+        return deadLetter.map(death -> DeadLetterGroup.idOf(death, lastFailure)).orElse("");
     }
 }

@@ -25,6 +25,7 @@ import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
+import io.reprise.broker.model.spi.management.EffectiveSetting;
 import io.reprise.broker.model.spi.management.TrafficSample;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
@@ -59,6 +60,10 @@ public interface AdministrationSpi {
     /** Returns the origin of each of an endpoint's values, by attribute name. */
     @Forwarded(QUERY)
     Map<String, String> settingSources(EndpointKind kind, String name);
+
+    /** Returns the redelivery settings that an endpoint's active consumers override, by attribute name. */
+    @Forwarded(QUERY)
+    Map<String, EffectiveSetting> overriddenSettings(EndpointKind kind, String name);
 
     /** Records that an administrator has set these attributes, even those whose value stayed the same. */
     @Forwarded(CHANGE)

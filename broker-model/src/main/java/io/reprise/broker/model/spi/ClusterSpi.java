@@ -1,13 +1,18 @@
 package io.reprise.broker.model.spi;
 
+import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.Cluster;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Adds moving VPNs between nodes to the public view of the cluster. */
 public interface ClusterSpi extends Cluster {
     /** Returns the interface for moving VPNs between nodes; empty on a single server. */
     Optional<Handovers> handovers();
+
+    /** Like {@link #remoteAlarms(String)}, for all VPNs. */
+    Map<String, List<AlarmView>> remoteAlarms();
 
     /** A change of a VPN's owner. The nodes are equal if nothing had to change. */
     record Move(String vpnName, String fromNode, String toNode) {}

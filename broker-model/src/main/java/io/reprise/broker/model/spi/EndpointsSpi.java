@@ -1,6 +1,7 @@
 package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.topic.TopicFilter;
 
@@ -11,4 +12,7 @@ public interface EndpointsSpi extends VpnEndpoints {
 
     @Override
     void requireSubscribe(TopicFilter filter);
+
+    @Override
+    EndpointHealth endpointHealth(EndpointKind kind, String name);
 }

@@ -1,9 +1,16 @@
 package io.reprise.broker.model.spi;
 
+import io.reprise.broker.model.management.ActionCounts;
+import io.reprise.broker.model.management.ActionOutcome;
+import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageMatches;
+import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.search.MessageSearch;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** {@link EndpointMessages} without default methods. The product implements this interface instead. */
@@ -13,4 +20,16 @@ public interface MessagesSpi extends EndpointMessages {
 
     @Override
     MessageMatches search(MessageSearch search);
+
+    @Override
+    List<DeadLetterGroup> deadLetterGroups();
+
+    @Override
+    RetryResult retryGroup(String groupId);
+
+    @Override
+    ActionOutcome act(long msgId, MessageAction action, Duration wait);
+
+    @Override
+    ActionCounts actOnAll(String selector, MessageAction action, Duration wait);
 }

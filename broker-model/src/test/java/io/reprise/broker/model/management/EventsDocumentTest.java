@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 class EventsDocumentTest {
     @Test
     void documentIsCurrent() {
-        MarkdownTable alarms = new MarkdownTable("Alarm", "Of", "Meaning", "What to do");
+        MarkdownTable alarms = new MarkdownTable("Alarm", "Severity", "Of", "Meaning", "What to do");
         for (AlarmCode code : AlarmCode.values()) {
-            alarms.row("`" + code.slug() + "`", code.of(), code.text(), code.whatToDo());
+            alarms.row("`" + code.slug() + "`", code.severity().slug(), code.of(), code.text(), code.whatToDo());
         }
         MarkdownTable events = new MarkdownTable("Event", "Meaning");
         for (EventCode code : EventCode.values()) {
@@ -31,8 +31,8 @@ class EventsDocumentTest {
 
                 ## Alarms
 
-                An alarm is a condition that needs attention. `monitor/msgVpns/{vpn}/alarms` lists the active alarms and
-                the last 100 cleared ones. Raising and clearing an alarm each log a line `[alarm <name>]`. The gauge
+                An alarm is a condition that needs attention. `monitor/alarms` and `monitor/msgVpns/{vpn}/alarms` list the
+                active alarms and the last 100 cleared ones. Raising and clearing an alarm each log a line `[alarm <name>]`. The gauge
                 `reprise_alarms{vpn,alarm}` counts the active ones.
 
                 """ + alarms + """

@@ -1,32 +1,73 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.delivery.DeliveryFailure.Cause;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the bean's own exception inside the container's wrappers. */
+/** Describes the bean's own exception, without the container's wrappers. An exception's methods are application code, and may throw. */
 final class BeanFailures {
-    private static final int MAX_WRAPPERS = 5;
+    private static final int MAX_DEPTH = 50;
+    private static final int MAX_FRAMES = 12;
 
     private BeanFailures() {}
 
     static DeliveryFailure describe(Throwable thrown) {
-        Throwable own = thrown;
-        for (int depth = 0; depth < MAX_WRAPPERS; depth++) {
-            Throwable cause = own.getClass().getName().startsWith("jakarta.ejb.") ? own.getCause() : null;
-            if (cause == null) {
+        List<Throwable> chain = new ArrayList<>();
+        for (Throwable next = thrown; next != null && chain.size() < MAX_DEPTH; next = causeOf(next)) {
+            if (containsSame(chain, next)) {
                 break;
             }
-            own = cause;
+            chain.add(next);
         }
-        return new DeliveryFailure(own.getClass().getName(), messageOf(own));
+        Throwable last = chain.get(chain.size() - 1);
+        List<Cause> own = chain.stream()
+                .dropWhile(each -> each != last && each.getClass().getName().startsWith("jakarta.ejb."))
+                .map(each -> new Cause(each.getClass().getName(), messageOf(each), framesOf(each)))
+                .toList();
+        Cause first = own.get(0);
+        return new DeliveryFailure(
+                first.exceptionClass(), first.message(), first.frames(), own.subList(1, own.size()), 0, "");
     }
 
-    /** {@code getMessage} is application code. If it throws, the delivery must still be settled. */
+    private static boolean containsSame(List<Throwable> chain, Throwable thrown) {
+        return chain.stream().anyMatch(each -> each == thrown);
+    }
+
+    private static @Nullable Throwable causeOf(Throwable thrown) {
+        try {
+            return thrown.getCause();
+        } catch (RuntimeException broken) {
+            return null;
+        }
+    }
+
     private static String messageOf(Throwable thrown) {
         try {
             return Objects.requireNonNullElse(thrown.getMessage(), "");
         } catch (RuntimeException broken) {
             return "getMessage() threw " + broken.getClass().getName();
+        }
+    }
+
+    /** Leaves out the names of class loaders and modules, which would use up the space. */
+    private static String framesOf(Throwable thrown) {
+        try {
+            return Arrays.stream(thrown.getStackTrace())
+                    .limit(MAX_FRAMES)
+                    .map(frame -> new StackTraceElement(
+                                    frame.getClassName(),
+                                    frame.getMethodName(),
+                                    frame.getFileName(),
+                                    frame.getLineNumber())
+                            .toString())
+                    .collect(Collectors.joining("\n"));
+        } catch (RuntimeException broken) {
+            return "";
         }
     }
 }

@@ -26,6 +26,7 @@ import io.reprise.broker.web.management.client.RejectionResource;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
 import io.reprise.broker.web.management.endpoint.RecentTrafficResource;
 import io.reprise.broker.web.management.endpoint.SettingResource;
+import io.reprise.broker.web.management.message.DeadLetterGroupResource;
 import io.reprise.broker.web.management.message.EndpointActions;
 import io.reprise.broker.web.management.message.MessageHistories;
 import io.reprise.broker.web.management.message.Messages;
@@ -93,6 +94,7 @@ public final class RepriseApplication extends Application {
                 new Messages(),
                 new MessageHistories(),
                 new RouteResource(),
+                new DeadLetterGroupResource(),
                 new ActivationResource(),
                 new ConnectionResource(),
                 new Snapshots(),

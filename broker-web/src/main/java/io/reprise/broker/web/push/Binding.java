@@ -14,7 +14,9 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.FlowDecorator;
 import io.reprise.broker.model.spi.consumer.WaitPolicy;
+import io.reprise.broker.model.spi.consumer.WebhookFlow;
 import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Objects;
@@ -96,6 +98,14 @@ final class Binding implements ConsumerHandler {
             counters.markUp();
         } catch (BrokerException e) {
             markUnbound(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Tells the queue why no target can be used; empty if one can. Delivery points run at the VPN's owner, so the flow is local. */
+    void reportOutage(String reason) {
+        ConsumerFlow openFlow = flow;
+        if (openFlow != null && FlowDecorator.unwrap(openFlow) instanceof WebhookFlow webhook) {
+            webhook.reportOutage(reason);
         }
     }
 

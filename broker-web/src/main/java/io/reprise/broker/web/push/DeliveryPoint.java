@@ -3,6 +3,7 @@ package io.reprise.broker.web.push;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -168,6 +169,8 @@ final class DeliveryPoint {
             counters.markDown(downReason, services.clock().instant());
         }
         lastDownReason = downReason;
+        String outage = anyTargetUp ? "" : noTargetReason();
+        bindings.forEach(binding -> binding.reportOutage(outage));
     }
 
     private String notBoundReason() {
@@ -256,7 +259,7 @@ final class DeliveryPoint {
         }
         post.target().markReachable();
         if (outcome instanceof PostOutcome.Failed failure) {
-            fail(post, failure.reason());
+            fail(post, failure);
         } else {
             acknowledge(post);
         }
@@ -289,8 +292,14 @@ final class DeliveryPoint {
         }
     }
 
-    /** Counts a failed attempt. The queue's settings determine the redelivery delay and dead-lettering. */
     private void fail(InFlightPost post, String reason) {
+        fail(post, new PostOutcome.Failed(reason));
+    }
+
+    /** Counts a failed attempt. The queue's settings determine the redelivery delay and dead-lettering. */
+    private void fail(InFlightPost post, PostOutcome.Failed failure) {
+        String reason = failure.reason();
+        post.delivery().recordFailure(DeliveryFailure.ofWebhook(reason, failure.status(), failure.response()));
         LOG.log(
                 System.Logger.Level.DEBUG,
                 "message {0} of {1}: {2}",

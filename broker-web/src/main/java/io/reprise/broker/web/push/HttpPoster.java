@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
@@ -28,7 +29,6 @@ import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.message.BasicHttpRequest;
 import org.apache.hc.core5.http.nio.AsyncEntityProducer;
 import org.apache.hc.core5.http.nio.entity.BasicAsyncEntityProducer;
-import org.apache.hc.core5.http.nio.entity.DiscardingEntityConsumer;
 import org.apache.hc.core5.http.nio.support.BasicRequestProducer;
 import org.apache.hc.core5.http.nio.support.BasicResponseConsumer;
 import org.apache.hc.core5.http2.HttpVersionPolicy;
@@ -37,7 +37,7 @@ import org.apache.hc.core5.reactor.IOReactorConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends webhook requests asynchronously and reports their outcomes. This is the only class that uses the HTTP client.
+ * Sends webhook requests asynchronously and reports their outcomes. Only this class and {@link ResponseExcerpt} use the HTTP client.
  * It does not follow redirects, retry, keep cookies, use a proxy or resolve host names. Thread-safe.
  */
 final class HttpPoster implements AutoCloseable {
@@ -128,10 +128,10 @@ final class HttpPoster implements AutoCloseable {
         Exchange exchange = new Exchange(onComplete);
         HttpClientContext context = HttpClientContext.create();
         context.setAttribute(EXCHANGE, exchange);
-        Future<Message<HttpResponse, Void>> response = client.execute(
+        Future<Message<HttpResponse, String>> response = client.execute(
                 host,
                 new BasicRequestProducer(head, new BasicAsyncEntityProducer(request.body(), null)),
-                new BasicResponseConsumer<>(new DiscardingEntityConsumer<Void>()),
+                new BasicResponseConsumer<>(new ResponseExcerpt()),
                 null,
                 context,
                 exchange);
@@ -148,7 +148,7 @@ final class HttpPoster implements AutoCloseable {
     }
 
     /** One request in flight. Thread-safe: the first of connecting and aborting decides whether the request is sent. */
-    private static final class Exchange implements FutureCallback<Message<HttpResponse, Void>> {
+    private static final class Exchange implements FutureCallback<Message<HttpResponse, String>> {
         private final Consumer<PostOutcome> onComplete;
 
         /** Holds the connection; null until one is established. Guarded by this. */
@@ -175,7 +175,7 @@ final class HttpPoster implements AutoCloseable {
         }
 
         @Override
-        public void completed(Message<HttpResponse, Void> response) {
+        public void completed(Message<HttpResponse, String> response) {
             int status = response.getHead().getCode();
             Header retryAfter = response.getHead().getFirstHeader("Retry-After");
             if (status >= 200 && status < 300) {
@@ -186,7 +186,9 @@ final class HttpPoster implements AutoCloseable {
             } else {
                 boolean redirect = status >= 300 && status < 400;
                 onComplete.accept(new PostOutcome.Failed(
-                        "answered " + status + (redirect ? "; redirects are not followed" : "")));
+                        "answered " + status + (redirect ? "; redirects are not followed" : ""),
+                        status,
+                        Objects.requireNonNullElse(response.getBody(), "")));
             }
         }
 

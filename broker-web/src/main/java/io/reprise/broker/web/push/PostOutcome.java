@@ -5,7 +5,12 @@ sealed interface PostOutcome {
     record Accepted() implements PostOutcome {}
 
     /** The request was sent, at least in part, but got no 2xx response. This counts as a failed attempt. */
-    record Failed(String reason) implements PostOutcome {}
+    record Failed(String reason, int status, String response) implements PostOutcome {
+        /** The target did not answer. */
+        Failed(String reason) {
+            this(reason, 0, "");
+        }
+    }
 
     /** The target asked for a pause, with 429, or with 503 and {@code Retry-After}. The attempt is not counted. */
     record Throttled(String reason, RetryAfter retryAfter) implements PostOutcome {}

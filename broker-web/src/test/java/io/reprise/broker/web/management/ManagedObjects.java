@@ -16,6 +16,7 @@ import io.reprise.broker.web.management.client.RejectionResource;
 import io.reprise.broker.web.management.endpoint.EndpointCollection;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
 import io.reprise.broker.web.management.endpoint.SettingResource;
+import io.reprise.broker.web.management.message.DeadLetterGroupResource;
 import io.reprise.broker.web.management.message.MessageContentFields;
 import io.reprise.broker.web.management.message.MessageHistories;
 import io.reprise.broker.web.management.message.MessageRows;
@@ -100,6 +101,7 @@ public final class ManagedObjects {
         objects.put("MonitorMsgVpnMqttSession", readOnly(MqttSessionResource.COLUMNS));
         objects.put("MonitorMsgVpnMqttSessionSubscription", readOnly(MqttSessionResource.SUBSCRIPTION_COLUMNS));
         objects.put("MonitorMsgVpnAlarm", readOnly(AlarmResource.COLUMNS));
+        objects.put("MonitorMsgVpnQueueDeadLetterGroup", readOnly(DeadLetterGroupResource.COLUMNS));
         objects.put("MonitorNode", readOnly(NodeResource.COLUMNS));
         objects.put("MonitorMsgVpnConnection", readOnly(ConnectionResource.COLUMNS));
         objects.put("MonitorMsgVpnListener", readOnly(ConnectionResource.LISTENER_COLUMNS));

@@ -4,9 +4,12 @@ import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
 import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -177,7 +180,45 @@ class TrafficStatisticsTest {
                         "reprise_endpoint_messages" + labels + "2.0",
                         "reprise_endpoint_consumers" + labels + "1.0",
                         "reprise_endpoint_oldest_message_age_seconds" + labels + "7.0",
-                        "reprise_endpoint_dead_lettered_total" + labels + "1.0");
+                        "reprise_endpoint_dead_lettered_total" + labels + "1.0",
+                        "reprise_endpoint_published_total" + labels + "3.0",
+                        "reprise_endpoint_acknowledged_total" + labels + "0.0",
+                        "reprise_endpoint_redelivered_total" + labels + "0.0");
+    }
+
+    @Test
+    void showsTheSameConditionAndQuotaUseInTheApiAndTheMetrics() {
+        server.engine().changeEndpoint(EndpointKind.QUEUE, "q", Map.of("maxMsgSpoolUsage", 1));
+        server.engine()
+                .publish(Message.to(TopicName.queueTopic("q"))
+                        .bytes(new byte[980_000])
+                        .build());
+
+        JsonObject queue = server.as("monitor").get("SEMP/v2/monitor/" + QUEUE).data();
+        String metrics = server.as("monitor").get("metrics").text();
+
+        assertThat(queue.getString("condition")).isEqualTo("nearly-full");
+        assertThat(queue.getInt("quotaUsedPercent")).isBetween(91, 99);
+        assertThat(metrics)
+                .contains(
+                        "reprise_endpoint_condition{condition=\"nearly-full\",endpoint=\"q\",kind=\"queue\",severity=\"warning\",vpn=\"default\"} 1.0",
+                        "reprise_endpoint_quota_used_ratio{endpoint=\"q\",kind=\"queue\",vpn=\"default\"} 0."
+                                + queue.getInt("quotaUsedPercent"))
+                .containsPattern("reprise_alarms_by_severity\\{severity=\"critical\",vpn=\"default\"} 0.0");
+    }
+
+    @Test
+    void showsTheSettingsThatAConsumerOverrides() {
+        server.as("admin").json("POST", "rest/v1/default/QUEUE/q/consumers", "{'maxRedelivery':3}");
+
+        JsonObject queue = server.as("monitor").get("SEMP/v2/monitor/" + QUEUE).data();
+        var overridden = server.as("monitor")
+                .get("SEMP/v2/monitor/" + QUEUE + "/settings?count=100&where=effectiveSource==consumer*");
+
+        assertThat(queue.getInt("effectiveMaxRedelivery")).isEqualTo(3);
+        assertThat(overridden.column("settingName")).containsExactly("maxRedelivery");
+        assertThat(overridden.column("settingValue")).containsExactly("0");
+        assertThat(overridden.column("effectiveValue")).containsExactly("3");
     }
 
     @Test

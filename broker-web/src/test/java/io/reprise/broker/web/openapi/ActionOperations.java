@@ -27,21 +27,35 @@ final class ActionOperations {
                         .accepts("Selection", EMPTY)
                         .returns("RetriedMsgs")
                         .failsWith(ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_ALLOWED),
-                Description.of("EndpointActions.deleteMsgs", "Removes messages that are not in flight.")
+                Description.of(
+                                "EndpointActions.deleteMsgs",
+                                "Removes messages. Those in flight are included if they have failed before.")
                         .accepts("Selection", "{'selector':'JMSPriority < 2'}")
                         .returns("DeletedMsgs")
                         .failsWith(ErrorCode.INVALID_SELECTOR),
                 Description.of(
                                 "EndpointActions.deadLetterMsgs",
-                                "Moves messages that are not in flight to the dead message queue.")
+                                "Dead-letters messages. Those in flight are included if they have failed before.")
                         .accepts("Selection", EMPTY)
                         .returns("DeadLetteredMsgs")
                         .failsWith(ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_ALLOWED),
                 Description.of("EndpointActions.releaseMsgs", "Makes delayed messages available now.")
                         .accepts("Nothing", EMPTY)
                         .returns("ReleasedMsgs"),
+                Description.of(
+                                "Messages.remove",
+                                "Takes one message off the {endpoint}, after its running attempt if it has one.")
+                        .accepts("Nothing", EMPTY)
+                        .returns("MsgActionResult")
+                        .failsWith(ErrorCode.NOT_ALLOWED),
+                Description.of(
+                                "Messages.move",
+                                "Moves one message to a queue, after its running attempt if it has one.")
+                        .accepts("MoveMsg", "{'queueName':'#DEAD_MSG_QUEUE'}")
+                        .returns("MsgActionResult")
+                        .failsWith(ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED, ErrorCode.QUEUE_QUOTA_EXCEEDED),
                 Description.of("Messages.act", "Applies the {action} action to one message.")
-                        .pathValues("action", "delete", "retry", "release")
+                        .pathValues("action", "retry", "release")
                         .except("topicEndpoints", "retry")
                         .accepts("Nothing", EMPTY)
                         .failsWith(ErrorCode.NOT_ALLOWED),
@@ -138,7 +152,9 @@ final class ActionOperations {
                 "Selection",
                 Fields.of("The messages to act on.")
                         .text("selector", "A Jakarta Messaging selector. If omitted, all messages match.")
+                        .text("groupId", "Only for retryMsgs, instead of a selector: a group from deadLetterGroups.")
                         .schema());
+        putMessageActions(schemas);
         putRepair(schemas);
         putHandovers(schemas);
         schemas.put("StartReplay", startReplay());
@@ -179,8 +195,6 @@ final class ActionOperations {
                         .text("beforeMsg", "Trims messages before this replicationGroupMsgId.")
                         .schema());
         putCount(schemas, "TrimmedMsgs", "trimmedMsgCount");
-        putCount(schemas, "DeletedMsgs", "deletedMsgCount");
-        putCount(schemas, "DeadLetteredMsgs", "deadLetteredMsgCount");
         putCount(schemas, "ReleasedMsgs", "releasedMsgCount");
         schemas.put(
                 "RetriedMsgs",
@@ -194,6 +208,34 @@ final class ActionOperations {
                                         + "no-room, replaced, damaged.")
                         .schema());
         return schemas;
+    }
+
+    private static void putMessageActions(Map<String, Schema<?>> schemas) {
+        schemas.put(
+                "MoveMsg",
+                Fields.of("Where the message goes.")
+                        .text("queueName", "The target queue.")
+                        .required("queueName")
+                        .schema());
+        schemas.put(
+                "MsgActionResult",
+                Fields.of("The result of an action on one message.")
+                        .oneOf(
+                                "outcome",
+                                "pending: the action takes effect when the running attempt ends. gone: the message was acknowledged or removed first.",
+                                "done",
+                                "pending",
+                                "gone")
+                        .schema());
+        schemas.put("DeletedMsgs", removedMessages("deletedMsgCount"));
+        schemas.put("DeadLetteredMsgs", removedMessages("deadLetteredMsgCount"));
+    }
+
+    private static Schema<?> removedMessages(String field) {
+        return Fields.of("The result of an action.")
+                .number(field, "Messages affected.")
+                .number("pendingMsgCount", "Messages that follow when their running attempt ends.")
+                .schema();
     }
 
     private static void putCount(Map<String, Schema<?>> schemas, String name, String field) {

@@ -30,10 +30,12 @@ final class AttributeDescriptions {
             "MonitorMsgVpnQueue",
             List.of(
                     MODEL.resolve("management/EndpointStatistics.java"),
+                    WEB.resolve("management/endpoint/ConditionFields.java"),
                     WEB.resolve("management/endpoint/EndpointReplayStatistics.java")),
             "MonitorMsgVpnTopicEndpoint",
             List.of(
                     MODEL.resolve("management/EndpointStatistics.java"),
+                    WEB.resolve("management/endpoint/ConditionFields.java"),
                     WEB.resolve("management/endpoint/EndpointReplayStatistics.java")),
             "MonitorMsgVpnRestDeliveryPoint",
             List.of(MODEL.resolve("management/PushStatistics.java")),

@@ -345,6 +345,15 @@ final class ManagementOperations {
                                 "Lists a VPN's active and recently cleared alarms on all reachable nodes.")
                         .list("MonitorMsgVpnAlarm"),
                 Description.of(
+                                "AlarmResource.listAll",
+                                "Lists the alarms of all VPNs, even while the database is down.")
+                        .list("MonitorMsgVpnAlarm"),
+                Description.of(
+                                "DeadLetterGroupResource.list",
+                                "Groups the oldest 10,000 dead letters on a queue by cause, largest group first.")
+                        .except("topicEndpoints")
+                        .list("MonitorMsgVpnQueueDeadLetterGroup"),
+                Description.of(
                                 "ClientResource.list",
                                 "Lists a VPN's current and recent clients, with their statistics.")
                         .list("MonitorMsgVpnClient"),

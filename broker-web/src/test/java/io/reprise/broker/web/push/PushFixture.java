@@ -15,6 +15,7 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.ManualTickExecutor;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestQueue;
+import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.settings.AllowedTargets;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -62,8 +63,12 @@ abstract class PushFixture {
     }
 
     void start(String allowed, HostResolver resolver) {
+        start(engine::observed, allowed, resolver);
+    }
+
+    void start(BrokerSource source, String allowed, HostResolver resolver) {
         pushing.start(
-                engine::observed,
+                source,
                 new Pushing.Dependencies(
                         executor,
                         executor,

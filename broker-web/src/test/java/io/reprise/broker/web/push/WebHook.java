@@ -23,6 +23,7 @@ final class WebHook implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Request> requests = new ArrayList<>();
     private volatile int status = 200;
+    private volatile byte[] responseBody = {};
     private volatile CountDownLatch gate = new CountDownLatch(0);
     private int concurrent;
     private int maxConcurrent;
@@ -94,7 +95,9 @@ final class WebHook implements AutoCloseable {
             concurrent--;
         }
         exchange.getResponseHeaders().add("Location", "http://localhost:" + port() + "/elsewhere");
-        exchange.sendResponseHeaders(status, -1);
+        byte[] answer = responseBody;
+        exchange.sendResponseHeaders(status, answer.length == 0 ? -1 : answer.length);
+        exchange.getResponseBody().write(answer);
         exchange.close();
     }
 
@@ -104,6 +107,11 @@ final class WebHook implements AutoCloseable {
 
     /** Sets the status of subsequent responses. */
     void respondWith(int newStatus) {
+        status = newStatus;
+    }
+
+    void respondWith(int newStatus, String body) {
+        responseBody = body.getBytes(StandardCharsets.UTF_8);
         status = newStatus;
     }
 

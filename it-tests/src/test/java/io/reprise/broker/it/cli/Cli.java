@@ -33,7 +33,7 @@ public final class Cli {
     /** A client for commands that need no broker. */
     public Cli() {}
 
-    Cli(String user) {
+    public Cli(String user) {
         environment.put("REPRISE_URL", SharedBroker.httpUri() + "/reprise");
         environment.put("REPRISE_USER", user);
         environment.put("REPRISE_PASSWORD", SuiteUsers.password(user));

@@ -15,6 +15,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 import org.awaitility.core.ThrowingRunnable;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -34,7 +37,9 @@ class CliIT {
 
     @Deployment(testable = false)
     static WebArchive application() {
-        return ShrinkWrap.create(WebArchive.class, "cli.war").addClass(PaymentBean.class);
+        return ShrinkWrap.create(WebArchive.class, "cli.war")
+                .addClass(PaymentBean.class)
+                .addClass(InvoiceBean.class);
     }
 
     @Test
@@ -50,7 +55,9 @@ class CliIT {
                 .containsPattern("(?s)\\n(\\S+) +standalone +true .*\\ndefault +\\1 +ACTIVE");
         assertThat(operator.run("nodes rebalance").ok()).contains("spread evenly");
         assertThat(operator.run("nodes hand-over node2").err()).contains("not a node of a cluster");
-        eventually(() -> assertThat(operator.run("queue list").ok()).containsPattern("payments .* 1 message failed"));
+        eventually(() ->
+                assertThat(operator.run("queue list").ok()).containsPattern("#DEAD_MSG_QUEUE .* 1 dead letter waits"));
+        assertThat(operator.run("queue show payments").ok()).containsPattern("Delivery limit: +2, set by consumer");
         assertThat(cli.run("dead list payments").ok())
                 .contains("redelivery", "java.lang.IllegalStateException: The ledger is offline");
         assertThat(operator.run("dead list").ok()).contains("payments").doesNotContain("ledger");
@@ -64,9 +71,61 @@ class CliIT {
         assertThat(operator.run("dead retry payments").ok()).isEqualTo("Retried 1 message.\n");
         eventually(() -> assertThat(operator.object("queue show payments").getInt("acknowledgedMsgs"))
                 .isEqualTo(1));
+        assertThat(operator.run("queue list --where condition!=ok").ok()).doesNotContain("payments", "#DEAD_MSG_QUEUE");
         assertThat(operator.run("replay start payments --from 1h --wait").ok())
                 .isEqualTo("Replayed 1 message to payments.\n");
         eventually(() -> assertThat(operator.run("replay status").ok()).containsPattern("payments +complete"));
+    }
+
+    @Test
+    void onCallUserUnblocksAQueueInThreeCommands() {
+        Cli onCall = new Cli("support");
+        eventually(() -> assertThat(onCall.run("queue show invoices").ok()).contains("active-consumer"));
+        cli.pipe("poison\n" + "good\n".repeat(137), "publish -q invoices").ok();
+        eventually(() -> assertThat(onCall.run("status").ok())
+                .containsPattern("(?s)redelivery-unbounded.*critical.*/queues/invoices"));
+
+        String id = blockingMessage(onCall, 137);
+        assertThat(onCall.run("message get invoices " + id).ok())
+                .contains(
+                        "poison",
+                        "Caused by: java.sql.SQLException: Account 4711",
+                        "at " + InvoiceBean.class.getName());
+        assertThat(onCall.run("message dead-letter invoices " + id).ok()).contains("dead-lettered");
+
+        eventually(() -> assertThat(onCall.run("queue show invoices").ok())
+                .containsPattern("(?s)Acknowledged: +137.*Condition: +ok"));
+        eventually(() -> assertThat(onCall.run("status").ok()).doesNotContain("invoices"));
+        assertThat(onCall.run("dead causes invoices").ok()).contains("Could not book; caused by java.sql.SQLException");
+        onCall.run("dead retry invoices --cause 0123456789ab").failed(5);
+        String cause = onCall.rows("dead causes invoices").get(0).getString("groupId");
+        assertThat(onCall.run("dead retry invoices --cause " + cause).ok()).isEqualTo("Retried 1 message.\n");
+
+        cli.run("queue create parked").ok();
+        cli.run("publish -q invoices good").ok();
+        assertThat(onCall.run("message move invoices " + blockingMessage(onCall, 1) + " parked")
+                        .ok())
+                .contains("moved to parked");
+        eventually(() -> assertThat(onCall.rows("queue browse parked")).hasSize(1));
+        String parked = "parked " + onCall.rows("queue browse parked").get(0).get("msgId");
+        assertThat(new Cli("operator").run("message get " + parked).err()).contains("reprise-browse");
+        new Cli("monitor").run("message delete -y " + parked).failed(3);
+        assertThat(onCall.run("message delete " + parked).failed(2)).contains("--yes");
+        assertThat(onCall.run("message delete -y " + parked).ok()).contains("was deleted");
+        onCall.run("message get " + parked).failed(5);
+    }
+
+    private static String blockingMessage(Cli user, int waiting) {
+        Pattern line =
+                Pattern.compile("invoices +blocked +Message (\\d+) has failed \\d+ times; " + waiting + " waiting");
+        AtomicReference<String> id = new AtomicReference<>();
+        eventually(() -> {
+            String status = user.run("status").ok();
+            Matcher found = line.matcher(status);
+            assertThat(found.find()).as(status).isTrue();
+            id.set(found.group(1));
+        });
+        return id.get();
     }
 
     @Test

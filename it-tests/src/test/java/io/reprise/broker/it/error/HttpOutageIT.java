@@ -5,6 +5,7 @@ import static io.reprise.broker.it.fixture.Api.depth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiResponse;
 import io.reprise.broker.it.fixture.ManagementSuite;
@@ -45,6 +46,12 @@ class HttpOutageIT extends ManagementSuite {
         await("readiness to say so")
                 .atMost(TIMEOUT)
                 .until(() -> as("monitor").get("health/ready").status() == 503);
+        Cli onCall = new Cli("support");
+        await("the status to say so")
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(onCall.run("status").out())
+                        .containsPattern("outage +unavailable")
+                        .containsPattern("database-away\\s+Severity: +critical"));
         ApiResponse liveness = Api.withCredentials("").get("health/live");
         ApiResponse change = as("admin").json("PUT", Api.QUEUES + "/impossible", "{}");
         SharedDatabase.server().start();
@@ -64,6 +71,9 @@ class HttpOutageIT extends ManagementSuite {
                 responses.stream().filter(response -> response.status() == 200).count();
         long unknown =
                 responses.stream().filter(response -> response.status() == 504).count();
+        await("the condition to clear")
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(onCall.run("status").out()).containsPattern("outage +no-consumer"));
         assertThat(depth("outage")).isBetween(2 + stored, 2 + stored + unknown);
     }
 }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** The cluster as one of its nodes sees it. */
 public final class ClusterView implements ClusterSpi, Cluster.Calls {
     private static final String ALARMS_TOPIC = "alarms";
+    private static final String ALL_VPNS = "";
     private static final Duration ALARMS_TIMEOUT = Duration.ofSeconds(2);
     private static final ValueCodec<String> VPN_NAME = ValueCodec.of(String.class);
     private static final ValueCodec<List<AlarmView>> ALARMS =
@@ -54,9 +55,11 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
         this.owners = owners;
         this.notJoinedReason = notJoinedReason;
         Alarms alarms = routes.local().shared(Alarms.class, Alarms::new);
-        peers.serve(
-                ALARMS_TOPIC,
-                vpn -> CompletableFuture.completedFuture(ALARMS.encode(alarms.list(VPN_NAME.decode(vpn)))));
+        peers.serve(ALARMS_TOPIC, request -> {
+            String vpn = VPN_NAME.decode(request);
+            return CompletableFuture.completedFuture(
+                    ALARMS.encode(vpn.equals(ALL_VPNS) ? alarms.list() : alarms.list(vpn)));
+        });
     }
 
     @Override
@@ -118,6 +121,11 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
                 .toArray(CompletableFuture<?>[]::new);
         Uninterruptibly.awaitDone(CompletableFuture.allOf(requests), ALARMS_TIMEOUT.toNanos());
         return Map.copyOf(answers);
+    }
+
+    @Override
+    public Map<String, List<AlarmView>> remoteAlarms() {
+        return remoteAlarms(ALL_VPNS);
     }
 
     @Override

@@ -36,6 +36,11 @@ public record SingleNode(String localNode, Predicate<String> served, PushCounter
     }
 
     @Override
+    public Map<String, List<AlarmView>> remoteAlarms() {
+        return Map.of();
+    }
+
+    @Override
     public PushStatistics pushStatistics(String vpnName, ObjectName name) {
         return pushes.statistics(vpnName, name);
     }

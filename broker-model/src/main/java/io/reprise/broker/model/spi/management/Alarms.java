@@ -66,9 +66,14 @@ public final class Alarms {
 
     /** Returns a VPN's cleared alarms, oldest first, followed by its active ones. */
     public synchronized List<AlarmView> list(String vpn) {
+        return list().stream().filter(alarm -> alarm.vpnName().equals(vpn)).toList();
+    }
+
+    /** Returns the alarms of all VPNs, in the same order. */
+    public synchronized List<AlarmView> list() {
         List<AlarmView> all = new ArrayList<>(recentlyCleared);
         all.addAll(active.values());
-        return all.stream().filter(alarm -> alarm.vpnName().equals(vpn)).toList();
+        return all;
     }
 
     public synchronized long activeCount(AlarmCode code, String vpn) {

@@ -1,5 +1,7 @@
 package io.reprise.broker.web.management.endpoint;
 
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.management.EffectiveSetting;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
@@ -14,6 +16,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -21,7 +24,7 @@ import java.util.Map;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class SettingResource extends EngineResource {
-    private record Setting(String name, String value, String source) {}
+    private record Setting(String name, String value, String source, EffectiveSetting effective) {}
 
     @GET
     @Path("monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}/settings")
@@ -41,17 +44,24 @@ public final class SettingResource extends EngineResource {
         Map<String, Object> values = call.requireEndpoint(routing.endpoints(call.managementCaller()))
                 .settings()
                 .toMap();
-        return broker().administration(call.vpn()).settingSources(call.kind(), call.name()).entrySet().stream()
-                .map(source ->
-                        new Setting(source.getKey(), String.valueOf(values.get(source.getKey())), source.getValue()))
-                .toList();
+        AdministrationSpi vpn = broker().administration(call.vpn());
+        Map<String, EffectiveSetting> overridden = vpn.overriddenSettings(call.kind(), call.name());
+        List<Setting> settings = new ArrayList<>();
+        vpn.settingSources(call.kind(), call.name()).forEach((name, source) -> {
+            String value = String.valueOf(values.get(name));
+            settings.add(new Setting(
+                    name, value, source, overridden.getOrDefault(name, new EffectiveSetting(value, source))));
+        });
+        return settings;
     }
 
     private static AttributeTable<Setting> attributes(EndpointCollection collection) {
         return new AttributeTable<Setting>(VpnCall.VPN_NAME, collection.nameAttribute())
                 .text("settingName", Setting::name)
                 .text("settingValue", Setting::value)
-                .text("settingSource", Setting::source);
+                .text("settingSource", Setting::source)
+                .text("effectiveValue", setting -> setting.effective().value())
+                .text("effectiveSource", setting -> setting.effective().source());
     }
 
     public static Columns columns(EndpointCollection collection) {

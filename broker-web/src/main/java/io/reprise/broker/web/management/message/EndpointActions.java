@@ -3,6 +3,9 @@ package io.reprise.broker.web.management.message;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.ActionCounts;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.web.broker.EngineResource;
@@ -20,6 +23,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,11 +33,16 @@ import java.util.Set;
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
 public final class EndpointActions extends EngineResource {
+    /** How long a request waits for a running attempt, before it reports the action as pending. */
+    static final Duration ATTEMPT_WAIT = Duration.ofSeconds(2);
+
     private static final String ENDPOINT = "action/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}";
     private static final String SUPPORTED_ACTIONS =
             "startReplay, cancelReplay, copyMsgFromReplayLog, copyMsgFromQueue, retryMsgs, deleteMsgs, deadLetterMsgs, releaseMsgs, clearStats";
     private static final Set<String> UNSUPPORTED_ACTIONS = Set.of("pause", "resume");
 
+    private static final String SELECTOR = "selector";
+    private static final String GROUP = "groupId";
     private static final String MESSAGE = "replicationGroupMsgId";
     private static final String SOURCE_QUEUE = "sourceQueueName";
 
@@ -42,9 +51,13 @@ public final class EndpointActions extends EngineResource {
     @Path(ENDPOINT + "/retryMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response retryMsgs(@BeanParam EndpointCall call, InputStream json) {
-        String selector = readSelector(call, json);
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(SELECTOR, GROUP));
+        fields.rejectBoth(SELECTOR, GROUP);
+        Optional<String> group = fields.text(GROUP, "the id of a group of dead letters");
+        String selector = readSelector(fields);
         requireQueue(call);
-        RetryResult result = call.messages(routing, redelivery).retry(selector);
+        EndpointMessages messages = call.messages(routing, redelivery);
+        RetryResult result = group.map(messages::retryGroup).orElseGet(() -> messages.retry(selector));
         Map<String, Object> notRetried = new LinkedHashMap<>();
         result.stayed().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -60,28 +73,26 @@ public final class EndpointActions extends EngineResource {
                         notRetried));
     }
 
-    /** Deletes messages that are not in flight, and returns their number. */
+    /** Deletes messages, except those in their first attempt, and returns their number. */
     @PUT
     @Path(ENDPOINT + "/deleteMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response deleteMsgs(@BeanParam EndpointCall call, InputStream json) {
-        String selector = readSelector(call, json);
-        return SempResponses.done(
-                call.semp(),
-                Map.of("deletedMsgCount", call.messages(routing, redelivery).delete(selector)));
+        return actOnAll(call, json, new MessageAction.Delete(), "deletedMsgCount");
     }
 
-    /** Moves messages that are not in flight to the dead message queue, and returns their number. */
+    /** Dead-letters messages, except those in their first attempt, and returns their number. */
     @PUT
     @Path(ENDPOINT + "/deadLetterMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response deadLetterMsgs(@BeanParam EndpointCall call, InputStream json) {
-        String selector = readSelector(call, json);
-        return SempResponses.done(
-                call.semp(),
-                Map.of(
-                        "deadLetteredMsgCount",
-                        call.messages(routing, redelivery).deadLetter(selector)));
+        return actOnAll(call, json, new MessageAction.DeadLetter(), "deadLetteredMsgCount");
+    }
+
+    private Response actOnAll(EndpointCall call, InputStream json, MessageAction action, String countName) {
+        String selector = readSelector(JsonFields.ofBody(call.semp().uri(), json, Set.of(SELECTOR)));
+        ActionCounts counts = call.messages(routing, redelivery).actOnAll(selector, action, ATTEMPT_WAIT);
+        return SempResponses.done(call.semp(), Map.of(countName, counts.done(), "pendingMsgCount", counts.pending()));
     }
 
     /** Makes delayed messages available for delivery immediately, and returns their number. */
@@ -132,9 +143,8 @@ public final class EndpointActions extends EngineResource {
     }
 
     /** Returns "" for all messages. An empty selector is refused, because its sender probably did not mean all. */
-    private static String readSelector(EndpointCall call, InputStream json) {
-        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of("selector"));
-        String selector = fields.text("selector", "a message selector, or absent for all messages")
+    private static String readSelector(JsonFields fields) {
+        String selector = fields.text(SELECTOR, "a message selector, or absent for all messages")
                 .orElse("");
         fields.problems().throwIfAny();
         return selector;

@@ -1,7 +1,7 @@
 package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.delivery.DeadLetter;
-import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
@@ -17,9 +17,8 @@ public final class MessageRows {
     private static final Function<EndpointCollection, AttributeTable<MessageView>> METADATA =
             EndpointCollection.precomputed(MessageRows::metadata);
     private static final Function<EndpointCollection, AttributeTable<MessageView>> WITH_FAILURES =
-            EndpointCollection.precomputed(collection -> metadata(collection)
-                    .text("lastExceptionClass", ofLastFailure(DeliveryFailure::exceptionClass))
-                    .text("lastExceptionMessage", ofLastFailure(DeliveryFailure::message)));
+            EndpointCollection.precomputed(
+                    collection -> FailureFields.addTo(metadata(collection), MessageView::lastFailure));
 
     private MessageRows() {}
 
@@ -50,15 +49,16 @@ public final class MessageRows {
                 .text("deathReason", ofDeadLetter(death -> death.reason().text(), ""))
                 .text("deathEndpointName", ofDeadLetter(DeadLetter::endpointName, ""))
                 .add("deathTime", Long.class, ofDeadLetter(death -> death.timeMillis() / 1_000, 0L))
-                .add("deathCount", Long.class, ofDeadLetter(death -> (long) death.deliveryCount(), 0L));
+                .add("deathCount", Long.class, ofDeadLetter(death -> (long) death.deliveryCount(), 0L))
+                .text("deadLetterGroupId", MessageView::deadLetterGroupId)
+                .text(
+                        "pendingAction",
+                        message ->
+                                message.pendingAction().map(MessageAction::text).orElse(""));
     }
 
     private static <V> Function<MessageView, V> ofDeadLetter(Function<DeadLetter, V> reader, V ifNotDead) {
         return message -> message.deadLetter().map(reader).orElse(ifNotDead);
-    }
-
-    private static Function<MessageView, String> ofLastFailure(Function<DeliveryFailure, String> reader) {
-        return message -> message.lastFailure().map(reader).orElse("");
     }
 
     static Row row(EndpointCall call, MessageView message) {

@@ -2,6 +2,8 @@ package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.ActionOutcome;
+import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
@@ -23,16 +25,19 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-/** Lists the messages of an endpoint, and retries, deletes or releases a single message. */
+/** Lists the messages of an endpoint, and acts on a single message. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
 public final class Messages extends EngineResource {
     private static final String COLLECTION = "msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}/msgs";
     private static final String MONITOR = "monitor/" + COLLECTION;
-    private static final String ACTION = "action/" + COLLECTION + "/{msgId}/{action}";
+    private static final String ACTION = "action/" + COLLECTION + "/{msgId}/";
+    private static final String TARGET_QUEUE = "queueName";
 
     @GET
     @Path(MONITOR)
@@ -77,8 +82,39 @@ public final class Messages extends EngineResource {
                 () -> call.messages(routing, redelivery).content(msgId));
     }
 
+    /** Deletes or dead-letters a message, after its running attempt if it has one. */
     @PUT
-    @Path(ACTION)
+    @Path(ACTION + "{removal:delete|deadLetter}")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    public Response remove(
+            @BeanParam EndpointCall call,
+            @PathParam("msgId") String msgId,
+            @PathParam("removal") String removal,
+            InputStream json) {
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
+        return apply(
+                call, msgId, removal.equals("delete") ? new MessageAction.Delete() : new MessageAction.DeadLetter());
+    }
+
+    @PUT
+    @Path(ACTION + "move")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    public Response move(@BeanParam EndpointCall call, @PathParam("msgId") String msgId, InputStream json) {
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(TARGET_QUEUE));
+        fields.require(TARGET_QUEUE, "the name of a queue");
+        Optional<String> queue = fields.text(TARGET_QUEUE, "the name of a queue");
+        fields.problems().throwIfAny();
+        return apply(call, msgId, new MessageAction.Move(queue.orElseThrow()));
+    }
+
+    private Response apply(EndpointCall call, String text, MessageAction action) {
+        long msgId = MessageListing.parseMsgId(text);
+        ActionOutcome outcome = call.messages(routing, redelivery).act(msgId, action, EndpointActions.ATTEMPT_WAIT);
+        return SempResponses.done(call.semp(), Map.of("outcome", outcome.text()));
+    }
+
+    @PUT
+    @Path(ACTION + "{action}")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response act(
             @BeanParam EndpointCall call,
@@ -92,11 +128,13 @@ public final class Messages extends EngineResource {
                 EndpointActions.requireQueue(call);
                 call.messages(routing, redelivery).retryOne(msgId);
             }
-            case "delete" -> call.messages(routing, redelivery).deleteOne(msgId);
             case "release" -> call.messages(routing, redelivery).releaseOne(msgId);
             default ->
                 throw BrokerException.refused(
-                        ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", "retry, delete, release");
+                        ErrorCode.INVALID_PARAMETER,
+                        "action '" + action + "'",
+                        "unknown",
+                        "retry, delete, release, deadLetter, move");
         }
         return SempResponses.done(call.semp());
     }

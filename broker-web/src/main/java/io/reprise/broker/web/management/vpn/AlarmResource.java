@@ -11,20 +11,24 @@ import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.semp.SempCall;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The active and recently cleared alarms of a VPN, on every node. */
+/** The active and recently cleared alarms of one or all VPNs, on every node. Answers without the database. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class AlarmResource extends EngineResource {
@@ -32,6 +36,10 @@ public final class AlarmResource extends EngineResource {
             .text("alarmName", row -> row.alarm().code().slug())
             .text("nodeName", NodeAlarm::node)
             .text("subject", row -> row.alarm().subject())
+            .text("severity", row -> row.alarm().code().severity().slug())
+            .text("subjectType", row -> row.subject().type())
+            .text("subjectName", row -> row.subject().name())
+            .text("subjectUri", NodeAlarm::subjectUri)
             .text("detail", row -> row.alarm().detail())
             .text("whatToDo", row -> row.alarm().code().whatToDo())
             .flag("active", row -> row.alarm().cleared().isEmpty())
@@ -40,7 +48,7 @@ public final class AlarmResource extends EngineResource {
 
     public static final Columns COLUMNS = ATTRIBUTES.columns();
 
-    private record NodeAlarm(String node, AlarmView alarm) {}
+    private record NodeAlarm(String node, AlarmView alarm, AlarmSubject subject, String subjectUri) {}
 
     @GET
     @Path("monitor/msgVpns/{vpn}/alarms")
@@ -48,19 +56,40 @@ public final class AlarmResource extends EngineResource {
     public Response list(@BeanParam VpnCall call) {
         BrokerSpi broker = broker();
         broker.vpn(call.vpn());
-        Alarms alarms = broker.shared(Alarms.class, Alarms::new);
-        String link = call.link("monitor", "alarms");
         Map<String, List<AlarmView>> byNode = new HashMap<>(broker.cluster().remoteAlarms(call.vpn()));
-        byNode.put(broker.cluster().localNode(), alarms.list(call.vpn()));
-        List<Row> rows = new ArrayList<>();
-        byNode.forEach((node, list) -> list.forEach(alarm -> rows.add(row(link, node, alarm))));
-        return ListQuery.respond(call.semp(), new RowListing(COLUMNS, rows));
+        byNode.put(
+                broker.cluster().localNode(),
+                broker.shared(Alarms.class, Alarms::new).list(call.vpn()));
+        return respond(call.semp(), byNode);
     }
 
-    /** The row's name combines the alarm's code, the object that it concerns, its start time and its node, which together are unique. */
-    private static Row row(String link, String node, AlarmView alarm) {
-        Map<String, Object> attributes = ATTRIBUTES.read(new NodeAlarm(node, alarm), alarm.vpnName());
-        String name = alarm.code().slug() + " " + alarm.subject() + " " + alarm.since() + " " + node;
-        return new Row(name, attributes, Map.of("uri", link));
+    /** Roles apply to the whole broker, so whoever may list one VPN's alarms may list all. */
+    @GET
+    @Path("monitor/alarms")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response listAll(@Context UriInfo uri, @Context Request request) {
+        BrokerSpi broker = broker();
+        Map<String, List<AlarmView>> byNode = new HashMap<>(broker.cluster().remoteAlarms());
+        byNode.put(
+                broker.cluster().localNode(),
+                broker.shared(Alarms.class, Alarms::new).list());
+        return respond(new SempCall(request.getMethod(), uri), byNode);
+    }
+
+    private static Response respond(SempCall call, Map<String, List<AlarmView>> byNode) {
+        List<Row> rows = new ArrayList<>();
+        byNode.forEach((node, list) -> list.forEach(alarm -> rows.add(row(call, node, alarm))));
+        return ListQuery.respond(call, new RowListing(COLUMNS, rows));
+    }
+
+    /** The row's name combines the alarm's code, its object, its start time, its node and its VPN, which together are unique. */
+    private static Row row(SempCall call, String node, AlarmView alarm) {
+        String vpn = alarm.vpnName();
+        AlarmSubject subject = AlarmSubject.of(alarm);
+        return new Row(
+                String.join(
+                        " ", alarm.code().slug(), alarm.subject(), alarm.since().toString(), node, vpn),
+                ATTRIBUTES.read(new NodeAlarm(node, alarm, subject, subject.link(call, vpn)), vpn),
+                Map.of("uri", call.link("monitor", "msgVpns", vpn, "alarms")));
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -90,7 +91,8 @@ class MessagesTest {
                         + "\"topic\":\"t3\",\"size\":10,\"priority\":4,\"spooledTime\":5,\"expiryTime\":8,"
                         + "\"deliveryCount\":2,\"redelivered\":true,\"state\":\"delayed\",\"delayedUntil\":10,"
                         + "\"heldReason\":\"\",\"deathReason\":\"ttl\",\"deathEndpointName\":\"home\","
-                        + "\"deathTime\":4,\"deathCount\":3}");
+                        + "\"deathTime\":4,\"deathCount\":3,\"deadLetterGroupId\":\"" + view.deadLetterGroupId()
+                        + "\",\"pendingAction\":\"\"}");
     }
 
     @Test
@@ -212,5 +214,53 @@ class MessagesTest {
                         .get("SEMP/v2/monitor/" + VPN + "/" + path)
                         .sempError())
                 .isEqualTo(error);
+    }
+
+    @Test
+    void movesAndDeadLettersASingleMessage() {
+        engine.createEndpoint(EndpointKind.QUEUE, "parked");
+        server.vpn().messages(EndpointKind.QUEUE, "q").delete("size > 3");
+        TestResponse moved = putAction("queues/q/msgs/2/move", "{'queueName':'parked'}");
+        TestResponse dead = putAction("queues/q/msgs/3/deadLetter", "{}");
+
+        assertThat(List.of(moved, dead))
+                .allMatch(answer -> answer.data().getString("outcome").equals("done"));
+        assertThat(queue("parked")).extracting(MessageView::topic).containsExactly("t2");
+        assertThat(putAction("queues/q/msgs/1/move", "{}").text()).contains("queueName", "MISSING_PARAMETER");
+        assertThat(putAction("queues/q/msgs/1/move", "{'queueName':'none'}").text())
+                .contains("'none' does not exist");
+    }
+
+    @Test
+    void groupsDeadLettersLargestFirstAndRetriesAGroup() {
+        server.vpn().messages(EndpointKind.TOPIC_ENDPOINT, "q").deadLetter("size <= 2");
+        engine.createEndpoint(EndpointKind.QUEUE, "other");
+        engine.publish(
+                Stream.generate(() -> Message.to(TopicName.queueTopic("other")).build())
+                        .limit(10)
+                        .toArray(Message[]::new));
+        server.vpn().messages(EndpointKind.QUEUE, "other").deadLetter("");
+        String path = "SEMP/v2/monitor/" + VPN + "/" + DMQ_PATH;
+
+        TestResponse groups = server.as("monitor").get(path + "/deadLetterGroups");
+        String id = groups.column("groupId").get(0);
+
+        assertThat(groups.column("msgCount")).containsExactly("10", "2");
+        assertThat(groups.text()).doesNotContain("lastStackTrace", "\"cause\"");
+        assertThat(server.as("admin").get(path + "/deadLetterGroups").text()).contains("lastStackTrace");
+        assertThat(server.as("monitor")
+                        .get(path + "/msgs?count=50&where=deadLetterGroupId==" + id)
+                        .column("msgId"))
+                .hasSize(10);
+        assertThat(putAction(DMQ_PATH + "/retryMsgs", "{'groupId':'" + id + "','selector':'a=1'}")
+                        .status())
+                .isEqualTo(400);
+        assertThat(putAction(DMQ_PATH + "/retryMsgs", "{'groupId':'all'}").status())
+                .isEqualTo(400);
+        assertThat(putAction(DMQ_PATH + "/retryMsgs", "{'groupId':'" + id + "'}")
+                        .data()
+                        .getInt("retriedMsgCount"))
+                .isEqualTo(10);
+        assertThat(queue(DMQ)).hasSize(2);
     }
 }

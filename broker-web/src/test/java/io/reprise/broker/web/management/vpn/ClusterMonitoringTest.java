@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestResponse;
+import io.reprise.broker.web.semp.SempCall;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -35,6 +38,33 @@ class ClusterMonitoringTest {
         assertThat(other.as("monitor").get("health/ready").status()).isEqualTo(200);
         assertThat(other.as("monitor").get("metrics").text())
                 .contains("reprise_cluster_nodes{state=\"member\"} 2.0", "reprise_vpn_active{vpn=\"default\"} 0.0");
+    }
+
+    @Test
+    void listsTheAlarmsOfAllVpnsAndNodesWithSeverityAndLink() {
+        Alarms remote = cluster.node(0).broker().shared(Alarms.class, Alarms::new);
+        remote.raise(AlarmCode.REDELIVERY_UNBOUNDED, "shop", "queue 'o'/x'", "test", HttpServer.NOW);
+        remote.raise(AlarmCode.REPLAY_LOG_FILLING, "shop", "all", "test", HttpServer.NOW);
+        cluster.node(1)
+                .broker()
+                .shared(Alarms.class, Alarms::new)
+                .raise(
+                        AlarmCode.REST_CONSUMER_DOWN,
+                        "default",
+                        new ObjectName(ObjectKind.REST_CONSUMER, "point", "hook").label(),
+                        "test",
+                        HttpServer.NOW);
+
+        TestResponse alarms = monitor("alarms?where=detail==test");
+
+        assertThat(alarms.column("severity")).containsExactly("critical", "info", "critical");
+        assertThat(alarms.column("subjectName")).containsExactly("o'/x", "all", "point");
+        assertThat(alarms.column("subjectUri"))
+                .map(uri -> uri.substring(uri.indexOf("msgVpns/")))
+                .containsExactly(
+                        "msgVpns/shop/queues/" + SempCall.encode("o'/x"),
+                        "msgVpns/shop/replayLogs/all",
+                        "msgVpns/default/restDeliveryPoints/point");
     }
 
     @Test

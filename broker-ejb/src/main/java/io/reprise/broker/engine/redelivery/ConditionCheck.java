@@ -1,0 +1,192 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.ConsumerTrouble;
+import io.reprise.broker.engine.deliver.ConsumerTrouble.Suspect;
+import io.reprise.broker.engine.deliver.DispatchMetrics;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.state.EndpointSummary;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.EndpointCondition;
+import io.reprise.broker.model.management.EndpointHealth;
+import io.reprise.broker.model.management.MessageState;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Derives an endpoint's condition from its present state in memory, so that the condition clears with its cause. Used for one check. */
+public final class ConditionCheck {
+    /** After this time without a failure, a streak says nothing about the consumer any more. */
+    private static final Duration STREAK_AGE = Duration.ofMinutes(5);
+
+    private static final int FULL_PERCENT = 90;
+    private static final int DEAD_MESSAGE_QUEUE_FULL_PERCENT = 80;
+
+    private final VpnCore core;
+    private final EndpointDispatch endpoint;
+    private final EndpointSettings settings;
+    private final EndpointSummary stored;
+    private final DispatchMetrics metrics;
+    private final ConsumerTrouble trouble;
+    private final EffectiveSettings.Limit limit;
+    private final long waiting;
+
+    private ConditionCheck(VpnCore core, EndpointDispatch endpoint) {
+        this.core = core;
+        this.endpoint = endpoint;
+        this.settings = endpoint.config().settings();
+        this.stored = endpoint.storedSummary();
+        this.metrics = endpoint.metrics();
+        this.trouble = endpoint.trouble();
+        this.limit = EffectiveSettings.deliveryLimit(endpoint);
+        this.waiting = metrics.waiting(stored.messages());
+    }
+
+    public static EndpointHealth of(VpnEpoch epoch, EndpointDispatch endpoint) {
+        VpnCore core = epoch.core();
+        ConditionCheck check = core.dispatch().betweenEntries(() -> new ConditionCheck(core, endpoint));
+        return check.when(
+                        !epoch.databaseFault().isEmpty(), EndpointCondition.UNAVAILABLE, "The database is unavailable.")
+                .or(check::webhookDown)
+                .or(check::blocked)
+                .or(check::consumerFailing)
+                .or(check::nearlyFull)
+                .or(check::deadLetters)
+                .or(check::disabled)
+                .or(check::noConsumer)
+                .or(check::fallingBehind)
+                .orElseGet(() -> check.health(EndpointCondition.OK, "", 0));
+    }
+
+    private Optional<EndpointHealth> webhookDown() {
+        String outage = trouble.webhookOutage();
+        return when(!outage.isEmpty(), EndpointCondition.WEBHOOK_DOWN, "The webhook is down: " + outage + ".")
+                .or(() -> when(
+                        trouble.onlyWebhooks() && failsEverything() && blocked().isEmpty(),
+                        EndpointCondition.WEBHOOK_DOWN,
+                        "The webhook's last " + trouble.failuresInARow() + " requests have failed."));
+    }
+
+    private Optional<EndpointHealth> blocked() {
+        return suspect()
+                .filter(suspect -> waitingBehind(suspect) > 0 && holdsUpOthers(suspect))
+                .map(suspect -> health(
+                        EndpointCondition.BLOCKED,
+                        describe(suspect) + "; " + waitingBehind(suspect) + " waiting behind it.",
+                        suspect.msgId()));
+    }
+
+    /** A message holds up its key, or the whole endpoint if nothing else is being delivered. A delay lets others overtake it. */
+    private boolean holdsUpOthers(Suspect suspect) {
+        return settings.partitionCount() > 0
+                || endpoint.config().ordersGroups()
+                || (suspect.failsAlone() && suspect.state() != MessageState.DELAYED && metrics.inFlight() <= 1);
+    }
+
+    private long waitingBehind(Suspect suspect) {
+        boolean waitsItself = suspect.state() == MessageState.FREE || suspect.state() == MessageState.BUFFERED;
+        return waiting - (waitsItself ? 1 : 0);
+    }
+
+    private Optional<EndpointHealth> consumerFailing() {
+        long crashing = trouble.crashingMsgId();
+        if (crashing != 0) {
+            String reason = "Consumers keep losing their connection while they have message " + crashing + ".";
+            return Optional.of(health(EndpointCondition.CONSUMER_FAILING, reason, crashing));
+        }
+        if (failsEverything()) {
+            String reason = "The last " + trouble.failuresInARow() + " deliveries have failed.";
+            return Optional.of(health(
+                    EndpointCondition.CONSUMER_FAILING,
+                    reason,
+                    suspect().map(Suspect::msgId).orElse(0L)));
+        }
+        return suspect()
+                .map(suspect -> health(EndpointCondition.CONSUMER_FAILING, describe(suspect) + ".", suspect.msgId()));
+    }
+
+    /** Without a consumer, the missing consumer is the problem. */
+    private Optional<Suspect> suspect() {
+        return trouble.suspect().filter(suspect -> metrics.activeFlows() > 0);
+    }
+
+    private static String describe(Suspect suspect) {
+        return "Message " + suspect.msgId() + " has failed " + suspect.attempts() + " times";
+    }
+
+    /** The streak matters while it is recent, and failed messages may remain here or on the dead message queue. */
+    private boolean failsEverything() {
+        return trouble.failuresInARow() >= ConsumerTrouble.MIN_FAILURES
+                && metrics.activeFlows() > 0
+                && core.clock().millis() - trouble.lastFailureMillis() < STREAK_AGE.toMillis()
+                && (stored.messages() > 0 || hasDeadLetters());
+    }
+
+    /** An endpoint without a dead message queue deletes its failed messages, so nothing but time or success clears the streak. */
+    private boolean hasDeadLetters() {
+        return settings.deadMsgQueue()
+                .map(name -> core.directory().byName(EndpointKind.QUEUE, name.text()))
+                .map(queue -> core.dispatch().endpoint(queue.id()))
+                .map(queue -> queue.storedSummary().messages() > 0)
+                .orElse(true);
+    }
+
+    private Optional<EndpointHealth> nearlyFull() {
+        long quotaBytes = settings.maxSpoolBytes();
+        double percent = quotaBytes == 0 ? 0 : 100.0 * stored.usedBytes() / quotaBytes;
+        return when(
+                percent > (isDeadMessageQueue() ? DEAD_MESSAGE_QUEUE_FULL_PERCENT : FULL_PERCENT),
+                EndpointCondition.NEARLY_FULL,
+                (long) percent + " % of the quota is used.");
+    }
+
+    private Optional<EndpointHealth> deadLetters() {
+        return when(
+                        metrics.held() > 0,
+                        EndpointCondition.DEAD_LETTERS,
+                        count(metrics.held(), "message is", "messages are")
+                                + " held: corrupt, or refused by the dead message queue.")
+                .or(() -> when(
+                        isDeadMessageQueue() && waiting > 0 && metrics.flows() == 0,
+                        EndpointCondition.DEAD_LETTERS,
+                        count(waiting, "dead letter waits", "dead letters wait") + " to be retried or deleted."));
+    }
+
+    private boolean isDeadMessageQueue() {
+        return endpoint.receivesDeadLetters()
+                || (settings.kind() == EndpointKind.QUEUE
+                        && endpoint.config().name().equals(EndpointName.DEAD_MESSAGE_QUEUE.text()));
+    }
+
+    private Optional<EndpointHealth> disabled() {
+        return when(!settings.egressEnabled(), EndpointCondition.DISABLED, "Delivery is disabled.")
+                .or(() -> when(!settings.ingressEnabled(), EndpointCondition.DISABLED, "Publishing is disabled."));
+    }
+
+    private Optional<EndpointHealth> noConsumer() {
+        return when(
+                waiting > 0 && metrics.flows() == 0,
+                EndpointCondition.NO_CONSUMER,
+                count(waiting, "message waits", "messages wait") + ", and no consumer is bound.");
+    }
+
+    private Optional<EndpointHealth> fallingBehind() {
+        return endpoint.trend()
+                .describeLag(core.clock().millis(), waiting, metrics.counters().acknowledged())
+                .map(reason -> health(EndpointCondition.FALLING_BEHIND, reason, 0));
+    }
+
+    private static String count(long number, String singular, String plural) {
+        return number + " " + (number == 1 ? singular : plural);
+    }
+
+    private Optional<EndpointHealth> when(boolean holds, EndpointCondition condition, String reason) {
+        return holds ? Optional.of(health(condition, reason, 0)) : Optional.empty();
+    }
+
+    private EndpointHealth health(EndpointCondition condition, String reason, long msgId) {
+        return new EndpointHealth(condition, reason, msgId, limit.deliveries(), limit.source());
+    }
+}

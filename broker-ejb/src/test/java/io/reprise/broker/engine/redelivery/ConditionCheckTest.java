@@ -1,0 +1,212 @@
+package io.reprise.broker.engine.redelivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Prefetch;
+import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.management.DeadLetterGroup;
+import io.reprise.broker.model.management.EndpointCondition;
+import io.reprise.broker.model.management.EndpointHealth;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageAction;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ConditionCheckTest {
+    private static final String DMQ = "#DEAD_MSG_QUEUE";
+
+    private TestVpn broker = TestVpn.start();
+
+    @BeforeEach
+    void createQueue() {
+        broker.createQueue("q", "t");
+    }
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    private void change(Map<String, ?> change) {
+        broker.administration.changeEndpoint(
+                EndpointKind.QUEUE, "q", TestVpn.queue().with(change), -1);
+    }
+
+    private void publish(int messages) {
+        for (int i = 0; i < messages; i++) {
+            broker.publish("t", "m").orThrow();
+        }
+    }
+
+    private void fail(DeliverySession session, int times) {
+        for (int i = 0; i < times; i++) {
+            session.release(TestVpn.next(session));
+        }
+    }
+
+    private EndpointHealth health(String queue) {
+        broker.awaitCommitter();
+        return broker.administration.endpointHealth(EndpointKind.QUEUE, queue);
+    }
+
+    private String describe(String queue) {
+        EndpointHealth health = health(queue);
+        return (health.condition().slug() + " " + health.reason()).strip();
+    }
+
+    private EndpointMessages messages(String queue) {
+        return broker.administration.messages(EndpointKind.QUEUE, queue);
+    }
+
+    @Test
+    void aPoisonMessageBlocksUntilItIsRemovedAlsoAfterARestart() {
+        publish(138);
+        assertThat(describe("q")).isEqualTo("no-consumer 138 messages wait, and no consumer is bound.");
+        DeliverySession session = broker.consume("q");
+        fail(session, 2);
+        assertThat(describe("q")).isEqualTo("ok");
+        fail(session, 195);
+        broker.awaitCommitter();
+        broker = broker.restarted();
+        fail(broker.consume("q"), 3);
+
+        assertThat(describe("q")).isEqualTo("blocked Message 1 has failed 200 times; 137 waiting behind it.");
+
+        messages("q").act(health("q").msgId(), new MessageAction.DeadLetter(), Duration.ZERO);
+        assertThat(describe("q")).isEqualTo("ok");
+        assertThat(describe(DMQ)).isEqualTo("dead-letters 1 dead letter waits to be retried or deleted.");
+    }
+
+    @Test
+    void aFailingMessageThatOthersOvertakeDoesNotBlock() {
+        change(Map.of("prefetch", "none"));
+        publish(5);
+        Flow flow = broker.bind("q");
+        DeliverySession failing = flow.openSession();
+        fail(failing, 10);
+        broker.awaitCommitter();
+        TestVpn.next(failing);
+
+        broker.acknowledge(TestVpn.next(flow.openSession()));
+
+        assertThat(describe("q")).isEqualTo("consumer-failing Message 1 has failed 10 times.");
+    }
+
+    @Test
+    void aFailingConsumerClearsWhenItsDeadLettersAreRetriedAndConsumed() {
+        change(Map.of("maxRedelivery", 1));
+        publish(34);
+        DeliverySession session = broker.consume("q");
+        fail(session, 34);
+        assertThat(describe("q")).isEqualTo("consumer-failing The last 34 deliveries have failed.");
+
+        messages(DMQ).retry("");
+        broker.drain(session);
+
+        assertThat(describe("q")).isEqualTo("ok");
+        assertThat(describe(DMQ)).isEqualTo("ok");
+    }
+
+    @Test
+    void aFailingConsumerAlsoClearsWhenItsDeadLettersAreDeletedOrOld() {
+        change(Map.of("maxRedelivery", 1));
+        publish(4);
+        DeliverySession session = broker.consume("q");
+        fail(session, 3);
+        assertThat(health("q").condition()).isEqualTo(EndpointCondition.CONSUMER_FAILING);
+        broker.clock.advance(Duration.ofMinutes(5));
+        assertThat(describe("q")).isEqualTo("ok");
+        fail(session, 1);
+        assertThat(health("q").condition()).isEqualTo(EndpointCondition.CONSUMER_FAILING);
+
+        messages(DMQ).delete("");
+
+        assertThat(describe("q")).isEqualTo("ok");
+    }
+
+    @Test
+    void aGrowingOrStandingBacklogFallsBehindUntilTheConsumerCatchesUp() {
+        DeliverySession session = broker.consume("q");
+        for (int i = 0; i < 3; i++) {
+            assertThat(describe("q")).isEqualTo("ok");
+            publish(11);
+            broker.acknowledge(TestVpn.next(session));
+            passHalfAMinute();
+        }
+        assertThat(describe("q")).isEqualTo("falling-behind The backlog has grown from 10 to 30 messages in 60 s.");
+        passHalfAMinute();
+        passHalfAMinute();
+        assertThat(describe("q")).startsWith("falling-behind No message has been acknowledged for at least 60 s");
+
+        broker.acknowledge(TestVpn.next(session));
+
+        assertThat(describe("q")).isEqualTo("ok");
+    }
+
+    private void passHalfAMinute() {
+        broker.clock.advance(Duration.ofSeconds(30));
+        broker.checkAlarms();
+    }
+
+    @Test
+    void aNearlyFullQueueClearsWithItsBacklog() {
+        change(Map.of("maxMsgSpoolUsage", 1, "egressEnabled", false));
+        broker.publish("t", "x".repeat(980_000)).orThrow();
+        assertThat(describe("q")).matches("nearly-full 9\\d % of the quota is used.");
+
+        messages("q").delete("");
+
+        assertThat(describe("q")).isEqualTo("disabled Delivery is disabled.");
+    }
+
+    @Test
+    void theEffectiveLimitIsThatOfTheMostGenerousActiveConsumer() {
+        change(Map.of("accessType", "non-exclusive"));
+        RedeliveryOverride three = new RedeliveryOverride(
+                Optional.of(3), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "bean", "", Prefetch.INHERIT, three, List.of(), ""));
+        assertThat(health("q")).isEqualTo(new EndpointHealth(EndpointCondition.OK, "", 0, 3, "consumer 'bean'"));
+
+        broker.bind("q");
+
+        assertThat(health("q")).isEqualTo(new EndpointHealth(EndpointCondition.OK, "", 0, 0, "endpoint"));
+    }
+
+    @Test
+    void deadLettersAreGroupedByRootCauseWithoutItsValuesAndRetriedByGroup() {
+        change(Map.of("maxRedelivery", 1));
+        DeliverySession session = broker.consume("q");
+        for (String cause : List.of("Deadlock", "Duplicate entry 'a' in row 7", "Duplicate entry 'b' in row ab-81")) {
+            Delivery delivery = broker.publishAndReceive(session, "t", cause);
+            delivery.recordFailure(new DeliveryFailure(
+                    "Wrapper", "Could not book", "", List.of(new DeliveryFailure.Cause("Sql", cause, "")), 0, ""));
+            session.release(delivery);
+        }
+        broker.publish(Message.to(TopicName.queueTopic(DMQ)).build()).orThrow();
+        broker = broker.restarted();
+
+        List<DeadLetterGroup> groups = messages(DMQ).deadLetterGroups();
+
+        assertThat(groups)
+                .map(DeadLetterGroup::messages, group -> group.id().length())
+                .containsExactly(tuple(2L, 12), tuple(1L, 12), tuple(1L, 0));
+        assertThat(messages(DMQ).retryGroup(groups.get(0).id()).retried()).isEqualTo(2);
+        assertThat(broker.drain(broker.consume("q"))).hasSize(2).allMatch(text -> text.startsWith("Duplicate"));
+        assertThat(messages(DMQ).deadLetterGroups()).isEqualTo(groups.subList(1, 3));
+    }
+}

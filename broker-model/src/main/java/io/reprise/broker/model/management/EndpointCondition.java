@@ -1,0 +1,41 @@
+package io.reprise.broker.model.management;
+
+import java.util.Locale;
+
+/** What is wrong with an endpoint. If several conditions hold, the first one applies. See docs/monitoring.md. */
+public enum EndpointCondition {
+    /** The database cannot be used. */
+    UNAVAILABLE(Severity.CRITICAL),
+    /** The target of the endpoint's webhook cannot be reached, or fails every message. */
+    WEBHOOK_DOWN(Severity.CRITICAL),
+    /** One message keeps failing, and others wait behind it. */
+    BLOCKED(Severity.CRITICAL),
+    /** Several messages have failed in a row, or one keeps failing without holding up others. */
+    CONSUMER_FAILING(Severity.CRITICAL),
+    /** More than 90 % of the quota is used, or 80 % on a dead message queue. */
+    NEARLY_FULL(Severity.WARNING),
+    /** Dead letters wait on this dead message queue, or messages are held on the endpoint. */
+    DEAD_LETTERS(Severity.WARNING),
+    /** Ingress or egress is disabled. */
+    DISABLED(Severity.INFO),
+    /** Messages wait, and no consumer is bound. */
+    NO_CONSUMER(Severity.WARNING),
+    /** For a minute, the backlog has grown or nothing has been acknowledged. */
+    FALLING_BEHIND(Severity.WARNING),
+    OK(Severity.OK);
+
+    private final Severity severity;
+
+    EndpointCondition(Severity severity) {
+        this.severity = severity;
+    }
+
+    /** Returns the name in responses and metrics. */
+    public String slug() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public Severity severity() {
+        return severity;
+    }
+}

@@ -1,0 +1,42 @@
+package io.reprise.broker.web.management.endpoint;
+
+import io.reprise.broker.model.management.EndpointHealth;
+import io.reprise.broker.model.management.EndpointStatistics;
+import io.reprise.broker.model.management.EndpointView;
+
+/**
+ * An endpoint's condition, effective limit and quota use, as attributes of the monitor API.
+ *
+ * @param condition what is wrong: ok, unavailable, webhook-down, blocked, consumer-failing, nearly-full, dead-letters, disabled,
+ *     no-consumer or falling-behind
+ * @param conditionSeverity the condition's severity: ok, info, warning or critical
+ * @param conditionReason one sentence that explains the condition; empty if it is ok
+ * @param conditionMsgId the message that causes the condition; 0 if there is none
+ * @param effectiveMaxRedelivery the most deliveries that an active consumer allows, or else maxRedelivery; 0 means no limit
+ * @param effectiveMaxRedeliverySource endpoint, or the consumer that sets that limit
+ * @param quotaBytes the quota; 0 for a last-value queue
+ * @param quotaUsedPercent the share of the quota that its messages use, rounded down
+ */
+public record ConditionFields(
+        String condition,
+        String conditionSeverity,
+        String conditionReason,
+        long conditionMsgId,
+        int effectiveMaxRedelivery,
+        String effectiveMaxRedeliverySource,
+        long quotaBytes,
+        long quotaUsedPercent) {
+
+    static ConditionFields of(EndpointView view, EndpointStatistics statistics, EndpointHealth health) {
+        long quotaBytes = view.settings().maxSpoolBytes();
+        return new ConditionFields(
+                health.condition().slug(),
+                health.condition().severity().slug(),
+                health.reason(),
+                health.msgId(),
+                health.deliveryLimit(),
+                health.deliveryLimitSource(),
+                quotaBytes,
+                quotaBytes == 0 ? 0 : 100 * statistics.spooledBytes() / quotaBytes);
+    }
+}
