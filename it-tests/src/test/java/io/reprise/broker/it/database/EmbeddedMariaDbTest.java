@@ -168,7 +168,7 @@ class EmbeddedMariaDbTest {
             assertThatThrownBy(() -> EmbeddedMariaDb.start(MariaDbSettings.kept(folder.resolve("db"))))
                     .isInstanceOf(DatabaseFailure.class)
                     .hasMessage("The embedded MariaDB needs the shared library libsystemd.so.0, which this machine"
-                            + " doesn't have: install the system package that brings it");
+                            + " doesn't have: install the system package that brings it" + ExistingMariaDb.HINT);
         } finally {
             System.clearProperty("reprise.cache");
         }

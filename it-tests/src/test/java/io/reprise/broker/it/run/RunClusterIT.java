@@ -20,7 +20,7 @@ class RunClusterIT {
         Path data = Path.of("target", "it", "run-cluster").toAbsolutePath();
         FileTree.delete(data);
 
-        JavaProcess run = RunRepriseIT.start(data, "-Drun.exit=true", "-Drun.nodes=2");
+        JavaProcess run = RunRepriseIT.start(data, "-Drun.exit=true", "-Drun.nodes=2", "-Drun.verbose");
         int status = run.exitStatus();
         Path output = Files.write(data.resolve("output.log"), run.outputLines());
 

@@ -36,7 +36,7 @@ class RunOnBusyMachineIT {
             busy.add(new ProcessBuilder("sh", "-c", BUSY_LOOP).start());
         }
 
-        JavaProcess run = RunRepriseIT.start(data, "-Drun.exit=true");
+        JavaProcess run = RunRepriseIT.start(data, "-Drun.exit=true", "-Drun.verbose");
         int status = run.exitStatus();
         Path output = Files.write(Files.createDirectories(data).resolve("output.log"), run.outputLines());
 

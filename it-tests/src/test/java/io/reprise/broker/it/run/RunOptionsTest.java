@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,17 @@ class RunOptionsTest {
 
         assertThat(options)
                 .isEqualTo(new RunOptions(
-                        Path.of("/home/ada/.local/share/reprise"), 8080, 0, 0, 512, false, "", STANDARD_PORTS, 1));
+                        Path.of("/home/ada/.local/share/reprise"),
+                        8080,
+                        0,
+                        0,
+                        512,
+                        false,
+                        "",
+                        STANDARD_PORTS,
+                        1,
+                        false,
+                        Optional.empty()));
     }
 
     @Test
@@ -40,7 +51,17 @@ class RunOptionsTest {
 
         assertThat(RunOptions.of(systemProperties))
                 .isEqualTo(new RunOptions(
-                        Path.of("/srv/reprise"), 0, 9990, 3307, 1024, true, "-Da=1  -Db=2", STANDARD_PORTS, 1));
+                        Path.of("/srv/reprise"),
+                        0,
+                        9990,
+                        3307,
+                        1024,
+                        true,
+                        "-Da=1  -Db=2",
+                        STANDARD_PORTS,
+                        1,
+                        false,
+                        Optional.empty()));
         assertThat(RunOptions.of(systemProperties).serverOptions()).containsExactly("-Xmx1024m", "-Da=1", "-Db=2");
     }
 
@@ -58,6 +79,14 @@ class RunOptionsTest {
         assertThatThrownBy(() -> RunOptions.of(systemProperties))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("-Drun.db.port=70000: it must be a number from 0 to 65535");
+    }
+
+    @Test
+    void portOfTheEmbeddedDatabaseContradictsAnExistingOne() {
+        systemProperties.setProperty("run.db.port", "3307");
+        systemProperties.setProperty("reprise.db.url", "jdbc:mariadb://db.invalid/");
+
+        assertThatThrownBy(() -> RunOptions.of(systemProperties)).hasMessageContaining("put the port in");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.reprise.broker.it.portable.RemoteProgram;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -45,10 +46,10 @@ class RunRepriseIT {
         assertThat(first.exitStatus())
                 .as(String.join("\n", first.outputLines()))
                 .isZero();
-        assertDemonstration(first.outputLines());
+        assertQuiet(first.outputLines());
         assertThat(first.outputLines()).noneMatch(line -> line.contains("earlier runs"));
 
-        JavaProcess second = start(DATA.resolve("twice"));
+        JavaProcess second = start(DATA.resolve("twice"), "-Drun.verbose");
         String mosquittoSub = second.awaitLine("  prices      ");
         second.awaitLine("Press Ctrl-C to stop.");
         Process prices = new ProcessBuilder("sh", "-c", mosquittoSub + " -C 5 -W 60")
@@ -67,6 +68,52 @@ class RunRepriseIT {
         assertThat(second.outputLines())
                 .contains("messages from earlier runs replayed to the late joiner: 1708")
                 .anyMatch(line -> line.startsWith("Reprise is running. User admin, password "));
+    }
+
+    @Test
+    @Tag("campaign")
+    void runsTwiceOnAnExistingServer() throws Exception {
+        TestSchema schema = TestSchema.create();
+        for (int runs = 0; runs < 2; runs++) {
+            JavaProcess run = startOn(schema);
+
+            assertThat(run.exitStatus())
+                    .as(String.join("\n", run.outputLines()))
+                    .isZero();
+            assertQuiet(run.outputLines());
+        }
+        assertThat(DATA.resolve("existing/database")).doesNotExist();
+        assertThat(schema.column("SHOW TABLES")).contains("log_entry");
+    }
+
+    @Test
+    void databaseWithOtherDataIsRefused() throws Exception {
+        TestSchema schema = TestSchema.create();
+        schema.execute("CREATE TABLE invoice (id INT)");
+
+        JavaProcess run = startOn(schema);
+
+        assertThat(run.exitStatus()).isEqualTo(1);
+        assertThat(run.outputLines()).singleElement().asString().contains("the demonstration did not create it");
+        assertThat(schema.column("SHOW TABLES")).containsExactly("invoice");
+    }
+
+    private static JavaProcess startOn(TestSchema schema) throws IOException {
+        return start(
+                DATA.resolve("existing"),
+                "-Drun.exit=true",
+                "-Dreprise.db.url=" + schema.jdbcUrl(),
+                "-Dreprise.db.password=" + schema.password());
+    }
+
+    private static void assertQuiet(List<String> output) {
+        assertThat(output)
+                .hasSizeLessThan(60)
+                .contains("  received 1746 of 1746", "Demonstration: every count matches", "Stopped; the data is kept.")
+                .anyMatch(line -> line.matches("replayed to the late joiner +1707 +1707"));
+        String hint = output.get(output.size() - 1);
+        assertThat(Path.of(hint.replaceFirst(".*PATH=\"\\$PATH:(.*)\"", "$1"), "reprise"))
+                .isExecutable();
     }
 
     private static void assertServesARemoteClient(List<String> output) throws Exception {

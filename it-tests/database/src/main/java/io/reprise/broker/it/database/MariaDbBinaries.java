@@ -45,7 +45,16 @@ final class MariaDbBinaries {
         return binaries;
     }
 
+    /** Fails before 360 MB are unpacked in vain. */
+    static void requirePlatform(String system, String architecture) {
+        if (!system.equals("Linux") || !architecture.matches("amd64|x86_64")) {
+            throw new DatabaseFailure("The embedded MariaDB runs only on Linux on x86-64, and this is " + system
+                    + " on " + architecture + ExistingMariaDb.HINT);
+        }
+    }
+
     private static Path unpack() {
+        requirePlatform(System.getProperty("os.name"), System.getProperty("os.arch"));
         Path folder = cacheFolder().resolve(VERSION);
         try {
             Files.createDirectories(folder);
@@ -150,12 +159,12 @@ final class MariaDbBinaries {
                     .start();
             String output = new String(version.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!version.waitFor(30, TimeUnit.SECONDS) || version.exitValue() != 0) {
-                throw new DatabaseFailure(StartFailure.ofProgram(server(), output.strip()));
+                throw new DatabaseFailure(StartFailure.ofProgram(server(), output.strip()) + ExistingMariaDb.HINT);
             }
         } catch (IOException cannotRun) {
             throw new DatabaseFailure(
                     "The embedded MariaDB is built for Linux on x86-64 with glibc and doesn't run here ("
-                            + cannotRun.getMessage() + ")",
+                            + cannotRun.getMessage() + ")" + ExistingMariaDb.HINT,
                     cannotRun);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

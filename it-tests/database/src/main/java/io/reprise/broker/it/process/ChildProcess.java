@@ -27,6 +27,7 @@ public final class ChildProcess {
         TIMED_OUT
     }
 
+    private static final boolean HAS_SIGNALS = !System.getProperty("os.name").startsWith("Windows");
     private static final Duration COPY_TIMEOUT = Duration.ofSeconds(5);
 
     private final String name;
@@ -45,7 +46,8 @@ public final class ChildProcess {
      * @throws UncheckedIOException if the program cannot be executed or the log file cannot be written
      */
     public static ChildProcess start(ProcessSpec spec) {
-        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$0\" \"$@\""));
+        List<String> command = new ArrayList<>(
+                HAS_SIGNALS ? List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$0\" \"$@\"") : List.of());
         command.addAll(spec.command());
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(spec.directory().toFile()).redirectErrorStream(true);
@@ -146,6 +148,9 @@ public final class ChildProcess {
     }
 
     private boolean trySignal(String signal) {
+        if (!HAS_SIGNALS) {
+            return false;
+        }
         try {
             Process kill =
                     new ProcessBuilder("/bin/sh", "-c", "kill -" + signal + " " + pid() + " 2>/dev/null").start();

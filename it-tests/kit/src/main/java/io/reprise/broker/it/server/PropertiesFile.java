@@ -19,7 +19,9 @@ final class PropertiesFile {
 
     static void write(Path baseDirectory, Map<String, String> values) throws IOException {
         Path file = path(baseDirectory);
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
         Properties properties = new Properties();
         properties.putAll(values);
         try (OutputStream out = Files.newOutputStream(file)) {

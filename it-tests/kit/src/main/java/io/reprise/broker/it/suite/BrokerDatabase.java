@@ -1,6 +1,7 @@
 package io.reprise.broker.it.suite;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.database.ExistingMariaDb;
 import io.reprise.broker.it.server.ServerSettings;
 
 /**
@@ -12,8 +13,13 @@ import io.reprise.broker.it.server.ServerSettings;
  */
 public record BrokerDatabase(String url, String user, String password) {
 
-    /** Returns a schema on this process's embedded server, which needs no installation. */
+    /** Returns a schema of {@link SharedDatabase#newSchema}, on the embedded server unless an existing one is named. */
     public static BrokerDatabase embedded(String schema) {
+        ExistingMariaDb existing = SharedDatabase.existing().orElse(null);
+        if (existing != null) {
+            return new BrokerDatabase(
+                    existing.jdbcUrl(schema, ServerSettings.JDBC_OPTIONS), existing.user(), existing.password());
+        }
         EmbeddedMariaDb server = SharedDatabase.server();
         return new BrokerDatabase(
                 server.jdbcUrl(schema) + "?" + ServerSettings.JDBC_OPTIONS, server.user(), server.password());

@@ -1,28 +1,48 @@
 package io.reprise.broker.it.suite;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.database.ExistingMariaDb;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** The embedded database server of this test process, started at first use, stopped and deleted when the process ends. */
+/**
+ * The database server of this test process: an {@link ExistingMariaDb} if one is named, and otherwise an embedded one that
+ * starts at first use. When the process ends, everything that it created is deleted.
+ */
 public final class SharedDatabase {
 
     private static final AtomicInteger SCHEMAS = new AtomicInteger();
     private static final List<Runnable> BEFORE_STOP = new CopyOnWriteArrayList<>();
     private static @Nullable EmbeddedMariaDb server;
+    private static @Nullable ExistingMariaDb existing;
 
     private SharedDatabase() {}
 
-    /** Returns the running server, starting it if necessary. */
+    static synchronized Optional<ExistingMariaDb> existing() {
+        if (existing == null && server == null) {
+            ExistingMariaDb.of(System.getProperties()).ifPresent(named -> {
+                Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(named::dropCreated), "end of the shared database"));
+                existing = named;
+            });
+        }
+        return Optional.ofNullable(existing);
+    }
+
+    /** Returns the embedded server, starting it if necessary. Fails if an existing server is named. */
     public static synchronized EmbeddedMariaDb server() {
+        if (existing().isPresent()) {
+            throw new IllegalStateException(
+                    "This test needs the embedded MariaDB. Run it without -D" + ExistingMariaDb.URL_PROPERTY);
+        }
         if (server == null) {
             EmbeddedMariaDb started = EmbeddedMariaDb.startTemporary();
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(started), "end of the shared database"));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(started::close), "end of the shared database"));
             server = started;
         }
         return server;
@@ -33,14 +53,20 @@ public final class SharedDatabase {
         BEFORE_STOP.add(action);
     }
 
-    private static void stop(EmbeddedMariaDb started) {
-        try (started) {
+    private static void stop(Runnable cleanUp) {
+        try {
             BEFORE_STOP.forEach(Runnable::run);
+        } finally {
+            cleanUp.run();
         }
     }
 
     /** Creates an empty database, and returns its name. */
     public static String newSchema() {
+        return existing().map(ExistingMariaDb::newSchema).orElseGet(SharedDatabase::newEmbeddedSchema);
+    }
+
+    private static String newEmbeddedSchema() {
         String name = "suite_" + SCHEMAS.incrementAndGet();
         execute("CREATE DATABASE " + name + " CHARACTER SET utf8mb4");
         return name;
@@ -48,7 +74,7 @@ public final class SharedDatabase {
 
     /** Drops a database created by {@link #newSchema}. */
     public static void drop(String schema) {
-        execute("DROP DATABASE " + schema);
+        existing().ifPresentOrElse(named -> named.drop(schema), () -> execute("DROP DATABASE " + schema));
     }
 
     private static void execute(String sql) {

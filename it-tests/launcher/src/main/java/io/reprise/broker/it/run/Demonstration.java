@@ -22,15 +22,15 @@ final class Demonstration {
     private final SubscriptionCorrectionStep correction;
     private final StockTicker stocks;
 
-    Demonstration(WildFlyServer server, RepriseClient client, SubjectClient subjects, PrintStream out) {
+    Demonstration(WildFlyServer server, RepriseClient client, SubjectClient subjects, MessageOutput output) {
         DemonstrationClient calls = new DemonstrationClient(server.httpUri());
-        this.out = out;
+        this.out = output.out();
         this.log = new ReplayLogStep(client, out);
         this.history = new MessageHistoryStep(client, out);
-        this.publishing = new PublishingStep(calls, out);
-        this.lateJoining = new LateJoinerStep(server.management(), client, calls, out);
+        this.publishing = new PublishingStep(calls, output);
+        this.lateJoining = new LateJoinerStep(server.management(), client, calls, output);
         this.correction = new SubscriptionCorrectionStep(client, out);
-        this.stocks = new StockTicker(subjects, out);
+        this.stocks = new StockTicker(subjects, output);
     }
 
     boolean runAndVerify(@Nullable Failover failover) {

@@ -1,7 +1,5 @@
 package io.reprise.broker.it.run;
 
-import io.reprise.broker.it.database.EmbeddedMariaDb;
-import io.reprise.broker.it.database.MariaDbSettings;
 import io.reprise.broker.it.demo.AllEarthquakes;
 import io.reprise.broker.it.demo.ClusterReceipts;
 import io.reprise.broker.it.demo.DemonstrationArchive;
@@ -19,6 +17,7 @@ import io.reprise.broker.it.suite.SubjectClient;
 import io.reprise.broker.model.spi.wire.Protocol;
 import java.io.PrintStream;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -39,7 +38,7 @@ final class DemonstrationStack {
 
     private final PrintStream out;
     private final Map<Protocol, URI> listeners = new EnumMap<>(Protocol.class);
-    private volatile @Nullable EmbeddedMariaDb database;
+    private volatile @Nullable RunDatabase database;
     private volatile @Nullable WildFlyServer server;
     private volatile @Nullable WildFlyCluster cluster;
     private boolean closed;
@@ -50,12 +49,12 @@ final class DemonstrationStack {
 
     /** Starts everything, runs the demonstration, and returns whether its counts matched. */
     boolean start(RunOptions options) {
-        EmbeddedMariaDb startedDatabase = Step.get("start the database", () -> startDatabase(options));
+        RunDatabase startedDatabase = Step.get("start the database", () -> startDatabase(options));
         if (options.nodes() == 1) {
             WildFlyServer single = Step.get("start the server", () -> startServer(options, startedDatabase));
             out.println("Broker: deploying " + BrokerEar.NAME + " …");
             Step.run("deploy the broker", () -> single.management().deploy(BrokerEar.file()));
-            return demonstrate(single, DemonstrationArchive.create(), null);
+            return demonstrate(single, DemonstrationArchive.create(), null, options);
         }
         WildFlyCluster nodes = Step.get("start the cluster", () -> startCluster(options, startedDatabase));
         Failover failover = new Failover(nodes.node(0), nodes.node(1), out);
@@ -63,20 +62,23 @@ final class DemonstrationStack {
         boolean matched = demonstrate(
                 nodes.node(1).server(),
                 DemonstrationArchive.create().addClasses(ClusterReceipts.class, ReceiptCollector.class),
-                failover);
+                failover,
+                options);
         Step.run("restart the first node", () -> rejoin(nodes.node(0)));
         return matched;
     }
 
-    private boolean demonstrate(WildFlyServer startedServer, WebArchive application, @Nullable Failover failover) {
+    private boolean demonstrate(
+            WildFlyServer startedServer, WebArchive application, @Nullable Failover failover, RunOptions options) {
         RepriseClient client = Step.get("deploy the demonstration", () -> deploy(startedServer, application));
         SubjectClient subjects = new SubjectClient(startedServer.httpUri(), ADMIN.name(), ADMIN.password());
-        return new Demonstration(startedServer, client, subjects, out).runAndVerify(failover);
+        return new Demonstration(startedServer, client, subjects, new MessageOutput(out, options.verbose()))
+                .runAndVerify(failover);
     }
 
     void printConnectionDetails() {
         WildFlyServer running = server;
-        EmbeddedMariaDb runningDatabase = database;
+        RunDatabase runningDatabase = database;
         if (running == null || runningDatabase == null) {
             return;
         }
@@ -105,9 +107,14 @@ final class DemonstrationStack {
         out.println("  remote JNDI remote+" + running.httpUri() + ", jms/RemoteConnectionFactory");
         out.println("  rerun demo  curl -X POST " + running.httpUri() + "/demo/run");
         out.println("  server log  " + running.log());
-        out.println("  database    " + runningDatabase.jdbcUrl() + ", user " + runningDatabase.user() + ", password "
-                + runningDatabase.password());
+        out.println("  database    " + runningDatabase.description());
+        printPathHint();
         out.println("Press Ctrl-C to stop.");
+    }
+
+    void printPathHint() {
+        Path folder = BrokerEar.file().toAbsolutePath().normalize().resolveSibling("server");
+        out.println("To put the reprise command on your PATH: export PATH=\"$PATH:" + folder + "\"");
     }
 
     /** Stops the server and then the database. A second call waits for the first and does nothing. */
@@ -125,11 +132,9 @@ final class DemonstrationStack {
             out.println("Stopping the server …");
             runningServer.close();
         }
-        EmbeddedMariaDb runningDatabase = database;
+        RunDatabase runningDatabase = database;
         if (runningDatabase != null) {
-            out.println("Stopping the database …");
-            runningDatabase.close();
-            out.println("Stopped; the data is kept.");
+            runningDatabase.stop(out);
         }
     }
 
@@ -140,17 +145,14 @@ final class DemonstrationStack {
     }
 
     // Holds the lock, so that a concurrent {@link #close} never sees a partly started database.
-    private synchronized EmbeddedMariaDb startDatabase(RunOptions options) {
+    private synchronized RunDatabase startDatabase(RunOptions options) {
         requireOpen();
-        out.println("Database: starting MariaDB on " + options.data().resolve("database") + " …");
-        EmbeddedMariaDb started = EmbeddedMariaDb.start(
-                MariaDbSettings.kept(options.data().resolve("database")).onPort(options.databasePort()));
+        RunDatabase started = RunDatabase.start(options, out);
         database = started;
-        out.println("Database: up on port " + started.port());
         return started;
     }
 
-    private synchronized WildFlyServer startServer(RunOptions options, EmbeddedMariaDb startedDatabase) {
+    private synchronized WildFlyServer startServer(RunOptions options, RunDatabase startedDatabase) {
         requireOpen();
         out.println("Server: starting WildFly with Reprise in place of Artemis …");
         WildFlyServer created =
@@ -162,7 +164,7 @@ final class DemonstrationStack {
     }
 
     /** The demonstration kills the first node, so the second gets the ports that the user chose. */
-    private synchronized WildFlyCluster startCluster(RunOptions options, EmbeddedMariaDb startedDatabase) {
+    private synchronized WildFlyCluster startCluster(RunOptions options, RunDatabase startedDatabase) {
         requireOpen();
         out.println("Cluster: starting two WildFly servers with Reprise in place of Artemis …");
         WildFlyCluster created = WildFlyCluster.create(List.of(
@@ -188,12 +190,15 @@ final class DemonstrationStack {
     }
 
     private static ServerSettings settings(
-            RunOptions options, EmbeddedMariaDb database, String folder, String transactionNodeId) {
+            RunOptions options, RunDatabase database, String folder, String transactionNodeId) {
         return ServerSettings.in(options.data().resolve(folder))
                 .withConfiguration(ServerConfiguration.replacingArtemis())
                 .withData(options.data().resolve(folder + "-data"), transactionNodeId)
                 .withJavaOptions(options.serverOptions())
-                .withDatabase(database)
+                .withDatabase(
+                        database.access().url(),
+                        database.access().user(),
+                        database.access().password())
                 .withUser(ADMIN);
     }
 

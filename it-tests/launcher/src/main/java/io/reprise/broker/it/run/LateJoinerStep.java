@@ -6,11 +6,10 @@ import io.reprise.broker.it.demo.LateJoiner;
 import io.reprise.broker.it.demo.LateResult;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.suite.RepriseClient;
-import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The step that deploys a bean after publishing, which gets a full replay in order and then a live message. */
-record LateJoinerStep(ServerManagement management, RepriseClient client, DemonstrationClient calls, PrintStream out) {
+record LateJoinerStep(ServerManagement management, RepriseClient client, DemonstrationClient calls, MessageOutput out) {
 
     /** The number of lines to print; the rest of the 1,707 add nothing new. */
     private static final int LINES_SHOWN = 5;
@@ -23,8 +22,8 @@ record LateJoinerStep(ServerManagement management, RepriseClient client, Demonst
     }
 
     void run(String run, Counts counts) {
-        out.println("Late joiner: deploying " + LateArchive.NAME
-                + ", whose bean requests a full replay (replayFrom=beginning):");
+        out.heading("Late joiner: deploying " + LateArchive.NAME
+                + ", whose bean requests a full replay (replayFrom=beginning)");
         management.deploy(LateArchive.create());
         LateResult replayed = receive(run, DemonstrationResult.EVENTS);
         counts.add("replayed to the late joiner", replayed.received(), DemonstrationResult.EVENTS);
@@ -32,9 +31,9 @@ record LateJoinerStep(ServerManagement management, RepriseClient client, Demonst
         if (replayed.ofEarlierRuns() > 0) {
             counts.remark("messages from earlier runs replayed to the late joiner: " + replayed.ofEarlierRuns());
         }
-        out.println("Late joiner: publishing one live message:");
+        out.heading("Late joiner: publishing one live message");
         int number = DemonstrationResult.EVENTS + 1;
-        calls.call("POST", "/demo/live?run=" + run + "&number=" + number, out::println);
+        calls.call("POST", "/demo/live?run=" + run + "&number=" + number, out::message);
         counts.add("received live by the late joiner", receive(run, 1).received(), 1);
     }
 
@@ -49,9 +48,9 @@ record LateJoinerStep(ServerManagement management, RepriseClient client, Demonst
 
     private void show(String line, int lineNumber) {
         if (lineNumber <= LINES_SHOWN) {
-            out.println(line);
+            out.message(line);
         } else if (lineNumber == LINES_SHOWN + 1) {
-            out.println("… and so on");
+            out.message("… and so on");
         }
     }
 }

@@ -1,14 +1,18 @@
 package io.reprise.broker.it.run;
 
 import io.reprise.broker.it.demo.DemonstrationResult;
-import java.io.PrintStream;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** The demonstration step that publishes the week's events, and prints the messages as the two beans receive them. */
-record PublishingStep(DemonstrationClient calls, PrintStream out) {
+/** The demonstration step that publishes the week's events, and reports as the two beans receive them. */
+record PublishingStep(DemonstrationClient calls, MessageOutput out) {
 
     void run(String run, Counts counts) {
-        out.println("Demonstration: publishing " + DemonstrationResult.EVENTS + " earthquakes; the two beans receive:");
-        String last = calls.call("POST", "/demo/run?run=" + run, out::println);
+        out.heading("Demonstration: publishing " + DemonstrationResult.EVENTS + " earthquakes; the two beans receive");
+        AtomicInteger received = new AtomicInteger();
+        String last = calls.call("POST", "/demo/run?run=" + run, line -> {
+            out.message(line);
+            out.progress(received.incrementAndGet(), DemonstrationResult.EVENTS + DemonstrationResult.STRONG);
+        });
         if (DemonstrationResult.isResult(last)) {
             count(DemonstrationResult.parse(last), counts);
         } else {

@@ -1,10 +1,12 @@
 package io.reprise.broker.it.run;
 
+import io.reprise.broker.it.database.ExistingMariaDb;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.model.spi.wire.Protocol;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 
 /**
@@ -20,6 +22,8 @@ import java.util.Properties;
  * @param listenerPorts {@code run.amqp.port} and {@code run.mqtt.port}: the preferred ports; default 5672 and 1883
  * @param nodes {@code run.nodes}: 2 for a cluster with a failover; default 1. A cluster keeps its data in the subfolder
  *     {@code cluster}
+ * @param verbose {@code run.verbose}: whether to print every message; default false
+ * @param existingDatabase {@code reprise.db.url}: the server to use in place of the embedded one
  */
 record RunOptions(
         Path data,
@@ -30,7 +34,9 @@ record RunOptions(
         boolean exit,
         String jvmArgs,
         Map<Protocol, Integer> listenerPorts,
-        int nodes) {
+        int nodes,
+        boolean verbose,
+        Optional<ExistingMariaDb> existingDatabase) {
 
     /** Returns the system properties that open each listener, on a free port if its preferred one is taken. */
     Map<String, String> listenerProperties() {
@@ -54,6 +60,11 @@ record RunOptions(
                 ? Path.of(home, ".local", "share", "reprise")
                 : Path.of(data).toAbsolutePath();
         int nodes = number(properties, "run.nodes", 1, 1, 2);
+        Optional<ExistingMariaDb> existing = ExistingMariaDb.of(properties);
+        if (existing.isPresent() && number(properties, "run.db.port", 0, 0, 65_535) != 0) {
+            throw new IllegalArgumentException(
+                    "-Drun.db.port is for the embedded MariaDB: put the port in -Dreprise.db.url");
+        }
         return new RunOptions(
                 nodes == 1 ? folder : folder.resolve("cluster"),
                 number(properties, "run.http.port", 8080, 0, 65_535),
@@ -67,7 +78,9 @@ record RunOptions(
                         number(properties, "run.amqp.port", 5672, 0, 65_535),
                         Protocol.MQTT,
                         number(properties, "run.mqtt.port", 1883, 0, 65_535)),
-                nodes);
+                nodes,
+                flag(properties, "run.verbose"),
+                existing);
     }
 
     private static int number(Properties properties, String name, int defaultValue, int min, int max) {

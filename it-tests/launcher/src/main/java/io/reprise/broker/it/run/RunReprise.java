@@ -32,6 +32,7 @@ public final class RunReprise {
             boolean matched = stack.start(options);
             if (options.exit()) {
                 stack.close();
+                stack.printPathHint();
                 return matched;
             }
             stack.printConnectionDetails();

@@ -3,24 +3,23 @@ package io.reprise.broker.it.run;
 import io.reprise.broker.it.run.StockPrices.Price;
 import io.reprise.broker.it.suite.LiveStream;
 import io.reprise.broker.it.suite.SubjectClient;
-import java.io.PrintStream;
 import java.util.List;
 
 /** The step that shows retained messages (snapshots): a late subscriber receives the last price of each share, and then each update. */
-record StockTicker(SubjectClient subjects, PrintStream out) {
+record StockTicker(SubjectClient subjects, MessageOutput out) {
 
     private static final String FILTER = "/Stocks/>";
 
     void run(Counts counts) {
         StockPrices prices = StockPrices.read();
-        out.println("Stocks: publishing " + prices.earlier().size() + " retained prices of "
+        out.heading("Stocks: publishing " + prices.earlier().size() + " retained prices of "
                 + prices.newest().size()
-                + " shares to /Stocks/<market>/<symbol>, then subscribing to " + FILTER + ":");
+                + " shares to /Stocks/<market>/<symbol>, then subscribing to " + FILTER);
         prices.earlier().forEach(price -> subjects.publish(price.subject(), price.text()));
         try (LiveStream stream = subjects.stream(FILTER)) {
             int snapshots = show(stream, "SNAPSHOT", prices.newest().size());
             stream.next();
-            out.println("Stocks: publishing one live update per share:");
+            out.heading("Stocks: publishing one live update per share");
             prices.newest().forEach(price -> subjects.publish(price.subject(), price.text()));
             int updates = show(stream, "UPDATE", prices.newest().size());
             counts.add(
@@ -45,7 +44,7 @@ record StockTicker(SubjectClient subjects, PrintStream out) {
             LiveStream.Event event = stream.next();
             if (event.name().equals(name)) {
                 matching++;
-                out.println("  " + event.json().getString("subject") + "  " + event);
+                out.message("  " + event.json().getString("subject") + "  " + event);
             }
         }
         return matching;

@@ -1,0 +1,92 @@
+package io.reprise.broker.it.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.it.EmbeddedBroker;
+import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.suite.BrokerDatabase;
+import io.reprise.broker.it.suite.SharedDatabase;
+import io.reprise.broker.it.suite.TestSchema;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ExistingMariaDbTest {
+    private final TestSchema theirs = TestSchema.create();
+
+    /** Uses the kit's database as a test does, and leaves the clean-up to the end of the process. */
+    public static final class TestRun {
+        public static void main(String[] arguments) {
+            BrokerDatabase database = BrokerDatabase.embedded(SharedDatabase.newSchema());
+            EmbeddedBroker.start(database.url(), database.user(), database.password())
+                    .close();
+            System.out.println("used " + database.url());
+        }
+    }
+
+    @Test
+    void kitUsesItsOwnDatabaseAndDropsItAtTheEnd() throws Exception {
+        theirs.execute("CREATE TABLE invoice (id INT)");
+
+        JavaProcess run = JavaProcess.start(
+                List.of("-Dreprise.db.url=" + theirs.jdbcUrl(), "-Dreprise.db.password=" + theirs.password()),
+                TestRun.class,
+                List.of());
+
+        assertThat(run.exitStatus()).as("%s", run.outputLines()).isZero();
+        assertThat(run.outputLines())
+                .anyMatch(line ->
+                        line.startsWith("used " + SharedDatabase.server().jdbcUrl("reprise_test_")));
+        assertThat(theirs.column("SHOW DATABASES LIKE 'reprise_test%'")).isEmpty();
+        assertThat(theirs.column("SHOW TABLES")).containsExactly("invoice");
+    }
+
+    @Test
+    void refusesToDropADatabaseThatItDidNotCreate() throws SQLException {
+        String name = theirs.column("SELECT DATABASE()").get(0);
+
+        assertThatThrownBy(() -> existing(theirs.jdbcUrl()).drop(name)).hasMessageContaining("not dropped");
+        assertThat(theirs.column("SHOW DATABASES")).contains(name);
+    }
+
+    @Test
+    void demonstrationRecognisesTheDatabaseThatItClaimedWhileEmpty() throws SQLException {
+        String name = existing(theirs.jdbcUrl()).claimForDemonstration("unused");
+        theirs.execute("CREATE TABLE log_entry (id INT)");
+
+        assertThat(existing(theirs.jdbcUrl()).claimForDemonstration("unused")).isEqualTo(name);
+    }
+
+    @Test
+    void optionsOfTheUrlReplaceTheDefaults() {
+        assertThat(existing("mysql://db.invalid:1?b=3&c=4").jdbcUrl("x", "a=1&b=2"))
+                .isEqualTo("jdbc:mariadb://db.invalid:1/x?a=1&b=3&c=4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"db.invalid", "mariadb://u:secret@db.invalid/", "mariadb://db.invalid/?password=secret"})
+    void malformedUrlIsNotRepeated(String url) {
+        assertThatThrownBy(() -> existing(url))
+                .hasMessageContaining("must be like")
+                .hasMessageNotContaining("secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Mac OS X, aarch64", "Windows 11, amd64", "Linux, aarch64"})
+    void otherPlatformsAreToldOfTheOption(String system, String architecture) {
+        assertThatThrownBy(() -> MariaDbBinaries.requirePlatform(system, architecture))
+                .hasMessageContainingAll(system + " on " + architecture, "-Dreprise.db.url=");
+    }
+
+    private ExistingMariaDb existing(String url) {
+        Properties properties = new Properties();
+        properties.setProperty("reprise.db.url", url);
+        properties.setProperty("reprise.db.password", theirs.password());
+        return ExistingMariaDb.of(properties).orElseThrow();
+    }
+}
